@@ -4,6 +4,7 @@ import dev.troupe.app.node.Sight.Stage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,17 +57,32 @@ final class Formation {
   /** So long may a broken link between two nodes, which both live, keep others out. */
   static final Duration APART = Duration.ofSeconds(15);
 
-  /** An invited node that is not back by then is not waited for by the next one. */
-  static final Duration RETURN = Duration.ofSeconds(30);
+  /**
+   * A quarantine of a few nodes is seldom the reason that nobody leads, as Pekko quarantines every
+   * member that was downed. So a restart for it comes late, and each node has its own {@link
+   * #TURN}.
+   */
+  static final Duration LAST_RESORT = Duration.ofSeconds(90);
+
+  static final Duration TURN = Duration.ofSeconds(30);
+
+  /** An ordinary start changes the seeds so often: the known nodes, the leader, its cluster. */
+  private static final int PROMPT_JOINS = 3;
+
+  private static final int MAX_DOUBLINGS = 4;
+
+  /** After so long without a lost member, earlier downs no longer lengthen the wait. */
+  private static final Duration CALM = Duration.ofMinutes(1);
 
   private final Lasting lasting = new Lasting();
+  private final Invitations invitations = new Invitations(lasting);
+  private final Set<Incarnation> downed = new HashSet<>();
   private List<String> joining = List.of();
-  private Optional<Incarnation> invited = Optional.empty();
-  private long invitedAt;
+  private int joins;
 
   /** The node that is to leave its cluster for this one, while this node leads. */
   Optional<Incarnation> invited() {
-    return invited;
+    return invitations.invited();
   }
 
   /** What is to be done now. To be asked every second at least. */
@@ -74,7 +90,7 @@ final class Formation {
     lasting.look(sight.nanos());
     Optional<Beacon> leader = otherLeader(sight);
     boolean leads = sight.term() > 0 && leader.isEmpty();
-    invite(sight, leads);
+    invitations.look(sight, leads);
     List<Step> steps = new ArrayList<>();
     whyLeave(sight, leads, leader).ifPresent(why -> steps.add(new Leave(why)));
     if (sight.isInCluster()) {
@@ -100,10 +116,20 @@ final class Formation {
     List<String> seeds = seeds(sight, leads, leader);
     boolean forms = !seeds.isEmpty() && seeds.get(0).equals(sight.self().address());
     boolean formed = !joining.isEmpty() && joining.get(0).equals(sight.self().address());
-    if (seeds.isEmpty() || seeds.equals(joining) || (forms && formed)) {
+    // Each Join discards the answers under way. On a slow machine beacons and leaders may come and
+    // go faster than answers do, so each attempt gets more time than the last.
+    boolean hadItsTime =
+        joins <= PROMPT_JOINS
+            || lasting.holds("join " + joins, doubled(Duration.ofSeconds(1), joins - PROMPT_JOINS));
+    boolean wouldSplit = formed && sight.heard().values().stream().anyMatch(Beacon::isInCluster);
+    if (!(hadItsTime || wouldSplit)
+        || seeds.isEmpty()
+        || seeds.equals(joining)
+        || (forms && formed)) {
       return Optional.empty(); // asking anew would put off the end of the questions
     }
     joining = seeds;
+    joins++;
     return Optional.of(new Join(seeds));
   }
 
@@ -133,46 +159,15 @@ final class Formation {
 
   // ---- out of the wrong one
 
-  private void invite(Sight sight, boolean leads) {
-    if (!leads || !sight.isInCluster()) {
-      invited = Optional.empty();
-      return;
-    }
-    boolean settled = lasting.holds("leads", SETTLING);
-    List<Incarnation> elsewhere =
-        sight.heard().values().stream()
-            .filter(beacon -> beacon.isInCluster() && !sight.cluster().contains(beacon.from()))
-            .map(Beacon::from)
-            .filter(node -> lasting.holds("elsewhere " + node, SETTLING))
-            .toList();
-    if (invited.isPresent() && !isBack(invited.get(), sight)) {
-      return;
-    }
-    invited = settled ? elsewhere.stream().findFirst() : Optional.empty();
-    invitedAt = sight.nanos();
-  }
-
-  private boolean isBack(Incarnation node, Sight sight) {
-    return sight.nanos() - invitedAt > RETURN.toNanos()
-        || sight.members().entrySet().stream()
-            .anyMatch(
-                member ->
-                    member.getKey().address().equals(node.address())
-                        && member.getValue().stage() == Stage.UP
-                        && member.getValue().reachable());
-  }
-
   private Optional<String> whyLeave(Sight sight, boolean leads, Optional<Beacon> leader) {
     long complaints = sight.complaints().stream().filter(sight.known()::contains).count();
-    if (2 * complaints > sight.known().size() + 1) {
+    if (sight.isMajority(complaints)) {
       return Optional.of("quarantined by a majority of the nodes");
     } else if (leads) {
       return Optional.empty();
     }
-    Set<Incarnation> broken = sight.broken();
     if (leader.isEmpty()) {
-      boolean isCutOff = !broken.isEmpty() || complaints > 0;
-      return isCutOff && lasting.holds("is cut off", LEADERLESS)
+      return isPartedByQuarantine(sight)
           ? Optional.of("a quarantine parts it from others, and nobody is heard to lead")
           : Optional.empty();
     }
@@ -182,16 +177,31 @@ final class Formation {
       return Optional.of(address + " leads, in another cluster");
     } else if (sight.complaints().contains(address)) {
       return Optional.of("quarantined by " + address + ", which leads");
+    } else if (sight.downedBy().stream().anyMatch(there.cluster()::contains)) {
+      return Optional.of("the cluster of " + address + ", which leads, has downed it");
     }
-    boolean harms = broken.stream().anyMatch(there.cluster()::contains);
+    boolean harms = sight.brokenMembers().stream().anyMatch(there.cluster()::contains);
     return harms && lasting.holds("harms", PATIENCE)
         ? Optional.of("it has quarantined other members, and does not lead")
         : Optional.empty();
   }
 
+  /** Whether this node is the one to restart while it hears of no leader. */
+  private boolean isPartedByQuarantine(Sight sight) {
+    int members = sight.brokenMembers().size();
+    boolean isCause =
+        !sight.isMajority(sight.known().size() + 1 - members) || !sight.downedBy().isEmpty();
+    if (isCause) {
+      return lasting.holds("is cut off", LEADERLESS);
+    }
+    int before = sight.known().headSet(sight.self().address()).size();
+    return !sight.broken().isEmpty()
+        && lasting.holds("may be cut off", LAST_RESORT.plus(TURN.multipliedBy(before)));
+  }
+
   // ---- others out of this one
 
-  private List<Step> downs(Sight sight, boolean leads, Optional<Beacon> leader) {
+  private List<Down> downs(Sight sight, boolean leads, Optional<Beacon> leader) {
     List<Incarnation> lost =
         sight.members().keySet().stream()
             .filter(member -> !member.equals(sight.self()) && sight.isLost(member))
@@ -199,11 +209,13 @@ final class Formation {
     List<Incarnation> away =
         lost.stream()
             .filter(member -> !isHeard(member, sight))
-            .filter(member -> lasting.holds("away " + member, SETTLING))
+            .filter(member -> lasting.holds("away " + member, grace(member, SETTLING)))
             .toList();
     List<Incarnation> apart =
-        lost.stream().filter(member -> lasting.holds("apart " + member, APART)).toList();
-    List<Step> downs = new ArrayList<>();
+        lost.stream()
+            .filter(member -> lasting.holds("apart " + member, grace(member, APART)))
+            .toList();
+    List<Down> downs = new ArrayList<>();
     // A leader that waits itself for its place leaves it to the cluster's own.
     boolean acts = leads || (sight.first() && leader.isPresent() && !leader.get().isInCluster());
     if (isHindered(sight) && acts) {
@@ -217,7 +229,24 @@ final class Formation {
           .filter(member -> sight.removed().contains(member.address()))
           .forEach(member -> downs.add(new Down(member, "the store's group has removed it")));
     }
+    downs.forEach(down -> downed.add(down.member()));
+    if (lost.isEmpty() && lasting.holds("calm", CALM)) {
+      downed.clear();
+    }
     return downs;
+  }
+
+  /**
+   * Longer for a node that was downed lately: it may be slow rather than away, and each restart
+   * makes its machine slower still.
+   */
+  private Duration grace(Incarnation member, Duration first) {
+    return doubled(
+        first, downed.stream().filter(it -> it.address().equals(member.address())).count());
+  }
+
+  private static Duration doubled(Duration first, long times) {
+    return first.multipliedBy(1L << Math.min(times, MAX_DOUBLINGS));
   }
 
   private static boolean isHeard(Incarnation member, Sight sight) {

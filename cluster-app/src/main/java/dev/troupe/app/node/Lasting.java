@@ -9,15 +9,20 @@ import java.util.Set;
 /** Since when each of several things has been so at every look. */
 final class Lasting {
 
+  /** Of a longer gap between two looks the rest does not count: this node itself stood still. */
+  private static final long LONGEST_GAP = Duration.ofMillis(1500).toNanos();
+
   private final Map<String, Long> since = new HashMap<>();
   private final Set<String> now = new HashSet<>();
+  private long lookedAt;
   private long nanos;
 
   /** A look begins: what nobody says in it is so no longer. */
   void look(long nanos) {
     since.keySet().retainAll(now);
     now.clear();
-    this.nanos = nanos;
+    this.nanos += Math.min(nanos - lookedAt, LONGEST_GAP);
+    lookedAt = nanos;
   }
 
   /**

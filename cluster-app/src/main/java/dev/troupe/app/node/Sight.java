@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -75,9 +76,35 @@ record Sight(
     return broken;
   }
 
+  /** The same without those that its cluster has downed, which Pekko always quarantines. */
+  Set<Incarnation> brokenMembers() {
+    Set<Incarnation> broken = broken();
+    if (isInCluster()) {
+      broken.retainAll(cluster());
+    }
+    return broken;
+  }
+
   /** True for a member that counts and that somebody cannot reach: Pekko then changes nobody. */
   boolean isLost(Incarnation member) {
     Standing standing = members.get(member);
     return standing != null && standing.stage() != Stage.GOING && !standing.reachable();
+  }
+
+  /** Whether so many are a majority of the known nodes and this one. */
+  boolean isMajority(long nodes) {
+    return 2 * nodes > known.size() + 1;
+  }
+
+  /**
+   * Members that have quarantined this ActorSystem and count it no longer. A node that has merely
+   * slept for long still counts those that it quarantines.
+   */
+  List<Incarnation> downedBy() {
+    return heard.values().stream()
+        .filter(beacon -> beacon.isInCluster() && !beacon.cluster().contains(self))
+        .map(Beacon::from)
+        .filter(node -> complaints.contains(node.address()) && members.containsKey(node))
+        .toList();
   }
 }

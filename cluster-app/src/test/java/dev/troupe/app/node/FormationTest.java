@@ -107,6 +107,58 @@ class FormationTest {
   }
 
   @Test
+  void aDownedNodeMakesNobodyRestartWhenAllAreCutOff() {
+    for (long cut : new long[] {10_000, 60_000}) {
+      ModelWorld world = running(4);
+      world.kill("n3");
+      world.run(20_000);
+      world.kill("n4"); // to let its next ActorSystem in, the leader downs n3
+      world.start("n4");
+      assertThat(world.runUntilOne(20_000)).as("%s", world).isPresent();
+      world.names().forEach(world::isolate);
+      world.run(cut);
+      world.heal();
+      world.run(20_000);
+      assertThat(world.isOne()).as("%s", world).isTrue();
+      assertThat(world.restarts()).as("%d ms", cut).isZero();
+    }
+  }
+
+  @Test
+  void aSleeperRestartsAloneAlsoWhileNobodyLeads() {
+    ModelWorld world = new ModelWorld(3, 5, true);
+    world.names().forEach(world::start);
+    world.run(20_000);
+    world.freeze("n3");
+    world.cutOneWay("n1", "n2");
+    world.run(60_000);
+    world.wake("n3", true);
+    world.run(10_000);
+    world.heal();
+    world.run(20_000);
+    assertThat(world.isOne()).as("%s", world).isTrue();
+    assertThat(world.restarts()).isEqualTo(1);
+  }
+
+  /** An overloaded machine: again and again one node stands still, for up to 15 s. */
+  @Test
+  void nodesThatKeepStallingComeTogether() {
+    for (int seed = 0; seed < HISTORIES; seed++) {
+      ModelWorld world = new ModelWorld(3, seed, seed % 2 == 0);
+      Random random = new Random(seed);
+      world.names().forEach(world::start);
+      for (int stall = 0; stall < 12; stall++) {
+        String name = world.names().get(random.nextInt(3));
+        world.freeze(name);
+        world.run(random.nextInt(15_000));
+        world.wake(name, false);
+        world.run(500);
+      }
+      assertThat(world.isOne()).as("seed %d: %s", seed, world).isTrue();
+    }
+  }
+
+  @Test
   void whoIsAwayAndHarmsNobodyKeepsItsPlace() {
     ModelWorld world = running(3);
     world.freeze("n3");
