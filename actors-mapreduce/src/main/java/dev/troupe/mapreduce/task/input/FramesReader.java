@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.Split;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,18 +14,36 @@ import java.io.InputStream;
 final class FramesReader implements RecordReader<Long, byte[]> {
 
   private final DataInputStream in;
+  private final long start;
+  private final int maxRecord;
   private final BadInput bad;
   private long number = -1;
   private long bytes;
   private byte[] value = {};
 
-  FramesReader(InputStream in, BadInput bad) {
+  FramesReader(InputStream in, Split split, int maxRecord, BadInput bad) {
+    this.start = split.start();
+    this.maxRecord = maxRecord;
     this.in = new DataInputStream(in);
     this.bad = bad;
   }
 
   @Override
   public boolean next() {
+    while (read()) {
+      if (value.length <= maxRecord) {
+        return true;
+      }
+      bad.found(
+          start,
+          "record %d of this chunk has more than %d bytes; -D record.max-bytes=N allows more"
+              .formatted(number, maxRecord));
+    }
+    return false;
+  }
+
+  /** GFS bounds the size of a record, so each one fits into memory. */
+  private boolean read() {
     try {
       int first = in.read();
       if (first < 0) {

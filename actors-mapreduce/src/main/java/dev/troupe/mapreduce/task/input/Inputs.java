@@ -33,9 +33,11 @@ public final class Inputs {
     if (job.input() == InputKind.WHOLE_FILE) {
       return List.of(new Split(path, 0, length, length));
     }
-    // No record is in two chunks.
-    boolean byChunk = job.input() == InputKind.RECORDS || job.splitBytes() == 0;
-    return new Splits(path, length, byChunk ? chunkBytes : job.splitBytes());
+    if (job.input() == InputKind.RECORDS) {
+      // Keys count the records of one chunk, so even a short last chunk is a split of its own.
+      return new Splits(path, length, chunkBytes, 0);
+    }
+    return new Splits(path, length, job.splitBytes() == 0 ? chunkBytes : job.splitBytes());
   }
 
   /**

@@ -32,7 +32,8 @@ public final class Readers {
     return switch (job.input()) {
       case TEXT -> new LineReader(in, split, TextEncoding.of(head, parameters), maxRecord, bad);
       case WHOLE_FILE -> new WholeFileReader(in, split.path(), maxRecord, bad);
-      case RECORDS -> new FramesReader(new BufferedInputStream(in, 64 << 10), bad);
+      case RECORDS ->
+          new FramesReader(new BufferedInputStream(in, 64 << 10), split, maxRecord, bad);
       case PAIRS -> new PairsReader<>(in, split, keys.get(), values.get(), maxRecord, bad);
     };
   }

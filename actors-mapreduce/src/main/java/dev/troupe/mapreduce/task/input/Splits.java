@@ -15,12 +15,19 @@ final class Splits extends AbstractList<Split> {
   private final int count;
 
   Splits(String path, long length, long bytes) {
+    this(path, length, bytes, bytes / 10);
+  }
+
+  /**
+   * @param smallRest a rest of at most so many bytes goes with the last split
+   */
+  Splits(String path, long length, long bytes, long smallRest) {
     this.path = path;
     this.length = length;
     this.bytes = bytes;
     long whole = length / bytes;
     long rest = length % bytes;
-    boolean ownRest = rest > bytes / 10 || (whole == 0 && rest > 0);
+    boolean ownRest = rest > smallRest || (whole == 0 && rest > 0);
     count = (int) Math.min(Integer.MAX_VALUE, ownRest ? whole + 1 : whole);
   }
 

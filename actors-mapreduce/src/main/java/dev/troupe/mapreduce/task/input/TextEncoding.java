@@ -47,19 +47,17 @@ record TextEncoding(Charset charset, byte[] lineEnd, byte[] lineReturn, int mark
           Mark.of(StandardCharsets.UTF_16LE));
 
   /**
-   * What the job says by {@link InputParameters#ENCODING}; else what the mark at the beginning of
-   * the file says; else UTF-8, or UTF-16 if each other byte there is a zero.
+   * What the mark at the beginning of the file says; else what the job says by {@link
+   * InputParameters#ENCODING}; else UTF-8, or UTF-16 if each other byte there is a zero.
    */
   static TextEncoding of(byte[] head, Parameters parameters) {
+    for (Mark mark : MARKS) {
+      if (mark.begins(head)) {
+        return of(mark.charset, mark.bytes.length);
+      }
+    }
     String wanted = parameters.get(InputParameters.ENCODING, "");
-    Mark mark = MARKS.stream().filter(one -> one.begins(head)).findFirst().orElse(null);
-    if (wanted.isEmpty()) {
-      return mark == null ? of(unmarked(head), 0) : of(mark.charset, mark.bytes.length);
-    }
-    Charset charset = named(wanted);
-    if (mark != null && (charset.equals(mark.charset) || isEitherOrder(charset, mark))) {
-      return of(mark.charset, mark.bytes.length);
-    }
+    Charset charset = wanted.isEmpty() ? unmarked(head) : named(wanted);
     return of(BIG_ENDIAN.getOrDefault(charset.name(), charset), 0);
   }
 
@@ -72,11 +70,6 @@ record TextEncoding(Charset charset, byte[] lineEnd, byte[] lineReturn, int mark
       return StandardCharsets.UTF_16BE;
     }
     return StandardCharsets.UTF_8;
-  }
-
-  /** UTF-16 and UTF-32 leave it to the mark which byte comes first. */
-  private static boolean isEitherOrder(Charset charset, Mark mark) {
-    return BIG_ENDIAN.containsKey(charset.name()) && mark.charset.name().startsWith(charset.name());
   }
 
   private static Charset named(String name) {

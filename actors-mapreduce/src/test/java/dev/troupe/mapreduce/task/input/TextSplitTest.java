@@ -179,4 +179,12 @@ class TextSplitTest {
     assertThatThrownBy(() -> encoding(new byte[0], Map.of("input.encoding", "IBM037")))
         .hasMessageContaining("ends of lines");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  void aMarkWinsOverTheJobsEncoding(String charset) {
+    byte[] file = "\ufeffone\nna\u00efve".getBytes(Charset.forName(charset));
+    assertThat(lines(file, 5, 3, Map.of("input.encoding", "ISO-8859-1"), strict))
+        .containsExactly("one", "na\u00efve");
+  }
 }
