@@ -106,7 +106,8 @@ class GfsSoak {
       Files.delete(file);
       CompletableFuture<Commands.Outcome> job =
           CompletableFuture.supplyAsync(() -> troupe.run("mr", "wordcount", "/text", "/counted"));
-      // The one master is no worker; its node is killed in the other run.
+      // The coordinator's node is a worker too, but is spared: the job waits while it is down.
+      // MapReduceFaultsTest kills it.
       String master = trio.status(0).at("/services/mapreduce/registry").asText();
       int kills = 0;
       Await.pause(KILLS);

@@ -2,22 +2,24 @@ package dev.troupe.company.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.company.QuickStart;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.ops.Place;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,47 +36,8 @@ class MapReduceFaultsTest {
   private static final String TEXT =
       "Two words\nStra\u00dfe \u00c4PFEL \u00e4pfel two\n\nthe last, without an end";
 
-  private static final String JOB =
-      """
-      import dev.troupe.mapreduce.api.*;
-      import dev.troupe.mapreduce.jobs.Sum;
-      import java.util.ArrayList;
-      import java.util.List;
-
-      public class Misbehaving implements Job, Mapper<Long, String, String, Long> {
-        private long turns;
-
-        @Override
-        public void define(JobBuilder job) {
-          job.mapper(Misbehaving.class).reducer(Sum.class);
-        }
-
-        @Override
-        public void map(Long offset, String line, Context<String, Long> context) {
-          switch (context.parameters().get("how")) {
-            case "throw" -> throw new IllegalStateException("not this line: " + line);
-            case "exit" -> System.exit(0);
-            case "loop" -> {
-              while (turns >= 0) {
-                turns = (turns + 1) % 1000;
-              }
-            }
-            case "print" -> {
-              while (turns >= 0) {
-                System.out.println("again and again and again and again");
-              }
-            }
-            case "eat" -> {
-              List<long[]> eaten = new ArrayList<>();
-              while (turns >= 0) {
-                eaten.add(new long[1 << 17]);
-              }
-            }
-            default -> context.emit(line, 1L);
-          }
-        }
-      }
-      """;
+  private static final String JOBS = "troupe_mapreduce_jobs_running";
+  private static final String ATTEMPTS = "troupe_mapreduce_running";
 
   @TempDir static Path folder;
   private static Trio trio;
@@ -83,11 +46,12 @@ class MapReduceFaultsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    jar = compile("Misbehaving", JOB);
+    jar = UserJobs.compile(folder, "Misbehaving", UserJobs.MISBEHAVING);
     trio =
         new Trio(folder)
             .withAllSystems()
             .with("troupe.mapreduce.task.log-limit = 64 KiB")
+            .with("troupe.gfs.chunk-size = 256 KiB")
             .startAll();
     troupe = new Commands(trio);
     troupe.awaitServices();
@@ -99,32 +63,6 @@ class MapReduceFaultsTest {
     if (trio != null) {
       trio.close();
     }
-  }
-
-  private static Path compile(String name, String source) throws IOException {
-    Path file = Files.writeString(folder.resolve(name + ".java"), source);
-    Path classes = Files.createDirectory(folder.resolve("classes"));
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                null,
-                null,
-                "-proc:none",
-                "-cp",
-                QuickStart.classPath(),
-                "-d",
-                classes.toString(),
-                file.toString());
-    assertThat(status).isZero();
-    Path jar = folder.resolve(name + ".jar");
-    try (OutputStream out = Files.newOutputStream(jar);
-        JarOutputStream packed = new JarOutputStream(out)) {
-      packed.putNextEntry(new JarEntry(name + ".class"));
-      Files.copy(classes.resolve(name + ".class"), packed);
-      packed.closeEntry();
-    }
-    return jar;
   }
 
   /** The counts in an output folder. */
@@ -162,7 +100,11 @@ class MapReduceFaultsTest {
     Files.writeString(texts.resolve("with an end"), TEXT + "\n");
     Files.writeString(texts.resolve("empty"), "");
     troupe.run("gfs", "put", "-r", texts, "/texts").ok();
-    troupe.run("mr", "wordcount", "/texts", "/texts-counted").ok();
+    assertThat(troupe.run("mr", "wordcount", "/texts", "/texts-counted").ok().out())
+        .contains(
+            " 28  map input records",
+            " 9  reduce output records",
+            "the result is in /texts-counted");
     assertThat(result("/texts-counted")).isEqualTo(expected(TEXT, 7));
   }
 
@@ -230,8 +172,7 @@ class MapReduceFaultsTest {
     troupe.run("gfs", "put", "--chunk-size", 256 << 10, file, "/many").ok();
     CompletableFuture<Commands.Outcome> job =
         CompletableFuture.supplyAsync(() -> troupe.run("mr", "wordcount", "/many", "/counted"));
-    String registry = trio.status(0).at("/services/mapreduce/registry").asText();
-    int first = Integer.parseInt(registry.substring(1)) - 1;
+    int first = coordinator();
     int killed = (first + 1) % Trio.NODES;
     int frozen = (first + 2) % Trio.NODES;
     Await.until("it has a task", Trio.LIMIT, () -> running(killed) > 0);
@@ -245,7 +186,166 @@ class MapReduceFaultsTest {
       trio.process(frozen).sigcont();
     }
     assertThat(result("/counted")).isEqualTo(expected(text.toString().strip(), 1));
-    trio.awaitAnswer(killed);
+    troupe.awaitServices();
+  }
+
+  @Test
+  void grepFindsLinesAndTheNodesMeasureTheWork() throws IOException {
+    Map<String, Double> before = metrics();
+    troupe.run("mr", "grep", "-Djob.reducers=1", "^T|end$", "/text", "/found").ok();
+    assertThat(text("/found/part-r-00000"))
+        .isEqualTo("/text\tTwo words\n/text\tthe last, without an end\n");
+    for (String name :
+        List.of(
+            "troupe_gfs_reads_total",
+            "troupe_gfs_read_bytes_total",
+            "troupe_gfs_writes_total",
+            "troupe_gfs_written_bytes_total",
+            "troupe_mapreduce_attempts_total",
+            "troupe_lane_sent_messages_total",
+            "troupe_lane_sent_bytes_total",
+            "troupe_lane_received_messages_total",
+            "troupe_lane_received_bytes_total")) {
+      assertThat(before).containsKey(name);
+      Await.until(name + " rises", Trio.LIMIT, () -> metrics().get(name) > before.get(name));
+    }
+    Map<String, Double> after = metrics();
+    assertThat(
+            List.of(
+                "troupe_gfs_replicas",
+                "troupe_gfs_used_bytes",
+                "troupe_gfs_free_bytes",
+                "troupe_mapreduce_slots",
+                "troupe_lane_connections"))
+        .allSatisfy(name -> assertThat(after.get(name)).as(name).isPositive());
+    assertThat(after)
+        .containsEntry("troupe_gfs_replicas_damaged", 0.0)
+        .containsEntry("troupe_mapreduce_jobs_waiting", 0.0)
+        .containsKeys(
+            "troupe_gfs_leases",
+            "troupe_gfs_buffered_bytes",
+            "troupe_mapreduce_failures_total",
+            "troupe_lane_dropped_messages_total",
+            "troupe_lane_waiting_bytes");
+  }
+
+  @Test
+  void sortedFilesFollowEachOther() throws IOException {
+    troupe.run("mr", "sort", "-Djob.reducers=2", "/text", "/sorted").ok();
+    List<String> parts = List.of(text("/sorted/part-r-00000"), text("/sorted/part-r-00001"));
+    assertThat(parts).doesNotContain("");
+    assertThat(String.join("", parts).lines()).isEqualTo(TEXT.lines().sorted().toList());
+  }
+
+  @Test
+  void aJobInTheBackgroundIsListedAndKilled() throws IOException {
+    String job = inBackground(jar, "Misbehaving", "how=loop", "/text", "/killed");
+    Await.until("a task runs", Trio.LIMIT, () -> status(job).at("/map/running").asInt() > 0);
+    Await.until(
+        "the metrics show it",
+        Trio.LIMIT,
+        () -> metrics().get(JOBS) == 1 && metrics().get(ATTEMPTS) > 0);
+    assertThat(troupe.run("mr", "list").ok().out()).containsPattern(job + " +mapping .* /killed");
+    assertThat(troupe.run("mr", "kill", job).ok().out()).contains(job, "is failed");
+    assertThat(troupe.run("mr", "list", "--json").ok().json().path("jobs"))
+        .filteredOn(one -> one.path("job").asText().equals(job))
+        .extracting(one -> one.path("phase").asText())
+        .containsExactly("failed");
+    Await.until(
+        "nothing runs", Trio.LIMIT, () -> metrics().get(JOBS) == 0 && metrics().get(ATTEMPTS) == 0);
+    troupe.run("gfs", "stat", "/killed").refused("there is no /killed");
+    troupe.run("mr", "status", "unheard-of").refused("unheard-of");
+  }
+
+  @Test
+  void appendedRecordsCountOnceThoughTheCoordinatorsNodeIsKilled() throws IOException {
+    SortedMap<String, Long> expected = appendRecords("/log", 520);
+    long chunks =
+        troupe.run("gfs", "locations", "--json", "/log").ok().json().at("/files/0/chunks").size();
+    assertThat(chunks).isGreaterThan(2);
+    expected.put("chunks", chunks);
+    Path gate = folder.resolve("gate");
+    Path gated = UserJobs.compile(folder, "Gated", UserJobs.GATED);
+    String job = inBackground(gated, "Gated", "gate=" + gate, "/log", "/log-counted");
+    Await.until("a map task is done", Trio.LIMIT, () -> status(job).at("/map/done").asInt() > 0);
+    assertThat(status(job).path("phase").asText()).isEqualTo("mapping");
+    int coordinator = coordinator();
+    trio.process(coordinator).kill9();
+    Files.createFile(gate);
+    trio.start(coordinator);
+    troupe.awaitServices();
+    Await.until("the job ends", Trio.LIMIT, () -> status(job).hasNonNull("ended"));
+    assertThat(troupe.run("mr", "status", job).ok().out())
+        .contains("is done", " 520  map input records");
+    assertThat(result("/log-counted")).isEqualTo(expected);
+  }
+
+  /** Appends records of 1,000 bytes, all different, and returns their counts. */
+  private static SortedMap<String, Long> appendRecords(String path, int count) throws IOException {
+    SortedMap<String, Long> counts = new TreeMap<>();
+    StringBuilder lines = new StringBuilder();
+    for (int i = 1; i <= count; i++) {
+      String record = i == count ? "last" : "record " + i;
+      lines.append("%-999s\n".formatted(record));
+      counts.put(record, 1L);
+    }
+    Path file = Files.writeString(folder.resolve("records"), lines);
+    troupe.run("gfs", "append", "--lines", file, path).ok();
+    return counts;
+  }
+
+  /** Starts a job and returns its id. */
+  private static String inBackground(
+      Path classes, String job, String parameter, String in, String out) throws IOException {
+    Object[] words = {
+      "mr",
+      "run",
+      "--background",
+      "--json",
+      "--jar",
+      classes,
+      "--job",
+      job,
+      "-D",
+      parameter,
+      in,
+      out
+    };
+    return troupe.run(words).ok().json().path("job").asText();
+  }
+
+  private static JsonNode status(String job) throws IOException {
+    return troupe.run("mr", "status", "--json", job).ok().json();
+  }
+
+  private static String text(String path) throws IOException {
+    Path here = folder.resolve("text" + path.replace('/', '-'));
+    troupe.run("gfs", "get", path, here).ok();
+    return Files.readString(here);
+  }
+
+  /** The metrics without labels, each summed over the nodes. */
+  private static Map<String, Double> metrics() throws IOException {
+    Map<String, Double> sums = new TreeMap<>();
+    for (int node : Trio.ALL) {
+      int port = Place.of(folder, trio.basePort(), node + 1).http();
+      URLConnection page =
+          URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openConnection();
+      page.setReadTimeout((int) Trio.LIMIT.toMillis());
+      try (InputStream in = page.getInputStream()) {
+        new String(in.readAllBytes(), StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> line.matches("troupe_\\w+ .*"))
+            .map(line -> line.split(" "))
+            .forEach(pair -> sums.merge(pair[0], Double.valueOf(pair[1]), Double::sum));
+      }
+    }
+    return sums;
+  }
+
+  private static int coordinator() {
+    String registry = trio.status(0).at("/services/mapreduce/registry").asText();
+    return Integer.parseInt(registry.substring(1)) - 1;
   }
 
   private static int running(int node) {
