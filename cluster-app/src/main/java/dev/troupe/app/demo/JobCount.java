@@ -71,11 +71,7 @@ final class JobCount {
                   Optional.empty(),
                   List.of(INPUT),
                   OUTPUT,
-                  Map.of(
-                      "job.reducers",
-                      Integer.toString(REDUCERS),
-                      "input.encoding",
-                      text.charset().name()));
+                  Map.of("job.reducers", Integer.toString(REDUCERS), "input.encoding", "UTF-8"));
       screen.line(
           "Counting its words: %s, with %d map and %d reduce tasks on %d nodes."
               .formatted(job.job(), job.maps().total(), REDUCERS, cluster.file().nodes()));
@@ -148,9 +144,7 @@ final class JobCount {
     if (job.phase() != JobPhase.DONE) {
       throw new CommandFailure(ExitCode.FAILED, job.job() + " has failed: " + job.error());
     }
-    screen.line(
-        "Counted in %.1f s; what the killed nodes had mapped was mapped again."
-            .formatted((System.nanoTime() - began) / 1e9));
+    screen.line("Counted in %.1f s.".formatted((System.nanoTime() - began) / 1e9));
     if (!mapKilled || !reduceKilled) {
       throw new CommandFailure(
           ExitCode.FAILED, "the job was done before both nodes were killed: try more --megabytes");

@@ -2,7 +2,6 @@ package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -12,6 +11,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,14 +25,21 @@ import java.util.stream.Stream;
  * Real text, as bytes and as words.
  *
  * @param files how many files it comes from
- * @param bytes of all files, each of which ends with a line's end
- * @param charset UTF-8 if all of it is; else ISO 8859-1, in which any file is some text
+ * @param bytes of all files in UTF-8, each of which ends with a line's end
  * @param words all words in order, in small letters
  */
-record WordText(int files, byte[] bytes, Charset charset, List<String> words) {
+record WordText(int files, byte[] bytes, List<String> words) {
 
   /** Longer runs of letters are data, not words. */
   private static final Pattern WORD = Pattern.compile("\\p{L}{1,40}");
+
+  private static final String MARK = "\ufeff";
+
+  /** The mark of UTF-32LE begins with that of UTF-16LE, and so stands before it. */
+  private static final List<Charset> MARKED =
+      Stream.of("UTF-8", "UTF-32BE", "UTF-32LE", "UTF-16BE", "UTF-16LE")
+          .map(Charset::forName)
+          .toList();
 
   /** The licence texts that every JDK carries. */
   static WordText ofJdk() {
@@ -48,28 +55,44 @@ record WordText(int files, byte[] bytes, Charset charset, List<String> words) {
   }
 
   static WordText ofFiles(List<Path> files) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    StringBuilder all = new StringBuilder();
     for (Path file : files) {
       try {
-        byte[] bytes = Files.readAllBytes(file);
-        all.writeBytes(bytes);
-        if (bytes.length > 0 && bytes[bytes.length - 1] != '\n') {
-          all.write('\n');
+        String text = decode(Files.readAllBytes(file));
+        all.append(text);
+        if (!text.isEmpty() && !text.endsWith("\n")) {
+          all.append('\n');
         }
       } catch (IOException e) {
         throw CommandFailure.usage("cannot read " + file + ": " + e.getMessage());
       }
     }
-    byte[] bytes = all.toByteArray();
-    Charset charset = charsetOf(bytes);
-    List<String> words = words(new String(bytes, charset));
+    String text = all.toString();
+    List<String> words = words(text);
     if (words.isEmpty()) {
       throw CommandFailure.usage("there is no word in " + files);
     }
-    return new WordText(files.size(), bytes, charset, words);
+    return new WordText(files.size(), text.getBytes(StandardCharsets.UTF_8), words);
   }
 
-  private static Charset charsetOf(byte[] bytes) {
+  private static String decode(byte[] bytes) {
+    for (Charset charset : MARKED) {
+      byte[] mark = MARK.getBytes(charset);
+      if (Arrays.equals(bytes, 0, Math.min(bytes.length, mark.length), mark, 0, mark.length)) {
+        return new String(bytes, mark.length, bytes.length - mark.length, charset);
+      }
+    }
+    return new String(bytes, unmarked(bytes));
+  }
+
+  /** UTF-16 by its zeros, as a job knows it; else UTF-8; else ISO 8859-1, which takes any bytes. */
+  private static Charset unmarked(byte[] bytes) {
+    if (bytes.length >= 4 && bytes[0] != 0 && bytes[1] == 0 && bytes[2] != 0 && bytes[3] == 0) {
+      return StandardCharsets.UTF_16LE;
+    }
+    if (bytes.length >= 4 && bytes[0] == 0 && bytes[1] != 0 && bytes[2] == 0 && bytes[3] != 0) {
+      return StandardCharsets.UTF_16BE;
+    }
     try {
       StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
       return StandardCharsets.UTF_8;

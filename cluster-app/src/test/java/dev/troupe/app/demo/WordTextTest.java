@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.app.CommandFailure;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,5 +47,21 @@ class WordTextTest {
     assertThatThrownBy(() -> WordText.ofFiles(List.of(numbers)))
         .isInstanceOf(CommandFailure.class)
         .hasMessageContaining("numbers");
+  }
+
+  @Test
+  void eachFileIsReadInItsOwnEncoding() throws Exception {
+    String line = "Stra\u00dfe two";
+    List<Path> files = new ArrayList<>();
+    for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
+      files.add(
+          Files.write(folder.resolve("marked " + charset), ("\ufeff" + line).getBytes(charset)));
+    }
+    for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "ISO-8859-1")) {
+      files.add(Files.write(folder.resolve(charset), line.getBytes(charset)));
+    }
+    WordText text = WordText.ofFiles(files);
+    assertThat(text.count(1)).isEqualTo(Map.of("stra\u00dfe", 9L, "two", 9L));
+    assertThat(text.bytes()).asString(StandardCharsets.UTF_8).isEqualTo((line + "\n").repeat(9));
   }
 }
