@@ -106,6 +106,18 @@ public final class RaftSimulation implements Simulation<RunReport> {
     }
   }
 
+  // This method and the next are declared here because compiled callers link to the return type.
+  @Override
+  public RunReport runAndShrink(long seed, int maxRuns, Duration maxTime, Runnable onPlay)
+      throws Exception {
+    return Simulation.super.runAndShrink(seed, maxRuns, maxTime, onPlay);
+  }
+
+  @Override
+  public RunReport runOnly(long seed, String keep) throws Exception {
+    return Simulation.super.runOnly(seed, keep);
+  }
+
   /**
    * Looks whether {@link #runOnly} can read it.
    *

@@ -20,10 +20,10 @@ public enum CallFailure {
   QUERY_FAILED(true),
   /** Executed at an earlier submission, but its reply is no longer kept. */
   REPLY_FORGOTTEN(false),
-  /** This node has left the group, and serves nobody; certainly not executed. */
-  REMOVED(true),
   /** Proposed and not answered in time: it may be executed, once, now, later or never. */
-  UNKNOWN_OUTCOME(false);
+  UNKNOWN_OUTCOME(false),
+  /** This node has left the group, and serves nobody; certainly not executed. */
+  REMOVED(true);
 
   private final boolean certainlyNotExecuted;
 

@@ -1,7 +1,7 @@
 package dev.troupe.bench.cli;
 
 import dev.troupe.bench.drive.DiskProbe;
-import dev.troupe.bench.launch.MissingProgramException;
+import dev.troupe.bench.redis.MissingProgramException;
 import dev.troupe.bench.redis.RedisBench;
 import dev.troupe.bench.redis.RedisBenchmark;
 import dev.troupe.bench.redis.RedisPlan;

@@ -1,5 +1,6 @@
 package dev.troupe.bench.launch;
 
+import dev.troupe.bench.redis.MissingProgramException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.troupe.bench.redis;
 
-import dev.troupe.bench.launch.MissingProgramException;
 import dev.troupe.bench.launch.Program;
 import java.io.IOException;
 import java.nio.file.Path;

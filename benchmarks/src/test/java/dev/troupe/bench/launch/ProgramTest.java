@@ -3,6 +3,7 @@ package dev.troupe.bench.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.bench.redis.MissingProgramException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -46,7 +46,8 @@ public final class Demo {
   /**
    * @param cluster whose nodes are not up yet; the caller stops them
    * @param files to count; those of the JDK if there is none
-   * @param bytes at least so many go into GFS; the text is written again and again until then
+   * @param bytes at least so many go into GFS; the text is written again and again until then. With
+   *     0, no MapReduce job runs
    * @param increments at least so many go to the store, likewise
    * @param seed for what is left to chance
    */
@@ -65,18 +66,33 @@ public final class Demo {
     return new Demo(cluster, text, copies, rounds, seed, screen);
   }
 
+  /** The count in the replicated store alone. */
+  public static Demo of(
+      LocalCluster cluster,
+      List<Path> files,
+      int increments,
+      long seed,
+      PrintWriter out,
+      boolean terminal) {
+    return of(cluster, files, 0, increments, seed, out, terminal);
+  }
+
   /** Runs it; {@link ExitCode#OK} if every count is exact. */
   public int run() {
     long began = System.nanoTime();
     startNodes();
-    screen.line("");
-    screen.line("MapReduce over GFS");
-    int verdict = compareFiles(new JobCount(cluster, text, copies, screen).run());
+    int verdict = copies == 0 ? ExitCode.OK : countByJob();
     screen.line("");
     screen.line("The replicated store");
     verdict = Math.max(verdict, countInStore());
     screen.line("(%.0f s in all.)".formatted((System.nanoTime() - began) / 1e9));
     return verdict;
+  }
+
+  private int countByJob() {
+    screen.line("");
+    screen.line("MapReduce over GFS");
+    return compareFiles(new JobCount(cluster, text, copies, screen).run());
   }
 
   private int countInStore() {

@@ -66,6 +66,11 @@ public final class NodeMetrics implements AutoCloseable {
     return registry.scrape(CONTENT_TYPE);
   }
 
+  /** The present values, without the readiness of services. */
+  public String text(List<RaftStatus> groups) {
+    return text(groups, Map.of());
+  }
+
   /** Measures no more; harmless a second time. */
   @Override
   public void close() {

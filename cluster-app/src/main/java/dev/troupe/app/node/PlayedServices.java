@@ -36,8 +36,11 @@ final class PlayedServices implements NodeServices {
   }
 
   /** Starts those of the given ones that the node has as roles, in their order. */
-  static PlayedServices start(
-      ActorSystem<?> system, NodeSettings settings, List<NodeService> services) throws Exception {
+  static PlayedServices start(ActorSystem<?> system, NodeSettings given, List<NodeService> services)
+      throws Exception {
+    // A program with an ActorSystem of its own has no NodeRuntime to choose the port.
+    NodeSettings settings =
+        ChosenPort.in(given, system.settings().config().getInt("troupe.raft.lane.port"));
     TroupeJournal.get(system); // a damaged one is said before anything is served
     PlayedServices played = new PlayedServices(system, openLane(system, settings));
     try {

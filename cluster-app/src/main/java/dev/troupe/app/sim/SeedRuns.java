@@ -2,6 +2,7 @@ package dev.troupe.app.sim;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
+import dev.troupe.raft.RaftSimulation;
 import dev.troupe.testkit.sim.Coverage;
 import dev.troupe.testkit.sim.SimReport;
 import dev.troupe.testkit.sim.Simulation;
@@ -35,6 +36,13 @@ public final class SeedRuns<C extends Coverage<C>> {
     this.simulation = simulation;
     this.seeds = seeds;
     this.screen = screen;
+  }
+
+  /** Plays runs of a Raft group. */
+  @SuppressWarnings(
+      "unchecked") // All reports come from this simulation, and none leaves the class.
+  public SeedRuns(RaftSimulation simulation, SeedRange seeds, Screen screen) {
+    this((Simulation<? extends SimReport<C>>) (Simulation<?>) simulation, seeds, screen);
   }
 
   /**

@@ -1,4 +1,4 @@
-package dev.troupe.bench.launch;
+package dev.troupe.bench.redis;
 
 import java.io.IOException;
 
@@ -7,7 +7,8 @@ public final class MissingProgramException extends IOException {
 
   private static final long serialVersionUID = 1;
 
-  MissingProgramException(String message) {
+  /** With a message that names the program. */
+  public MissingProgramException(String message) {
     super(message);
   }
 }
