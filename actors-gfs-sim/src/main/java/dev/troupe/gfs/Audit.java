@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
@@ -35,21 +34,17 @@ final class Audit {
 
   private final GfsWorld world;
   private final SimNode node;
-  private final ReplicaDamage damage;
-
-  /** Files with a chunk that is {@link ReplicaDamage#isBeyondHelp beyond help}. */
-  private final Set<String> lost = new TreeSet<>();
 
   /**
    * @param node of a user who has nothing else to do
    */
-  Audit(GfsWorld world, SimNode node, ReplicaDamage damage) {
+  Audit(GfsWorld world, SimNode node) {
     this.world = world;
     this.node = node;
-    this.damage = damage;
   }
 
-  private <T> T ask(Function<User, CompletionStage<T>> question) {
+  /** Waits for the answer to a call, which must succeed. */
+  <T> T ask(Function<User, CompletionStage<T>> question) {
     AtomicReference<CompletionStage<T>> asked = new AtomicReference<>();
     GfsWorld.on(node, user -> asked.set(question.apply(user)));
     world.sim.runUntil("an answer of the file system", () -> isDone(asked.get()), LIMIT);
@@ -89,22 +84,11 @@ final class Audit {
     }
   }
 
-  /** How many files are lost by a mishap that the file system does not prevent. */
-  int lost() {
-    return lost.size();
-  }
-
   private List<String> wrong() {
     Map<Long, ChunkPlace> chunks = new TreeMap<>();
-    Set<Long> beyondHelp = new TreeSet<>();
     List<String> wrong = new ArrayList<>();
     for (FileStatus file : below("/")) {
       for (ChunkPlace place : places(file)) {
-        if (damage.isBeyondHelp(place)) {
-          beyondHelp.add(place.handle());
-          lost.add(file.path());
-          continue;
-        }
         chunks.put(place.handle(), place);
         // One that nobody has written to yet gets its replicas when somebody does.
         if (place.version() > 0 && place.replicas().size() != file.replication()) {
@@ -116,7 +100,7 @@ final class Audit {
     for (String server : world.servers()) {
       for (Long handle : FoundReplica.handles(world.sim.node(server).files())) {
         boolean needed = chunks.containsKey(handle) && isAt(chunks.get(handle), server);
-        if (!needed && !beyondHelp.contains(handle)) {
+        if (!needed) {
           wrong.add("garbage on " + server + ": " + handle);
         }
       }
@@ -212,9 +196,6 @@ final class Audit {
   }
 
   private void mustBePossible(Doubt doubt) {
-    if (doubt.possible().get(0).keySet().stream().anyMatch(lost::contains)) {
-      return;
-    }
     Map<String, byte[]> found = new TreeMap<>();
     new TreeSet<>(doubt.possible().get(0).keySet()).forEach(path -> found.put(path, content(path)));
     boolean possible =
@@ -258,17 +239,12 @@ final class Audit {
 
   /** Reads what all users wanted to put there. */
   void read(Claims claims) {
-    claims.paths().stream()
-        .filter(path -> !lost.contains(path))
-        .forEach(path -> claims.judge(path, content(path)));
+    claims.paths().forEach(path -> claims.judge(path, content(path)));
   }
 
   /** Reads all files of records. */
   void read(SharedRecords records) {
     for (String path : records.paths()) {
-      if (lost.contains(path)) {
-        continue;
-      }
       int least = records.acknowledged(path);
       List<String> found =
           ask(

@@ -27,9 +27,6 @@ public final class GfsSimulation implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. */
   public static final Duration FAULTS = Duration.ofSeconds(10);
 
-  /** What is counted where damage that nobody had noticed was all that was left of a chunk. */
-  static final String LOST = "files beyond help";
-
   private static final Duration QUIET = Duration.ofSeconds(3);
   private static final Duration PACE = Duration.ofMillis(100);
 
@@ -74,14 +71,15 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       }
       ReplicaDamage damage = new ReplicaDamage(world);
       trouble(sim, damage);
+      sim.schedule(QUIET.dividedBy(2), damage::shortenLogs);
       quiet(sim, users);
-      Audit audit = new Audit(world, sim.node("auditor"), damage);
+      Audit audit = new Audit(world, sim.node("auditor"));
       audit.startAllAgain();
       audit.awaitReplicas();
       users.forEach(user -> audit.read(user.files()));
       audit.read(claims);
       audit.read(records);
-      return report(world, users, damage, audit.lost());
+      return report(world, users, damage);
     }
   }
 
@@ -105,13 +103,12 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     users.forEach(user -> user.mustHaveBeenServed(healed));
   }
 
-  private static CountedReport report(
-      GfsWorld world, List<SimUser> users, ReplicaDamage damage, int lost) {
+  private static CountedReport report(GfsWorld world, List<SimUser> users, ReplicaDamage damage) {
     return CountedReport.of(
         world.sim,
         users.stream().mapToInt(SimUser::calls).sum(),
         users.stream().mapToInt(SimUser::answered).sum(),
         group -> group.startsWith("user"),
-        world.watch.exercised().plus(damage.exercised()).with(LOST, lost));
+        world.watch.exercised().plus(damage.exercised()));
   }
 }

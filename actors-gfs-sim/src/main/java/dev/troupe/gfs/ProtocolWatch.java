@@ -1,7 +1,6 @@
 package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Apply;
-import dev.troupe.gfs.GfsMessage.GrantLease;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
 import dev.troupe.gfs.GfsMessage.Push;
 import dev.troupe.gfs.GfsMessage.Refused;
@@ -36,6 +35,8 @@ final class ProtocolWatch {
 
   private record ChunkVersion(long handle, long version) {}
 
+  private record Holder(String server, long handle) {}
+
   private record Order(String server, long id) {}
 
   private final Sim sim;
@@ -44,7 +45,7 @@ final class ProtocolWatch {
   private final Map<ChunkVersion, String> primaries = new HashMap<>();
   private final Map<Long, TreeMap<Long, byte[]>> acknowledged = new TreeMap<>();
   private final Map<Order, ReplicaOrder> orders = new HashMap<>();
-  private final Set<ChunkVersion> leased = new HashSet<>();
+  private final Map<Holder, Long> shortenedIn = new HashMap<>();
   private final Set<Object> counted = new HashSet<>();
   private final Map<String, Long> counts = new HashMap<>();
 
@@ -88,6 +89,7 @@ final class ProtocolWatch {
       if (replica != null
           && replica.version() >= write.version()
           && replica.intact()
+          && write.version() > shortenedIn.getOrDefault(new Holder(node.name(), write.handle()), 0L)
           && !replica.holds(offset, bytes)) {
         sim.found(
             Rule.ON_ALL_REPLICAS,
@@ -133,16 +135,15 @@ final class ProtocolWatch {
     return acknowledged.getOrDefault(handle, new TreeMap<>());
   }
 
-  /** Whether the version got a primary. */
-  boolean isLeased(long handle, long version) {
-    return leased.contains(new ChunkVersion(handle, version));
+  /**
+   * A replica has lost what it had confirmed in this version; acknowledgements may still follow.
+   */
+  void shortened(String server, long handle, long version) {
+    shortenedIn.put(new Holder(server, handle), version);
   }
 
   private void done(String server, ReplicaDone done) {
     ReplicaOrder order = orders.remove(new Order(server, done.id()));
-    if (order instanceof GrantLease && done.refusal() == null) {
-      leased.add(new ChunkVersion(done.handle(), done.version()));
-    }
     if (order != null && done.refusal() == null) {
       count(order.getClass().getSimpleName(), done);
     } else if (order != null) {
@@ -180,6 +181,7 @@ final class ProtocolWatch {
         .with("replicas made", counted("CreateReplica"))
         .with("versions taken", counted("TakeVersion"))
         .with("replicas cut", counted("CutReplica"))
+        .with("verified", counted("VerifyReplica"))
         .with("copied", counted("CopyReplica"))
         .with("lost by primaries", counted("replicas lost"))
         .with("found damaged", counted("damaged replicas read"))

@@ -7,9 +7,7 @@ import dev.troupe.testkit.sim.SimNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -19,7 +17,7 @@ import java.util.random.RandomGenerator;
 final class ReplicaDamage {
 
   private final GfsWorld world;
-  private final Set<Long> hit = new HashSet<>();
+  private long shortened;
   private long damaged;
   private long lostDisks;
   private long slowDisks;
@@ -83,7 +81,6 @@ final class ReplicaDamage {
       return;
     }
     damaged++;
-    hit.add(handle);
     int kind = random.nextInt(5);
     String where = " of " + data + " on " + victim.name();
     if (kind == 0) {
@@ -126,22 +123,29 @@ final class ReplicaDamage {
   }
 
   /**
-   * Whether a chunk is lost by a mishap that the file system does not prevent: the one chunkserver
-   * that was there had damage which nobody had noticed, and got the lease.
+   * The logs of one chunkserver lose their last records while it is down. Only another replica can
+   * tell that from a crash, so this is for a time when the other chunkservers answer.
    */
-  boolean isBeyondHelp(ChunkPlace place) {
-    return hit.contains(place.handle())
-        && world.watch.isLeased(place.handle(), place.version())
-        && world.servers().stream()
-            .map(server -> FoundReplica.of(world.sim.node(server).files(), place.handle()))
-            .noneMatch(
-                replica ->
-                    replica != null && replica.intact() && replica.version() >= place.version());
+  void shortenLogs() {
+    RandomGenerator random = world.sim.random();
+    SimNode victim = world.sim.node(any(world.servers(), random));
+    victim.crash();
+    for (long handle : FoundReplica.handles(victim.files())) {
+      if (isElsewhere(victim, handle)) {
+        world.sim.trace("LOST: the end of " + FoundReplica.log(handle) + " on " + victim.name());
+        shortened++;
+        long version = FoundReplica.of(victim.files(), handle).version();
+        world.watch.shortened(victim.name(), handle, version);
+        FoundReplica.shortenLog(victim.files(), handle, random.nextInt(1, 4));
+      }
+    }
+    victim.restart();
   }
 
   Counts exercised() {
     return Counts.NONE
         .with("files damaged", damaged)
+        .with("logs shortened", shortened)
         .with("disks lost", lostDisks)
         .with("slow disks", slowDisks);
   }

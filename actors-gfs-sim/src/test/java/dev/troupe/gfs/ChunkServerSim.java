@@ -14,9 +14,13 @@ import dev.troupe.testkit.sim.SimSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -44,13 +48,17 @@ final class ChunkServerSim implements AutoCloseable {
   /** What answers to heartbeats say is to be deleted. */
   List<ReplicaReport> garbage = List.of();
 
+  /** Chunkservers that have answered {@link #drain}. */
+  final List<String> drained = new ArrayList<>();
+
+  private final Map<String, ActorRef<Done>> drainers = new TreeMap<>();
   private long ids;
 
   ChunkServerSim(long seed, String... servers) {
     SimSettings settings = SimSettings.defaults().withNodeConfig("troupe.gfs.heartbeat = 1s");
     sim = Sim.seeded(seed, settings);
     for (String server : servers) {
-      sim.node(server, ChunkServerSim::chunkServer);
+      sim.node(server, this::chunkServer);
     }
     sim.node(TEST, this::test);
     for (String server : servers) {
@@ -62,22 +70,35 @@ final class ChunkServerSim implements AutoCloseable {
     return SimulatedNetwork.address(node, GfsActors.CHUNK_SERVER);
   }
 
-  private static Behavior<ChunkServer.Command> chunkServer(SimNodeContext world) {
+  private Behavior<ChunkServer.Command> chunkServer(SimNodeContext world) {
     SimulatedNetwork net = new SimulatedNetwork(world);
     return Behaviors.setup(
-        context ->
-            ChunkServer.create(
-                ChunkServerSettings.of(ConfigFactory.load()),
-                net,
-                net,
-                world.random(),
-                new SimulatedFolder(world.files(), DISK_BYTES),
-                context
-                    .getSystem()
-                    .dispatchers()
-                    .lookup(
-                        DispatcherSelector.fromConfig("troupe.gfs.chunkserver.disk-dispatcher")),
-                status -> {}));
+        context -> {
+          drainers.put(world.nodeName(), context.spawn(drainer(world.nodeName()), "drainer"));
+          return ChunkServer.create(
+              ChunkServerSettings.of(ConfigFactory.load()),
+              net,
+              net,
+              world.random(),
+              new SimulatedFolder(world.files(), DISK_BYTES),
+              context
+                  .getSystem()
+                  .dispatchers()
+                  .lookup(DispatcherSelector.fromConfig("troupe.gfs.chunkserver.disk-dispatcher")),
+              status -> {});
+        });
+  }
+
+  private Behavior<Done> drainer(String server) {
+    return Behaviors.receiveMessage(
+        done -> {
+          drained.add(server);
+          return Behaviors.same();
+        });
+  }
+
+  void drain(String server) {
+    sim.node(server).tell(new ChunkServer.Drain(drainers.get(server)));
   }
 
   private Behavior<Letter> test(SimNodeContext world) {

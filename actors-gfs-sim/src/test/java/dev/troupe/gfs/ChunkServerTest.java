@@ -269,6 +269,29 @@ class ChunkServerTest {
   }
 
   @Test
+  void aDrainingServerFinishesItsWritesAndTakesNothingNew() {
+    DataId first = world.push(bytes(10), ALL);
+    DataId second = world.push(bytes(20), ALL);
+    world.sim.node("n3").pause();
+    long id = world.nextId();
+    world.tell("n1", new GfsMessage.Write(world.client, id, HANDLE, 1, first, 0));
+    world.sim.runFor(Duration.ofMillis(200));
+
+    world.drain("n1");
+
+    assertThat(world.await(Heartbeat.class, Heartbeat::draining).server().node()).isEqualTo("n1");
+    world.sim.runFor(Duration.ofSeconds(1));
+    assertThat(world.drained).isEmpty();
+    world.sim.node("n3").resume();
+    assertThat(world.answer(id)).isInstanceOf(Written.class);
+    world.sim.runUntil("drained", () -> world.drained.contains("n1"), Duration.ofSeconds(1));
+    assertRefused(world.write("n1", 1, second, 10), Refusal.STALE);
+    var create = new GfsMessage.CreateReplica(world.master, world.nextId(), HANDLE + 1, 1);
+    assertThat(world.order("n1", create).refusal()).isEqualTo(Refusal.NO_ROOM);
+    assertOnAll(bytes(10), 0);
+  }
+
+  @Test
   void garbageIsDeleted_4_4() {
     append(bytes(1_000));
     SimFiles files = world.sim.node("n2").files();

@@ -45,9 +45,6 @@ class GfsSimulationTest {
     assumeTrue(seeds().count() >= SEEDS, "a few seeds alone need not reach everything");
     assertThat(EXERCISED).as("runs without a failure").hasSizeGreaterThanOrEqualTo(SEEDS);
     Counts all = EXERCISED.stream().reduce(Counts.NONE, Counts::plus);
-    assertThat(all.byName())
-        .allSatisfy(
-            (what, count) ->
-                assertThat(count > 0 || what.equals(GfsSimulation.LOST)).as(what).isTrue());
+    assertThat(all.byName()).allSatisfy((what, count) -> assertThat(count).as(what).isPositive());
   }
 }

@@ -2,7 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.testkit.mutant.Probe;
 
-/** Looks for one mistake, seed by seed. */
+/** Looks for one mistake: scripted cases first, then the simulation seed by seed. */
 final class MutantProbe {
 
   private MutantProbe() {}
@@ -13,6 +13,7 @@ final class MutantProbe {
    * @param args how many seeds to play
    */
   public static void main(String[] args) {
+    Probe.tests("dev.troupe.gfs", "(?!.*(RareCases|DamagedReplica)Test).*");
     GfsSimulation simulation = new GfsSimulation("./troupe sim gfs --seed {seed}");
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim gfs", seed, simulation::run);

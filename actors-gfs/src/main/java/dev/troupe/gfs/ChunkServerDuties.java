@@ -85,7 +85,10 @@ final class ChunkServerDuties {
       if (replica.stored() != null && !replica.leaving) {
         all.add(
             new ReplicaReport(
-                replica.handle, replica.stored().version(), replica.stored().length()));
+                replica.handle,
+                replica.stored().version(),
+                replica.stored().length(),
+                replica.isTorn()));
       }
     }
     int parts = Math.max(1, (all.size() + PART - 1) / PART);

@@ -66,6 +66,7 @@ public final class GfsKryo implements KryoModule {
     table.add(345, GfsMessage.MasterAt.class);
     table.add(346, GfsMessage.NodeReachable.class);
     table.add(347, GfsMessage.FindMaster.class);
+    table.add(348, GfsMessage.VerifyReplica.class);
     table.add(360, GfsEvent.Batch.class);
     table.add(361, GfsEvent.FolderMade.class);
     table.add(362, GfsEvent.DraftOpened.class);

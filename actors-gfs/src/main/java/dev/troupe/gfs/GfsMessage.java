@@ -181,8 +181,10 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param bytes fewer than asked for only at the end of the replica
    * @param length of the replica
+   * @param torn whether the replica has data without checksums behind that length, which may have
+   *     been acknowledged
    */
-  record Bytes(long id, byte[] bytes, long length) implements Answer, ToChunkServer {}
+  record Bytes(long id, byte[] bytes, long length, boolean torn) implements Answer, ToChunkServer {}
 
   // ---- The primary and its secondaries (§3.1) ----
 
@@ -307,6 +309,12 @@ public sealed interface GfsMessage extends KryoMessage {
       implements ReplicaOrder {}
 
   /**
+   * Checks all of a replica against its checksums (§5.2); refused as {@code DAMAGED} if it fails.
+   */
+  record VerifyReplica(Address replyTo, long id, long handle, long version)
+      implements ReplicaOrder {}
+
+  /**
    * Copies a replica from another chunkserver, and takes the version when all bytes up to the
    * length are durable here, not before (§4.3).
    *
@@ -350,10 +358,19 @@ public sealed interface GfsMessage extends KryoMessage {
    * How an order went.
    *
    * @param length of the replica
+   * @param torn whether the replica has data without checksums behind that length, which may have
+   *     been acknowledged
    * @param refusal null if it is done; else why not
    */
   record ReplicaDone(
-      String server, long id, long handle, long version, long length, Refusal refusal, String text)
+      String server,
+      long id,
+      long handle,
+      long version,
+      long length,
+      boolean torn,
+      Refusal refusal,
+      String text)
       implements ToMaster {}
 
   /**

@@ -7,6 +7,7 @@ import dev.troupe.gfs.GfsMessage.GrantLease;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
+import dev.troupe.gfs.GfsMessage.VerifyReplica;
 import dev.troupe.gfs.NewVersion.Member;
 import dev.troupe.gfs.NewVersion.Open;
 import dev.troupe.gfs.NewVersion.Step;
@@ -137,12 +138,16 @@ final class MasterChunks {
     if (asked == null || isGone(turn, next)) {
       return;
     }
-    if (done.refusal() != null || done.length() < leastLength(turn, next)) {
+    if (done.refusal() != null) {
       without(turn, next, Set.of(atFault(asked.order, done)));
       return;
     }
+    if (done.length() < leastLength(turn, next)) {
+      leaveBehind(turn, next, Set.of(done.server()));
+      return;
+    }
     if (next.step != Step.GRANT) {
-      next.members.put(done.server(), new Member(asked.server, done.length()));
+      next.members.put(done.server(), new Member(asked.server, done.length(), done.torn()));
     }
     if (next.open().isEmpty()) {
       goOn(turn, next, asked);
@@ -177,14 +182,25 @@ final class MasterChunks {
 
   private void goOn(MasterTurn turn, NewVersion next, Open last) {
     switch (next.step) {
-      case TAKE -> cut(turn, next);
-      case CUT -> copy(turn, next);
-      case COPY -> letGo(turn, next);
+      case TAKE -> agreeOnLength(turn, next);
+      case CUT -> copyOrVerify(turn, next);
+      case COPY, VERIFY -> letGo(turn, next);
       case WAIT -> settle(turn, next);
       case GRANT -> {
         moving.remove(next.handle());
         leases.granted(turn, next, last.server);
       }
+    }
+  }
+
+  private void agreeOnLength(MasterTurn turn, NewVersion next) {
+    boolean known = leastLength(turn, next) > 0;
+    if (!next.tooShort().isEmpty()) {
+      leaveBehind(turn, next, next.tooShort());
+    } else if (!known && servers.withGood(next.chunk).stream().anyMatch(next::needs)) {
+      moving.remove(next.handle()); // Tried again until that holder answers or is missing.
+    } else {
+      cut(turn, next);
     }
   }
 
@@ -199,7 +215,24 @@ final class MasterChunks {
           id -> new CutReplica(self, id, next.handle(), next.version(), length));
     }
     if (next.open().isEmpty()) {
+      copyOrVerify(turn, next);
+    }
+  }
+
+  private void copyOrVerify(MasterTurn turn, NewVersion next) {
+    if (next.chunk.isNew() || !next.joiners.isEmpty()) {
       copy(turn, next);
+      return;
+    }
+    next.step = Step.VERIFY;
+    long nanos = LeaseRules.copyNanos(next.length(), settings.master().copyBytesPerSecond());
+    for (Address server : next.addresses()) {
+      ask(
+          turn,
+          next,
+          server,
+          nanos,
+          id -> new VerifyReplica(self, id, next.handle(), next.version()));
     }
   }
 
@@ -280,15 +313,19 @@ final class MasterChunks {
 
   /** The version cannot be had with these: the next one for the others. */
   private void without(MasterTurn turn, NewVersion next, Set<String> alsoFailed) {
-    Set<String> failed = new TreeSet<>(next.failed);
-    failed.addAll(alsoFailed);
-    List<Address> joiners = new ArrayList<>(next.joiners);
-    joiners.removeIf(server -> failed.contains(server.node()));
-    if (joiners.isEmpty() && !next.forLease) {
+    if (next.forLease || next.joiners.stream().anyMatch(one -> !alsoFailed.contains(one.node()))) {
+      leaveBehind(turn, next, alsoFailed);
+    } else {
       // Nothing is won by it: those that are away now would be stale when they are back.
       moving.remove(next.handle());
-      return;
     }
+  }
+
+  private void leaveBehind(MasterTurn turn, NewVersion next, Set<String> nodes) {
+    Set<String> failed = new TreeSet<>(next.failed);
+    failed.addAll(nodes);
+    List<Address> joiners = new ArrayList<>(next.joiners);
+    joiners.removeIf(server -> failed.contains(server.node()));
     begin(turn, turn.state().chunk(next.handle()), failed, joiners, next.forLease);
   }
 

@@ -86,7 +86,8 @@ final class MasterCopies {
     if (chunk.isNew() || file.isDeleted()) {
       return;
     }
-    int good = servers.withGood(chunk).size();
+    List<MasterServer> holders = servers.withGood(chunk);
+    int good = holders.size();
     if (good < file.replication()) {
       counted++;
     }
@@ -96,9 +97,18 @@ final class MasterCopies {
       if (needs.size() > MOST_NEEDS) {
         needs.pollLast();
       }
+    } else if (!waits && !mayStillCome && canMendTorn(chunk, holders, turn.nanos())) {
+      triedNanos.put(chunk.handle(), turn.nanos());
+      chunks.begin(turn, chunk, List.of(), isInUse(chunk, file, turn.nanos()));
     } else if (!waits && good > file.replication() && !mayStillCome) {
       letGo(turn, chunk, file);
     }
+  }
+
+  /** A new version of all holders shows whether a torn replica has lost anything. */
+  private boolean canMendTorn(MasterChunk chunk, List<MasterServer> holders, long nanos) {
+    return holders.stream().anyMatch(server -> server.replicas.get(chunk.handle()).torn())
+        && holders.stream().noneMatch(server -> servers.isSuspected(server, nanos));
   }
 
   /** Goes on without what is too much: whoever was missing is back, or has joined unexpectedly. */

@@ -269,7 +269,7 @@ final class MasterDesk {
       return;
     }
     if (done.refusal() == null) {
-      server.keep(new ReplicaReport(done.handle(), done.version(), done.length()));
+      server.keep(new ReplicaReport(done.handle(), done.version(), done.length(), done.torn()));
     } else if (done.refusal() == Refusal.NOT_FOUND) {
       server.replicas.remove(done.handle());
     }

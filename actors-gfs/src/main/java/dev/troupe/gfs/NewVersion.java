@@ -5,8 +5,10 @@ import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.net.Address;
 import java.util.Collection;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A chunk on its way to a new version: before each lease (§3.1), and whenever its set of replicas
@@ -23,7 +25,10 @@ import java.util.TreeMap;
  *       later, when nobody counts on it any more. The next version is raised for the others. So
  *       every replica that ever has a version was waited for as its member.
  *   <li>Members may differ by bytes at their end that were not acknowledged. All are cut to the
- *       shortest, which has whatever was acknowledged. Joiners copy these bytes, and take the
+ *       shortest, which has whatever was acknowledged. A torn replica may have lost acknowledged
+ *       bytes, so no other is cut to its length: where it is shorter, it is left behind.
+ *   <li>Replicas that are left behind may be the only good ones, so members verify their checksums
+ *       first. Where there are joiners, their reads do that: they copy these bytes, and take the
  *       version only when they have them.
  *   <li>Only then the version is <b>settled</b> in the operation log, and only a settled version
  *       gets a primary. So a replica has all acknowledged bytes if and only if it has the settled
@@ -43,6 +48,8 @@ final class NewVersion {
     CUT,
     /** Joiners copy. */
     COPY,
+    /** Without joiners, members check their checksums. */
+    VERIFY,
     /** Who is left behind may still be read from; see {@link MasterChunks}. */
     WAIT,
     /** The primary gets its lease. */
@@ -50,7 +57,7 @@ final class NewVersion {
   }
 
   /** A replica that has taken the version, and how long it is. */
-  record Member(Address server, long length) {}
+  record Member(Address server, long length, boolean torn) {}
 
   /** An order that is not answered yet. */
   static final class Open {
@@ -106,9 +113,35 @@ final class NewVersion {
     return chunk.raised();
   }
 
-  /** With which all members begin the version: that of the shortest. */
+  /** With which all members begin: that of the shortest that is not torn, else of the longest. */
   long length() {
-    return members.values().stream().mapToLong(Member::length).min().orElse(0);
+    LongSummaryStatistics sure = lengths(false);
+    return sure.getCount() > 0 ? sure.getMin() : lengths(true).getMax();
+  }
+
+  private LongSummaryStatistics lengths(boolean torn) {
+    return members.values().stream()
+        .filter(member -> member.torn() == torn)
+        .mapToLong(Member::length)
+        .summaryStatistics();
+  }
+
+  /** Nodes whose torn replicas lack bytes that may have been acknowledged. */
+  Set<String> tooShort() {
+    long length = length();
+    Set<String> nodes = new TreeSet<>(members.keySet());
+    nodes.removeIf(node -> members.get(node).length() >= length);
+    return nodes;
+  }
+
+  /** Whether all members are torn, and this holder of the chunk may have bytes that they lack. */
+  boolean needs(MasterServer holder) {
+    if (members.containsKey(holder.node()) || lengths(false).getCount() > 0) {
+      return false;
+    }
+    ReplicaReport replica = holder.replicas.get(handle());
+    // In the settled version it may have grown since its report.
+    return replica.version() == chunk.settled() || replica.length() > length();
   }
 
   List<Address> addresses() {
@@ -133,11 +166,11 @@ final class NewVersion {
     return asked == null || asked.order.id() != done.id() ? null : open.remove(done.server());
   }
 
-  /** Members whose replicas have bytes that others do not have; they were not acknowledged. */
+  /** Members with bytes behind the length of the version, a torn tail included. */
   List<Address> tooLong() {
     long shortest = length();
     return members.values().stream()
-        .filter(member -> member.length() > shortest)
+        .filter(member -> member.length() > shortest || member.torn())
         .map(Member::server)
         .toList();
   }

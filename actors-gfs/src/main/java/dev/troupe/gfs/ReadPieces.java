@@ -6,6 +6,8 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.net.Address;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +100,10 @@ final class ReadPieces {
     private final Consumer<GfsException> onFailure;
     private final long beganNanos = world.clock().monotonicNanos();
     private final Deque<Address> untried = new ArrayDeque<>();
+
+    /** Answers of this round that may end too soon; they count only if no replica knows better. */
+    private final List<Bytes> torn = new ArrayList<>();
+
     private ChunkPlace place;
     private Refused refusal;
     private int damaged;
@@ -139,10 +145,11 @@ final class ReadPieces {
       if (place.version() == 0 && !piece.whole()) {
         // Nobody could write to it before the master was asked; there may be no replica yet.
         places.forget(chunk);
-        onBytes.accept(new Bytes(0, new byte[0], 0));
+        onBytes.accept(new Bytes(0, new byte[0], 0, false));
         return;
       }
       damaged = 0;
+      torn.clear();
       List<Address> nearest =
           GfsClientRules.nearestFirst(
               place.replicas(), calls.self(), world.random().nextInt(1 << 16));
@@ -152,6 +159,10 @@ final class ReadPieces {
     }
 
     private void tryNext() {
+      if (!torn.isEmpty() && torn.size() == place.replicas().size()) {
+        onBytes.accept(Collections.max(torn, Comparator.comparingLong(Bytes::length)));
+        return;
+      }
       Address server = untried.poll();
       if (server == null) {
         startOver();
@@ -172,11 +183,15 @@ final class ReadPieces {
         silent.put(server.node(), until);
       } else if (answer.get() instanceof Bytes bytes) {
         silent.remove(server.node());
-        if (!piece.whole() || bytes.bytes().length == piece.most()) {
+        boolean fewer = bytes.bytes().length < piece.most();
+        if (piece.whole() && fewer) {
+          damaged++;
+        } else if (bytes.torn() && (fewer || piece.most() == 0)) {
+          torn.add(bytes);
+        } else {
           onBytes.accept(bytes);
           return;
         }
-        damaged++;
       } else if (answer.get() instanceof Refused refused) {
         refusal = refused;
         damaged += refused.why() == Refusal.DAMAGED ? 1 : 0;

@@ -74,6 +74,10 @@ final class Replica {
     secondary = null;
   }
 
+  boolean isTorn() {
+    return stored != null && stored.isTorn();
+  }
+
   boolean isDamaged() {
     return stored != null && stored.damage() != null;
   }

@@ -8,6 +8,7 @@ import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.GfsMessage.RevokeLease;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
+import dev.troupe.gfs.GfsMessage.VerifyReplica;
 import dev.troupe.gfs.disk.StoredReplica;
 import java.io.IOException;
 
@@ -52,6 +53,8 @@ final class ReplicaOrders {
       refuse(order, replica.tail(), Refusal.STALE, "the replica has version " + replica.version);
     } else if (order instanceof CutReplica cut) {
       cut(cut, replica);
+    } else if (order instanceof VerifyReplica) {
+      verify(order, replica);
     } else if (order instanceof GrantLease grant) {
       if (world.draining) {
         refuse(order, replica.tail(), Refusal.STALE, "the node is about to go");
@@ -111,7 +114,7 @@ final class ReplicaOrders {
   private void cut(CutReplica order, Replica replica) {
     replica.change(
         stored -> {
-          if (stored.length() != order.length()) {
+          if (stored.length() != order.length() || stored.isTorn()) {
             // Late, and the version has had mutations: what they wrote must stay.
             requireUnchanged(stored);
             if (stored.length() < order.length()) {
@@ -119,6 +122,15 @@ final class ReplicaOrders {
             }
             stored.cut(order.length());
           }
+          return stored;
+        },
+        refusal -> answer(order, replica, refusal));
+  }
+
+  private void verify(ReplicaOrder order, Replica replica) {
+    replica.change(
+        stored -> {
+          stored.verifyAll();
           return stored;
         },
         refusal -> answer(order, replica, refusal));
@@ -204,9 +216,18 @@ final class ReplicaOrders {
 
   static void done(
       ChunkServerWorld world, ReplicaOrder order, long length, Refusal refusal, String text) {
+    Replica replica = world.replicas.get(order.handle());
+    boolean torn = replica != null && replica.isTorn();
     world.send(
         order.replyTo(),
         new ReplicaDone(
-            world.self.node(), order.id(), order.handle(), order.version(), length, refusal, text));
+            world.self.node(),
+            order.id(),
+            order.handle(),
+            order.version(),
+            length,
+            torn,
+            refusal,
+            text));
   }
 }

@@ -36,6 +36,7 @@ final class ReplicaReads {
       refuse(read, Refusal.BUSY, "too much is being read and written");
       return;
     }
+    boolean torn = stored.isTorn();
     world.disk.run(
         () -> stored.read(read.offset(), most),
         (found, failure) -> {
@@ -47,7 +48,7 @@ final class ReplicaReads {
           } else {
             world.counters.reads++;
             world.counters.readBytes += found.bytes().length;
-            world.send(read.replyTo(), new Bytes(read.id(), found.bytes(), found.length()));
+            world.send(read.replyTo(), new Bytes(read.id(), found.bytes(), found.length(), torn));
           }
         });
   }

@@ -73,6 +73,7 @@ final class ReplicaWrites {
     if (replica == null
         || replica.leaving
         || replica.stored() == null
+        || replica.isTorn()
         || replica.version != order.version()
         || replica.primary != null) {
       refuse(order);

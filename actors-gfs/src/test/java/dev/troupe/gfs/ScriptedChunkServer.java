@@ -106,7 +106,7 @@ final class ScriptedChunkServer {
       network.send(
           order.replyTo(),
           new ReplicaDone(
-              node, order.id(), order.handle(), now.version(), now.length(), refusal, ""));
+              node, order.id(), order.handle(), now.version(), now.length(), false, refusal, ""));
     }
   }
 

@@ -56,7 +56,7 @@ class GfsFaultsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    disks = SmallDisks.mount(folder, 320);
+    disks = SmallDisks.mountIfPossible(folder, 320);
     trio = new Trio(folder).withAllSystems().with(SETTINGS);
     Trio.ALL.forEach(node -> trio.dataOf(node, disks.of(node).resolve("data")));
     trio.startAll();
@@ -117,6 +117,18 @@ class GfsFaultsTest {
     troupe.run("gfs", "put", some, "/some").refused("/some is there already");
     troupe.run("gfs", "put", some, "/some/below").refused("/some is a file");
     troupe.run("gfs", "get", "/missing", folder.resolve("x")).refused("there is no /missing");
+  }
+
+  @Test
+  void aFileGetsTheReplicasThatItsWriterAsksFor() throws IOException {
+    Path some = file("counted", CHUNK + 1);
+    for (int replicas = 1; replicas <= 2; replicas++) {
+      String path = "/replicas-" + replicas;
+      troupe.run("gfs", "put", "--replication", replicas, some, path).ok();
+      troupe.awaitReplicas(path, replicas);
+      assertReads(path, some);
+    }
+    troupe.run("gfs", "put", "--replication", 17, some, "/many").refused("1 to 16 replicas");
   }
 
   /** The replicas of what was put last: the same file names on all nodes. */
@@ -210,8 +222,8 @@ class GfsFaultsTest {
       trio.process(third).sigcont();
     }
     troupe.run("gfs", "get", "-f", "/log", folder.resolve("log")).ok();
-    // A record may be there twice when its first answer was lost, never not at all (§2.7).
-    assertThat(Files.readAllLines(folder.resolve("log"))).containsAll(Files.readAllLines(lines));
+    assertThat(Files.readAllLines(folder.resolve("log")))
+        .containsExactlyElementsOf(Files.readAllLines(lines));
     troupe.awaitReplicas("/large", 3);
   }
 

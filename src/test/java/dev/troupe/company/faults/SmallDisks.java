@@ -15,24 +15,42 @@ final class SmallDisks implements AutoCloseable {
   private final Path folder;
   private final List<Path> mounted = new ArrayList<>();
 
+  /** Why these are plain folders; empty if they are mounted. */
+  private String whyNot = "";
+
   private SmallDisks(Path folder) {
     this.folder = folder;
   }
 
   /** Skips the test where none can be had. */
   static SmallDisks mount(Path folder, int mebibytes) throws Exception {
+    SmallDisks disks = mountIfPossible(folder, mebibytes);
+    disks.assumeMounted();
+    return disks;
+  }
+
+  /** Plain folders where none can be had; a test that fills one is skipped then. */
+  static SmallDisks mountIfPossible(Path folder, int mebibytes) throws Exception {
     SmallDisks disks = new SmallDisks(folder);
     for (int node : Trio.ALL) {
       Path disk = Files.createDirectories(disks.of(node));
-      String why =
-          run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", disk.toString());
-      if (!why.isEmpty()) {
-        disks.close();
-        OpenFiles.skip("no tmpfs can be mounted here, which takes root on Linux: " + why);
+      if (disks.whyNot.isEmpty()) {
+        disks.whyNot =
+            run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", disk.toString());
+        if (disks.whyNot.isEmpty()) {
+          disks.mounted.add(disk);
+        } else {
+          disks.close();
+        }
       }
-      disks.mounted.add(disk);
     }
     return disks;
+  }
+
+  private void assumeMounted() {
+    if (!whyNot.isEmpty()) {
+      OpenFiles.skip("no tmpfs can be mounted here, which takes root on Linux: " + whyNot);
+    }
   }
 
   /** Where a node's disk is. */
@@ -42,6 +60,7 @@ final class SmallDisks implements AutoCloseable {
 
   /** Writes a file until only so many bytes are left. */
   void fill(int node, String file, long left) throws IOException {
+    assumeMounted();
     byte[] chunk = new byte[left == 0 ? 1024 : 1 << 20];
     try (OutputStream out = Files.newOutputStream(of(node).resolve(file))) {
       while (left == 0 || Files.getFileStore(of(node)).getUsableSpace() > left) {
@@ -62,6 +81,7 @@ final class SmallDisks implements AutoCloseable {
     for (Path disk : mounted) {
       assertThat(run("umount", disk.toString())).isEmpty();
     }
+    mounted.clear();
   }
 
   /** Returns what went wrong, or nothing. */

@@ -1,6 +1,8 @@
 package dev.troupe.gfs.disk;
 
 import dev.troupe.testkit.sim.SimFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -70,6 +72,18 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
       from += extent.filled(block);
     }
     return true;
+  }
+
+  /** Takes the last records from a replica's log, for good; its first record stays. */
+  public static void shortenLog(SimFiles files, long handle, int records) {
+    String log = log(handle);
+    try {
+      int kept = (files.length(log) / ReplicaLog.RECORD - records) * ReplicaLog.RECORD;
+      files.truncate(log, Math.max(ReplicaLog.HEADER + ReplicaLog.RECORD, kept));
+      files.sync(log);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   /** Whether these bytes stand there. */

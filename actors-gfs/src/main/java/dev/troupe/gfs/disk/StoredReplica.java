@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * One replica on disk: a file with the data alone, and a {@link ReplicaLog} beside it.
  *
  * <p>Bytes come first, are made durable, and only then does the log tell of them. So after a crash
- * all that the log tells must be there; what lies behind it was never acknowledged and is cut off.
+ * all that the log tells must be there; a replica with data behind that is {@link #isTorn torn}.
  *
  * <p>One thread at a time may change a replica; any number may read meanwhile.
  */
@@ -39,6 +39,8 @@ public final class StoredReplica {
 
   private volatile Extent extent = Extent.EMPTY;
   private volatile String damage;
+  private volatile boolean torn;
+  private long verifiedVersion;
 
   private StoredReplica(ChunkFiles files, String name, long handle, boolean sync) {
     this.files = files;
@@ -87,11 +89,12 @@ public final class StoredReplica {
     ReplicaLog.State state = ReplicaLog.read(handle, files.read(log(), 0, bytes));
     version = state.version();
     extent = state.extent();
-    grownInVersion = state.grownInVersion();
     logLength = state.length();
     check = state.check();
     long behind = files.length(data()) - extent.length();
-    unsettled = behind > 0 || bytes > logLength;
+    torn = behind > 0;
+    grownInVersion = state.grownInVersion() || torn;
+    unsettled = torn || bytes > logLength;
     if (behind < 0) {
       throw new DamagedException("the last " + -behind + " bytes are gone");
     }
@@ -115,7 +118,16 @@ public final class StoredReplica {
     return extent.length();
   }
 
-  /** Whether it has grown since it took its version. */
+  /**
+   * Whether it was found with data of which its log does not tell. A crash during an append leaves
+   * that, and so does a log that has lost its end: then the data were acknowledged, and the length
+   * is too short. The data stay until the next cut or append, so that a restart finds them again.
+   */
+  public boolean isTorn() {
+    return torn;
+  }
+
+  /** Whether it has grown, or may have, since it took its version. */
   public boolean grownInVersion() {
     return grownInVersion;
   }
@@ -128,6 +140,7 @@ public final class StoredReplica {
   /** Appends, all or nothing, with one sync for all pieces. */
   public void append(List<Piece> pieces) throws IOException {
     settle();
+    dropTornTail();
     Extent grown = extent;
     for (Piece piece : pieces) {
       grown = grown.with(piece);
@@ -203,6 +216,7 @@ public final class StoredReplica {
   /** Cuts off, durably, what lies beyond a length that it has. */
   public void cut(long length) throws IOException {
     settle();
+    dropTornTail();
     if (length == extent.length()) {
       return;
     }
@@ -251,6 +265,30 @@ public final class StoredReplica {
   }
 
   /**
+   * Reads both files whole and checks them; once for each version, as orders are repeated.
+   *
+   * @throws DamagedException if a read or a restart would find damage
+   */
+  public void verifyAll() throws IOException {
+    settle();
+    if (verifiedVersion == version) {
+      return;
+    }
+    try {
+      if (ReplicaLog.read(handle, files.read(log(), 0, logLength)).length() != logLength) {
+        throw new DamagedException("its log has lost its end");
+      }
+      for (long at = 0; at < length(); at += GfsLimits.BLOCK) {
+        read(at, GfsLimits.BLOCK);
+      }
+    } catch (DamagedException damaged) {
+      damage = damaged.getMessage();
+      throw damaged;
+    }
+    verifiedVersion = version;
+  }
+
+  /**
    * Looks whether somebody else has cut or deleted its files. What was changed within them shows
    * when it is read.
    */
@@ -294,10 +332,20 @@ public final class StoredReplica {
       renamed = false;
     }
     if (unsettled) {
-      files.truncate(data(), extent.length());
+      if (!torn) {
+        files.truncate(data(), extent.length());
+      }
       files.truncate(log(), logLength);
       files.sync(log());
       unsettled = false;
+    }
+  }
+
+  private void dropTornTail() throws IOException {
+    if (torn) {
+      files.truncate(data(), extent.length());
+      files.sync(data());
+      torn = false;
     }
   }
 

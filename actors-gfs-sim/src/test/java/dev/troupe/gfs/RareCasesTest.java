@@ -1,0 +1,51 @@
+package dev.troupe.gfs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.gfs.GfsMessage.Bytes;
+import dev.troupe.gfs.GfsMessage.CopyReplica;
+import dev.troupe.gfs.GfsMessage.ReplicaDone;
+import dev.troupe.gfs.GfsMessage.TakeVersion;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Rules whose breach random runs seldom show; {@link MutantProbe} runs these first. */
+class RareCasesTest {
+  private static final long HANDLE = ChunkServerSim.HANDLE;
+
+  @Test
+  void aLateCopyDoesNotReplaceANewerReplica() {
+    try (ChunkServerSim world = new ChunkServerSim(1, "n1", "n2")) {
+      world.begin(1, "n1", "n2");
+      world.write("n1", 1, world.push(new byte[100], "n1", "n2"), 0);
+      world.sim.node("n1").pause();
+      long copy = world.nextId();
+      world.tell(
+          "n2",
+          new CopyReplica(world.master, copy, HANDLE, 2, 100, ChunkServerSim.server("n1"), 1, 0));
+      world.sim.runFor(Duration.ofMillis(200));
+      world.order("n2", new TakeVersion(world.master, world.nextId(), HANDLE, 3));
+      world.grant(3, 100, "n2");
+      world.write("n2", 3, world.push(new byte[10], "n2"), 100);
+
+      world.sim.node("n1").resume();
+
+      assertThat(world.await(ReplicaDone.class, done -> done.id() == copy).refusal())
+          .isEqualTo(Refusal.STALE);
+      assertThat(((Bytes) world.read("n2", 3, 0, 0)).length()).isEqualTo(110);
+    }
+  }
+
+  @Test
+  void membersAreCutToTheShortestThatIsNotTorn() {
+    NewVersion next =
+        new NewVersion(new MasterChunk(HANDLE, 1, 0, 2, 1), List.of(), Set.of(), true);
+    next.members.put("n1", new NewVersion.Member(ChunkServerSim.server("n1"), 300, false));
+    next.members.put("n2", new NewVersion.Member(ChunkServerSim.server("n2"), 200, false));
+    next.members.put("n3", new NewVersion.Member(ChunkServerSim.server("n3"), 100, true));
+    assertThat(next.length()).isEqualTo(200);
+    assertThat(next.tooShort()).containsExactly("n3");
+  }
+}
