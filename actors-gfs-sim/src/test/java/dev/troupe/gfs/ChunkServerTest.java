@@ -302,6 +302,17 @@ class ChunkServerTest {
   }
 
   @Test
+  void garbageThatHasANewerVersionStaysAndIsReported() {
+    world.order("n2", new TakeVersion(world.master, world.nextId(), HANDLE, 2));
+    world.got.clear();
+    world.garbage = List.of(new ReplicaReport(HANDLE, 1, 0));
+    assertThat(world.await(GfsMessage.ReplicaDone.class, any -> true))
+        .extracting("server", "version", "refusal")
+        .containsExactly("n2", 2L, null);
+    assertThat(world.sim.node("n2").files().exists(DATA)).isTrue();
+  }
+
+  @Test
   void aFileThatIsGoneIsReportedThoughNobodyReadsIt() {
     append(bytes(1_000));
     world.sim.node("n2").files().lose(DATA);

@@ -27,6 +27,9 @@ final class ReplicaOrders {
     }
   }
 
+  /** The master counts its orders from above this. */
+  private static final long NO_ORDER = 0;
+
   private final ChunkServerWorld world;
   private final ReplicaCopies copies;
 
@@ -183,6 +186,7 @@ final class ReplicaOrders {
             && replica.isDamaged()
             && replica.version == replica.stored().version();
     if (replica.version > garbage.version() && !damaged) {
+      report(replica);
       return;
     }
     replica.leaving = true;
@@ -199,6 +203,27 @@ final class ReplicaOrders {
             replica.leaving = false;
           }
         });
+  }
+
+  /**
+   * Tells the master of a version that it has missed, as when a registration crossed an answer. It
+   * has forgotten the replica by now, and would never collect it.
+   */
+  private void report(Replica replica) {
+    StoredReplica stored = replica.stored();
+    if (stored != null && stored.version() == replica.version) {
+      world.send(
+          world.master,
+          new ReplicaDone(
+              world.self.node(),
+              NO_ORDER,
+              replica.handle,
+              stored.version(),
+              stored.length(),
+              stored.isTorn(),
+              null,
+              ""));
+    }
   }
 
   private void answer(ReplicaOrder order, Replica replica, Refusal refusal) {
