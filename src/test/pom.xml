@@ -69,6 +69,7 @@
               <skipTests>false</skipTests>
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <includes>
+                <include>**/OperatorSoak.java</include>
                 <include>**/KillSoak.java</include>
                 <include>**/FaultSoak.java</include>
                 <include>**/GfsSoak.java</include>

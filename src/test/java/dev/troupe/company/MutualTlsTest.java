@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.company.Cli.Outcome;
+import dev.troupe.company.faults.RedisTools;
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.SslOptions;
+import io.lettuce.core.SslVerifyMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -44,9 +50,13 @@ class MutualTlsTest {
           Cli.run("kv", "get", "treasure", "--node", port, "--password", "sesame").expect(1);
       assertThat(wrong.err()).contains("WRONGPASS");
       clientsMaySpeakTls(ours, cluster.basePort() + 10);
+      kvSpeaksTls(cluster, ours);
+      lettuceSpeaksTls(ours, cluster.basePort() + 20);
+      redisCliSpeaksTls(ours, cluster.basePort() + 30);
+      filesAndJobsWork(cluster);
       aClientWithoutCertificateIsNotLetIn(cluster.basePort() + 12);
       aClientWithoutCertificateIsNotLetIn(cluster.basePort() + 13);
-      aNodeOfAnotherAuthorityIsNotLetIn(cluster);
+      aNodeOfAnotherAuthorityIsNotLetIn(cluster, ours);
     }
   }
 
@@ -60,6 +70,58 @@ class MutualTlsTest {
       assertThat(client.getInputStream().readNBytes(replies.length()))
           .asString()
           .isEqualTo(replies);
+    }
+  }
+
+  private static void kvSpeaksTls(TestCluster cluster, Certificates ours) {
+    Outcome got =
+        cluster.run("kv", "get", "treasure", "--tls", "--cacert=" + ours.ca(), "--timeout=60");
+    assertThat(got.expect(0).out()).isEqualTo("gold\n");
+    assertThat(cluster.execute("kv", "get", "treasure", "--tls", "--timeout=60").expect(1).err())
+        .contains("is not trusted", "--cacert");
+    assertThat(cluster.execute("kv", "get", "treasure", "--cacert=" + ours.key()).expect(2).err())
+        .contains("has no certificate");
+  }
+
+  private static void lettuceSpeaksTls(Certificates ours, int port) {
+    RedisURI uri = RedisURI.create("rediss://open%20sesame@127.0.0.1:" + port);
+    uri.setVerifyPeer(SslVerifyMode.CA); // the README's certificate is for another address
+    try (RedisClient client = RedisClient.create(uri)) {
+      SslOptions trust = SslOptions.builder().trustManager(ours.ca().toFile()).build();
+      client.setOptions(ClientOptions.builder().sslOptions(trust).build());
+      assertThat(client.connect().sync().get("treasure")).isEqualTo("gold");
+    }
+  }
+
+  private void redisCliSpeaksTls(Certificates ours, int port) throws Exception {
+    if (!RedisTools.isInstalled(RedisTools.CLI)) {
+      assertThat(System.getenv("CI")).as("needs redis-cli").isNotEqualTo("true");
+      System.out.println("no redis-cli: it is not tried over TLS");
+      return;
+    }
+    String typed = "AUTH \"open sesame\"\nGET treasure\n";
+    assertThat(
+            RedisTools.run(
+                folder, port, typed, RedisTools.CLI, "--tls", "--cacert", ours.ca().toString()))
+        .contains("gold");
+  }
+
+  private void filesAndJobsWork(TestCluster cluster) throws IOException {
+    Path text = Files.writeString(folder.resolve("text"), "gold silver gold\n");
+    cluster.run("gfs", "put", text.toString(), "/text").expect(0);
+    cluster.run("mr", "wordcount", "/text", "/counts").expect(0);
+    assertThat(cluster.run("gfs", "cat", "/counts/*").expect(0).out())
+        .containsPattern("gold\\s2")
+        .containsPattern("silver\\s1");
+  }
+
+  private static void clientsSeeTheCertificateOfRedisTls(Certificates shown, int port)
+      throws Exception {
+    try (Socket client =
+        shown.trusting().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
+      client.setSoTimeout(20_000);
+      client.getOutputStream().write("AUTH \"open sesame\"\r\n".getBytes(StandardCharsets.UTF_8));
+      assertThat(client.getInputStream().readNBytes(3)).asString().isEqualTo("+OK");
     }
   }
 
@@ -84,11 +146,15 @@ class MutualTlsTest {
   }
 
   /** n3 comes back with a certificate of somebody else's: it knows no leader. */
-  private void aNodeOfAnotherAuthorityIsNotLetIn(TestCluster cluster) throws Exception {
+  private void aNodeOfAnotherAuthorityIsNotLetIn(TestCluster cluster, Certificates ours)
+      throws Exception {
     Certificates theirs = Certificates.make(Files.createDirectory(folder.resolve("theirs")));
     TestCluster.signal("TERM", cluster.pid(3));
     cluster.await("n3 is down", status -> !status.at("/nodes/2/reachable").asBoolean());
-    Files.writeString(cluster.data().resolve("troupe.conf"), theirs.settings());
+    String forClients =
+        "troupe.node.redis-tls { certificate = \"%s\", key = \"%s\" }"
+            .formatted(ours.certificate(), ours.key());
+    Files.writeString(cluster.data().resolve("troupe.conf"), theirs.settings() + forClients);
     Cli.Running up = cluster.start("up", "--detach", "--timeout", "3000");
     Path log = cluster.data().resolve("n3").resolve("log").resolve("node.log");
     cluster.await("n3 is there", status -> status.at("/nodes/2/reachable").asBoolean());
@@ -98,6 +164,7 @@ class MutualTlsTest {
     String why = ": its certificate, CN=troupe, was issued by CN=authority, not by";
     cluster.await("n1 says why", status -> says(refusing, peer + why));
     assertThat(cluster.node(3).at("/groups/0/leader").isNull()).isTrue();
+    clientsSeeTheCertificateOfRedisTls(ours, cluster.basePort() + 30);
     cluster.run("down").expect(0);
     assertThat(up.await().status()).isNotZero();
   }

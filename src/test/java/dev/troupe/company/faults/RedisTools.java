@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Redis' own command line tools, as they are installed. */
-final class RedisTools {
-  static final String CLI = "redis-cli";
+public final class RedisTools {
+  public static final String CLI = "redis-cli";
   static final String BENCHMARK = "redis-benchmark";
 
   private static final int LIMIT_SECONDS = 60;
@@ -28,13 +28,13 @@ final class RedisTools {
     }
   }
 
-  static boolean isInstalled(String tool) {
+  public static boolean isInstalled(String tool) {
     return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
         .anyMatch(path -> Files.isExecutable(Path.of(path, tool)));
   }
 
   /** Runs it at a port with this typed into it, and returns all that it says; it must end well. */
-  static String run(Path folder, int port, String input, String tool, String... arguments)
+  public static String run(Path folder, int port, String input, String tool, String... arguments)
       throws IOException, InterruptedException {
     require(tool);
     Path typed = Files.writeString(folder.resolve("typed"), input);

@@ -85,13 +85,18 @@ public record Credentials(
    */
   public static Credentials checked(PemFiles files) throws BadTlsFile {
     Credentials read = read(files);
+    read.check(files);
+    return read;
+  }
+
+  /** Looks at the certificate as others will; the files are for the message. */
+  void check(PemFiles files) throws BadTlsFile {
     try {
-      if (read.authorities.isEmpty()) {
-        Certificates.checkTime(read.chain);
+      if (authorities.isEmpty()) {
+        Certificates.checkTime(chain);
       } else {
-        PeerTrust.in(read.authorities).checkOwn(read.chain);
+        PeerTrust.in(authorities).checkOwn(chain);
       }
-      return read;
     } catch (CertificateException e) {
       throw new BadTlsFile(
           Part.CERTIFICATE, files.certificate(), e.getMessage() + ": others refuse it");
@@ -104,5 +109,13 @@ public record Credentials(
         .map(it -> it.getNotAfter().toInstant())
         .min(Comparator.naturalOrder())
         .orElseThrow();
+  }
+
+  /** When the authority that has issued it ends; the latest, if the authority was renewed. */
+  public Optional<Instant> authorityEnds() {
+    return authorities.stream()
+        .filter(authority -> chain.stream().anyMatch(it -> Certificates.issued(authority, it)))
+        .map(authority -> authority.getNotAfter().toInstant())
+        .max(Comparator.naturalOrder());
   }
 }

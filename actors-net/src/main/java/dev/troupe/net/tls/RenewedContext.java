@@ -47,6 +47,10 @@ final class RenewedContext {
     if (System.nanoTime() - readAt >= readAgain.toNanos()) {
       try {
         Credentials read = Credentials.read(files);
+        // A change of the authorities alone always holds: it may withdraw trust.
+        if (!read.chain().equals(credentials.chain())) {
+          read.check(files);
+        }
         if (!read.equals(credentials)) {
           take(read);
           LOG.info("{} was renewed, and ends on {}", files.certificate(), read.ends());

@@ -124,6 +124,10 @@ class ClientPortTlsTest {
     assertThatThrownBy(() -> echo(tls(port, "ca.pem"))).isInstanceOf(SSLException.class);
     copy("ec.pem", files);
     assertThat(echo(tls(port, "ca.pem"))).isEqualTo("hello");
+    for (String invalid : List.of("expired.pem", "future.pem")) {
+      copy(invalid, files);
+      assertThat(echo(tls(port, "ca.pem"))).as(invalid).isEqualTo("hello");
+    }
     Files.writeString(files.certificate(), "half of it");
     assertThat(echo(tls(port, "ca.pem"))).isEqualTo("hello");
   }

@@ -49,3 +49,6 @@ printf 'basicConstraints=critical,CA:true\n' > "$work/ext"
 openssl x509 -req -in "$work/csr" -CA ca.pem -CAkey "$work/ca.key" -days 36500 -extfile "$work/ext" \
   -out between.pem 2> /dev/null
 issue between below-between ec.key 20200101000000Z 21200101000000Z "$names"
+
+# The authority's name and key with an earlier end. Nobody checks the signature of a trusted root.
+openssl x509 -in ca.pem -CA rsa.pem -CAkey rsa.key -set_serial 1 -days 18250 -out short-ca.pem

@@ -24,6 +24,6 @@ final class ConfigOption {
     if (file != null && others.isGiven()) {
       throw CommandFailure.usage("--config names the cluster: give neither --data nor --base-port");
     }
-    return Optional.ofNullable(file).map(NodeFile::cluster);
+    return Optional.ofNullable(file).map(NodeFile::locate);
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.HandStarted;
+import dev.troupe.app.ops.HandStarted.Found;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeStopper;
@@ -11,6 +12,7 @@ import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,11 +62,17 @@ final class DownCommand implements Callable<Integer> {
     if (cluster.isEmpty()) {
       return nothingToStop(out);
     }
-    List<Place> places = places(cluster.get());
+    Optional<ClusterFile> file = ClusterFile.read(cluster.get().data());
+    List<Place> places = new ArrayList<>(cluster.get().places());
+    file.ifPresent(it -> places.addAll(removedAndRunning(it, places)));
+    Found others = file.isPresent() ? HandStarted.unknownTo(places) : Found.NONE;
+    others.here().forEach(node -> places.add(node.place()));
+    file.ifPresent(it -> remember(it, others.here()));
     NodeStopper.Stopped stopped = NodeStopper.stop(places, Duration.ofSeconds(timeoutSeconds));
     if (!stopped.left().isEmpty()) {
       throw new CommandFailure(ExitCode.FAILED, stillAtWork(stopped));
     }
+    checkNoneIsMissed(others, stopped);
     out.printf(
         "%d of %d nodes ran; all are stopped%s%n",
         stopped.running(),
@@ -73,27 +81,37 @@ final class DownCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Of a folder, also the nodes that were started by hand, and those that were removed and run. */
-  private static List<Place> places(KnownCluster found) {
-    List<Place> places = new ArrayList<>(found.places());
-    Optional<ClusterFile> file = ClusterFile.read(found.data());
-    if (file.isEmpty()) {
-      return places;
-    }
-    file.get().firstPlaces().stream()
-        .filter(place -> !places.contains(place) && LocalCluster.process(place).isPresent())
-        .forEach(places::add);
-    ClusterFile remembered = file.get();
-    for (NodeView node : HandStarted.unknownTo(places)) {
-      places.add(node.place());
+  private static List<Place> removedAndRunning(ClusterFile file, List<Place> members) {
+    return file.firstPlaces().stream()
+        .filter(place -> !members.contains(place) && LocalCluster.process(place).isPresent())
+        .toList();
+  }
+
+  private static void remember(ClusterFile file, List<NodeView> handStarted) {
+    ClusterFile remembered = file;
+    for (NodeView node : handStarted) {
       if (HandStarted.isMember(node)) {
         remembered = remembered.with(HandStarted.added(remembered, node));
       }
     }
-    if (!remembered.equals(file.get())) {
+    if (!remembered.equals(file)) {
       remembered.write();
     }
-    return places;
+  }
+
+  private void checkNoneIsMissed(Found others, NodeStopper.Stopped stopped) {
+    List<URI> listening = others.listening();
+    if (!listening.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "%d nodes are stopped; %s did not answer, and still listens: stop it by `troupe down --config FILE`"
+              .formatted(stopped.running(), listening));
+    }
+    if (others.unanswered()) {
+      spec.commandLine()
+          .getErr()
+          .println("no node answered: a node that this folder does not know may still run");
+    }
   }
 
   private static String stillAtWork(NodeStopper.Stopped stopped) {

@@ -80,8 +80,22 @@ final class MembersCommand implements Callable<Integer> {
         new MembersClient().ask(asked.place(), change, Duration.ofSeconds(timeoutSeconds));
     ClusterView view = new ClusterView(client.ask(cluster));
     HandStarted.remember(cluster, change, view);
+    if (change.path("change").asText().equals("remove")) {
+      warnOfMaster(change.path("member").asText(), view);
+    }
     print(group, view);
     return ExitCode.OK;
+  }
+
+  private void warnOfMaster(String name, ClusterView view) {
+    if (view.nodes().stream()
+        .anyMatch(node -> node.services().at("/gfs/master").asText().equals(name))) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              name
+                  + " still has the master of GFS: without this node and its folder no file can be read");
+    }
   }
 
   /** The one that leads, or else whoever has heard of the latest term. */

@@ -7,6 +7,8 @@ import dev.troupe.app.kv.Password;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
+import dev.troupe.net.tls.BadTlsFile;
+import dev.troupe.net.tls.ClientTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +54,21 @@ final class StoreOptions {
   private Path passwordFile;
 
   @Option(
+      names = "--tls",
+      scope = ScopeType.INHERIT,
+      description = "Speak TLS; without it the password travels in the clear.")
+  private boolean tls;
+
+  @Option(
+      names = "--cacert",
+      scope = ScopeType.INHERIT,
+      paramLabel = "FILE",
+      description =
+          "Trust every certificate of the authorities in this PEM file; implies --tls (default: "
+              + "Java's authorities, and the certificate must name the host).")
+  private Path cacert;
+
+  @Option(
       names = "--timeout",
       scope = ScopeType.INHERIT,
       paramLabel = "SECONDS",
@@ -72,7 +89,7 @@ final class StoreOptions {
     Duration limit = Duration.ofSeconds(timeoutSeconds);
     Optional<KnownCluster> named = config.cluster(cluster);
     if (node != null && node.contains(":")) {
-      return new StoreClient(List.of(address(node)), password(named), limit);
+      return new StoreClient(List.of(address(node)), password(named), tls(), limit);
     }
     KnownCluster found =
         named
@@ -80,7 +97,7 @@ final class StoreOptions {
             .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, cluster.nothingFound()));
     List<Place> places = new ArrayList<>(found.places());
     places.addAll(found.elsewhere());
-    return new StoreClient(endpoints(places), password(Optional.of(found)), limit);
+    return new StoreClient(endpoints(places), password(Optional.of(found)), tls(), limit);
   }
 
   /**
@@ -102,6 +119,17 @@ final class StoreOptions {
                     .flatMap(KnownCluster::passwordFile)
                     .map(file -> Password.read("the password file of the cluster", file)))
         .filter(text -> !text.isEmpty());
+  }
+
+  private Optional<ClientTls> tls() {
+    if (cacert == null) {
+      return tls ? Optional.of(ClientTls.ofSystem()) : Optional.empty();
+    }
+    try {
+      return Optional.of(ClientTls.trusting(cacert));
+    } catch (BadTlsFile e) {
+      throw CommandFailure.usage("--cacert: " + e.getMessage());
+    }
   }
 
   private static Endpoint address(String text) {

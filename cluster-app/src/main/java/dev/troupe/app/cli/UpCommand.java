@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.KeptNodes;
 import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeLauncher;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,9 +108,13 @@ final class UpCommand implements Callable<Integer> {
             place.name(), place.configFile());
       }
     }
-    if (!file.later().removed().isEmpty()) {
+    List<String> kept = KeptNodes.of(file).stream().map(Place::name).toList();
+    for (String name : file.later().removed()) {
       err.println(
-          "not started, as removed from the cluster: " + String.join(", ", file.later().removed()));
+          kept.contains(name)
+              ? name
+                  + " was removed from the store's group, but has GFS's master or MapReduce's jobs: it runs for these"
+              : "not started, as removed from the cluster: " + name);
     }
   }
 

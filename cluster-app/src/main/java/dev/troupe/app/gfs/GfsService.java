@@ -90,7 +90,7 @@ public final class GfsService implements NodeService {
   @Override
   public Running start(NodeContext node) throws Exception {
     Config config = node.system().settings().config();
-    String master = node.settings().home(NAME, config, MASTER_NODE);
+    String master = node.settings().keepHome(NAME, config, MASTER_NODE);
     Path folder = node.folder(this);
     Files.createDirectories(folder);
     ChunkServerSettings settings = ChunkServerSettings.of(config);

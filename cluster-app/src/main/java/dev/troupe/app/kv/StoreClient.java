@@ -3,12 +3,17 @@ package dev.troupe.app.kv;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.Waits;
+import dev.troupe.net.tls.ClientTls;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -28,6 +33,7 @@ public final class StoreClient implements AutoCloseable {
 
   private final List<Endpoint> nodes;
   private final Optional<String> password;
+  private final Optional<ClientTls> tls;
   private final Duration limit;
   private final String session =
       "cli-"
@@ -42,6 +48,9 @@ public final class StoreClient implements AutoCloseable {
   private Optional<JedisDataException> refusal = Optional.empty();
   private boolean somebodyIsThere;
 
+  /** Nodes whose certificate was refused, and why. */
+  private final Map<Endpoint, String> untrusted = new LinkedHashMap<>();
+
   /** Nodes that have said that they serve nobody any more. */
   private final Set<Endpoint> removed = new HashSet<>();
 
@@ -50,6 +59,13 @@ public final class StoreClient implements AutoCloseable {
    * @param limit for each command, over all tries
    */
   public StoreClient(List<Endpoint> nodes, Optional<String> password, Duration limit) {
+    this(nodes, password, Optional.empty(), limit);
+  }
+
+  /** The same, over TLS if that is given. */
+  public StoreClient(
+      List<Endpoint> nodes, Optional<String> password, Optional<ClientTls> tls, Duration limit) {
+    this.tls = tls;
     this.nodes = List.copyOf(nodes);
     this.password = password;
     this.limit = limit;
@@ -84,6 +100,7 @@ public final class StoreClient implements AutoCloseable {
         connect(write, left);
         return attempt(write, words);
       } catch (JedisConnectionException e) {
+        failIfNoneIsTrusted(e);
         disconnect();
       } catch (JedisDataException e) {
         refusal = Optional.of(e);
@@ -99,6 +116,24 @@ public final class StoreClient implements AutoCloseable {
     throw gaveUp();
   }
 
+  private void failIfNoneIsTrusted(JedisConnectionException error) {
+    if (error.getCause() instanceof SSLException why
+        && why.getCause() instanceof CertificateException) {
+      untrusted.put(nodes.get(node), why.getMessage());
+      if (untrusted.keySet().containsAll(nodes)) {
+        throw notTrusted();
+      }
+    }
+  }
+
+  private CommandFailure notTrusted() {
+    var first = untrusted.entrySet().iterator().next();
+    return new CommandFailure(
+        ExitCode.FAILED,
+        "the certificate of %s is not trusted (--cacert names the authority): %s"
+            .formatted(first.getKey(), first.getValue()));
+  }
+
   private static boolean isRemoved(JedisDataException error) {
     return String.valueOf(error.getMessage()).startsWith("CLUSTERDOWN this node was removed");
   }
@@ -107,7 +142,8 @@ public final class StoreClient implements AutoCloseable {
     if (connection == null) {
       Duration connectLimit = shorter(left, CONNECT_LIMIT);
       connection =
-          StoreConnection.open(nodes.get(node), password, connectLimit, shorter(left, REPLY_LIMIT));
+          StoreConnection.open(
+              nodes.get(node), password, tls, connectLimit, shorter(left, REPLY_LIMIT));
       somebodyIsThere = true;
     }
     if (write && !connectionHasSession) {
@@ -157,8 +193,12 @@ public final class StoreClient implements AutoCloseable {
           ExitCode.DEGRADED,
           "nodes are there, but none executed it in " + limit.toSeconds() + " s");
     }
+    if (!untrusted.isEmpty()) {
+      return notTrusted();
+    }
+    String how = tls.isPresent() ? " over TLS" : "";
     return new CommandFailure(
-        ExitCode.NOBODY, "nobody answers within " + limit.toSeconds() + " s: " + nodes);
+        ExitCode.NOBODY, "nobody answers" + how + " within " + limit.toSeconds() + " s: " + nodes);
   }
 
   private void disconnect() {

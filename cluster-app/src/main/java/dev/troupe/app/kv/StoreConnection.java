@@ -1,5 +1,8 @@
 package dev.troupe.app.kv;
 
+import dev.troupe.net.tls.ClientTls;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -8,6 +11,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.commands.ProtocolCommand;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -39,6 +43,16 @@ public final class StoreConnection implements AutoCloseable {
    */
   public static StoreConnection open(
       Endpoint node, Optional<String> password, Duration connectLimit, Duration replyLimit) {
+    return open(node, password, Optional.empty(), connectLimit, replyLimit);
+  }
+
+  /** The same, over TLS if that is given. */
+  static StoreConnection open(
+      Endpoint node,
+      Optional<String> password,
+      Optional<ClientTls> tls,
+      Duration connectLimit,
+      Duration replyLimit) {
     DefaultJedisClientConfig config =
         DefaultJedisClientConfig.builder()
             .resp2()
@@ -46,7 +60,10 @@ public final class StoreConnection implements AutoCloseable {
             .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
             .password(password.orElse(null))
             .build();
-    Connection connection = new Connection(new HostAndPort(node.host(), node.port()), config);
+    Connection connection =
+        tls.isPresent()
+            ? new Connection(() -> socket(tls.get(), node, connectLimit, replyLimit), config)
+            : new Connection(new HostAndPort(node.host(), node.port()), config);
     try {
       connection.sendCommand(PING);
       connection.getOne();
@@ -55,6 +72,15 @@ public final class StoreConnection implements AutoCloseable {
     } catch (JedisException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  private static Socket socket(
+      ClientTls tls, Endpoint node, Duration connectLimit, Duration replyLimit) {
+    try {
+      return tls.connect(node.host(), node.port(), connectLimit, replyLimit);
+    } catch (IOException e) {
+      throw new JedisConnectionException(e);
     }
   }
 

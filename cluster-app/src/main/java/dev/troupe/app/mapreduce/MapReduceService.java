@@ -69,6 +69,6 @@ public final class MapReduceService implements NodeService {
         node.folder(this),
         settings,
         slots(settings, node.settings()),
-        node.settings().home(NAME, config, REGISTRY_NODE));
+        node.settings().keepHome(NAME, config, REGISTRY_NODE));
   }
 }

@@ -6,6 +6,7 @@ import dev.troupe.net.tls.PemFiles;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,6 +34,7 @@ final class CertificateWatch implements NodeService.Running {
   private final String section;
   private final PemFiles files;
   private final InstantSource clock;
+  private volatile Path endsFirst;
   private volatile Instant ends = Instant.EPOCH;
   private volatile Optional<String> problem = Optional.empty();
   private String warning = "";
@@ -64,10 +66,13 @@ final class CertificateWatch implements NodeService.Running {
   private void look() {
     String why = "";
     try {
-      ends = Credentials.checked(files).ends();
+      Credentials read = Credentials.checked(files);
+      Optional<Instant> authority = read.authorityEnds().filter(read.ends()::isAfter);
+      endsFirst = authority.flatMap(end -> files.ca()).orElse(files.certificate());
+      ends = authority.orElse(read.ends());
       problem = Optional.empty();
       if (isSoon()) {
-        why = files.certificate() + " ends on " + ends + ": renew it";
+        why = endsFirst + " ends on " + ends + ": renew it";
       }
     } catch (BadTlsFile e) {
       why = e.getMessage();
@@ -95,7 +100,7 @@ final class CertificateWatch implements NodeService.Running {
     ServiceStatus status = problem.map(ServiceStatus::unready).orElseGet(ServiceStatus::ready);
     status.details().put("expires", ends.toString());
     if (problem.isEmpty() && isSoon()) {
-      status.details().put("renew", files.certificate().toString());
+      status.details().put("renew", endsFirst.toString());
     }
     return CompletableFuture.completedFuture(status);
   }

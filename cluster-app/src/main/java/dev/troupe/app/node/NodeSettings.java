@@ -221,8 +221,7 @@ public record NodeSettings(
    * The node that has what a service has only once, such as a master.
    *
    * @param role of the service; some node must have it
-   * @param key of a setting that names the node, or is {@code auto}: the first by name of those
-   *     with the role
+   * @param key of a setting that names the node, or is {@code auto}: see {@link AutoHome}
    */
   public String home(String role, Config config, String key) {
     List<String> nodes =
@@ -232,7 +231,7 @@ public record NodeSettings(
             .toList();
     String chosen = config.getString(key);
     if (chosen.equals("auto")) {
-      return nodes.get(0);
+      return AutoHome.choose(this, role, nodes);
     }
     if (!nodes.contains(chosen)) {
       throw new ConfigException.BadValue(
@@ -241,6 +240,15 @@ public record NodeSettings(
           "must be auto or one of " + nodes + ", which play " + role + ", but is " + chosen);
     }
     return chosen;
+  }
+
+  /** The same at a service's start: the node's folder keeps what {@code auto} has chosen. */
+  public String keepHome(String role, Config config, String key) {
+    String home = home(role, config, key);
+    if (config.getString(key).equals("auto")) {
+      AutoHome.store(this, role, home);
+    }
+    return home;
   }
 
   /** This node among the members. */

@@ -148,13 +148,13 @@ final class StoreService implements NodeService {
         new AtomicReference<>(Optional.empty());
     private final Cancellable refresh;
     private final String self;
-    private final AtomicReference<Membership> membership;
+    private final StoredMembership membership;
     private RedisServer.Bound door;
 
     Part(ActorSystem<?> system, NodeSettings settings) {
       this.system = system;
       this.self = settings.name();
-      this.membership = new AtomicReference<>(Membership.atStart(settings.joins()));
+      this.membership = new StoredMembership(self, settings.data(), settings.joins());
       this.refresh =
           system
               .scheduler()
@@ -168,8 +168,7 @@ final class StoreService implements NodeService {
     private void remember(List<RaftStatus> members) {
       Optional<RaftStatus> store = members.stream().filter(StoreService::isStore).findFirst();
       last.set(store);
-      store.ifPresent(
-          status -> membership.updateAndGet(it -> it.after(self, status.configuration())));
+      store.ifPresent(status -> membership.update(status.configuration()));
     }
 
     private boolean isRemoved() {

@@ -1,6 +1,7 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,39 +12,59 @@ import java.util.Optional;
  */
 public final class HandStarted {
 
-  /**
-   * For a node to say whom it knows. One that is frozen says nothing, and is stopped all the same.
-   */
-  private static final Duration LIMIT = Duration.ofSeconds(1);
-
-  /** For a node to ask the others: more than its {@code status-limit}. */
-  private static final Duration ALL_LIMIT = Duration.ofSeconds(3);
+  /** For the quick question, which spares most commands the start of a {@link StatusClient}. */
+  private static final Duration QUICK = Duration.ofSeconds(1);
 
   private HandStarted() {}
 
-  /** Those that run, and that a cluster's folder does not know. */
-  public static List<NodeView> unknownTo(List<Place> places) {
-    for (Place place : places) {
-      if (LocalCluster.process(place).isEmpty()) {
-        continue;
-      }
-      Optional<JsonNode> status = LocalHttp.get(place.http(), "/status", LIMIT);
-      if (status.isPresent()) {
-        List<NodeView> asked =
+  /**
+   * What the nodes of a folder know of others.
+   *
+   * @param here nodes that run on this machine
+   * @param named the addresses of all nodes that the folder does not know, found or not
+   * @param unanswered nodes run, but none has answered
+   */
+  public record Found(List<NodeView> here, List<URI> named, boolean unanswered) {
+    /** There are no others. */
+    public static final Found NONE = new Found(List.of(), List.of(), false);
+
+    /** Those of the addresses on loopback whose port is taken now. */
+    public List<URI> listening() {
+      return named.stream()
+          .filter(it -> Place.LOOPBACK.equals(it.getHost()) || "localhost".equals(it.getHost()))
+          .filter(
+              it ->
+                  !Waits.until(
+                      QUICK, QUICK.dividedBy(20), () -> Ports.isFree(it.getHost(), it.getPort())))
+          .toList();
+    }
+  }
+
+  /** Asks the running nodes of a folder for nodes that the folder does not know. */
+  public static Found unknownTo(List<Place> places) {
+    Optional<Place> running =
+        places.stream().filter(place -> LocalCluster.process(place).isPresent()).findFirst();
+    if (running.isEmpty() || knowsNoOthers(running.get(), places)) {
+      return Found.NONE;
+    }
+    List<NodeView> all = new StatusClient().askWithOthers(places);
+    List<NodeView> asked = all.subList(0, places.size());
+    return new Found(
+        all.stream().skip(places.size()).filter(HandStarted::isHere).toList(),
+        OtherNodes.named(asked).stream().map(URI::create).toList(),
+        asked.stream().noneMatch(NodeView::reachable));
+  }
+
+  private static boolean knowsNoOthers(Place place, List<Place> places) {
+    Optional<JsonNode> status = LocalHttp.get(place.http(), "/status", QUICK);
+    return status.filter(json -> json.path("ready").asBoolean()).isPresent()
+        && !OtherNodes.areNamed(
             places.stream()
                 .map(
                     it ->
-                        new NodeView(it, Optional.empty(), it == place ? status : Optional.empty()))
-                .toList();
-        return OtherNodes.areNamed(asked) ? others(asked, place) : List.of();
-      }
-    }
-    return List.of();
-  }
-
-  private static List<NodeView> others(List<NodeView> asked, Place place) {
-    List<NodeView> all = OtherNodes.added(asked, LocalHttp.get(place.http(), "/nodes", ALL_LIMIT));
-    return all.subList(asked.size(), all.size()).stream().filter(HandStarted::isHere).toList();
+                        new NodeView(
+                            it, Optional.empty(), it.equals(place) ? status : Optional.empty()))
+                .toList());
   }
 
   /** Writes into a cluster's folder who has come or gone, if it is a folder of {@code up}. */

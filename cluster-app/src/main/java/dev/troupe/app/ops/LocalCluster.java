@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The nodes of a cluster on this machine: which run, starting those that are missing, stopping. */
 public final class LocalCluster {
@@ -22,6 +23,7 @@ public final class LocalCluster {
   private static final int SHOWN_LINES = 15;
 
   private final ClusterFile cluster;
+  private final List<Place> places;
   private final NodeLauncher launcher;
   private final StatusClient client = new StatusClient();
   private final Set<Place> ours = new LinkedHashSet<>();
@@ -32,6 +34,7 @@ public final class LocalCluster {
    */
   public LocalCluster(ClusterFile cluster, NodeLauncher launcher) {
     this.cluster = cluster;
+    this.places = Stream.concat(cluster.places().stream(), KeptNodes.of(cluster).stream()).toList();
     this.launcher = launcher;
   }
 
@@ -51,7 +54,7 @@ public final class LocalCluster {
 
   /** How all nodes stand. */
   public ClusterView view() {
-    return new ClusterView(client.ask(cluster.places()));
+    return new ClusterView(client.ask(places));
   }
 
   /**
@@ -65,8 +68,8 @@ public final class LocalCluster {
     if (over) {
       throw new CommandFailure(ExitCode.FAILED, "told to end");
     }
-    List<Place> missing =
-        cluster.places().stream().filter(place -> process(place).isEmpty()).toList();
+    List<Place> missing = places.stream().filter(place -> process(place).isEmpty()).toList();
+    missing.stream().filter(cluster.later().added()::contains).forEach(NodeFile::requireSameData);
     for (Place place : missing) {
       takenForLong(place)
           .ifPresent(
@@ -107,7 +110,14 @@ public final class LocalCluster {
     while (true) {
       failIfEnded(started);
       ClusterView view = view();
-      List<String> unready = view.unready();
+      // A removed node that has run since then says for good that its store serves nobody.
+      List<NodeView> awaited =
+          view.nodes().stream()
+              .filter(
+                  node ->
+                      started.containsKey(node.place()) || cluster.places().contains(node.place()))
+              .toList();
+      List<String> unready = new ClusterView(awaited).unready();
       if (unready.isEmpty()) {
         return view;
       }
@@ -153,6 +163,6 @@ public final class LocalCluster {
 
   /** True if none of its nodes runs any more though nobody has called {@link #end}. */
   public synchronized boolean isDeserted() {
-    return !over && cluster.places().stream().allMatch(place -> process(place).isEmpty());
+    return !over && places.stream().allMatch(place -> process(place).isEmpty());
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Writes the configuration files of the nodes that {@code up} starts. */
@@ -33,7 +34,7 @@ public final class NodeConfigWriter {
   /** Writes the file of one node; {@code up} does at each start of it. */
   public static void write(ClusterFile cluster, Place place) {
     try {
-      Disk.replace(place.configFile(), text(cluster, place));
+      Disk.replace(place.configFile(), text(cluster, place) + keptRoles(cluster, place));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -73,6 +74,15 @@ public final class NodeConfigWriter {
             members,
             password,
             "file(" + quoted(cluster.data().resolve(COMMON_FILE).toString()) + ")");
+  }
+
+  /** In this node's file alone: the others still list the store's first voters. */
+  private static String keptRoles(ClusterFile cluster, Place place) {
+    List<String> roles = KeptNodes.roles(cluster, place);
+    return roles.isEmpty()
+        ? ""
+        : "# Removed from the store's group.\ntroupe.node.members.%s.roles = %s\n"
+            .formatted(place.name(), roles);
   }
 
   /** But for those that move: they follow from the others. */

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * What a client command reads in the configuration file of a node on this machine. The node itself
@@ -44,12 +46,62 @@ public final class NodeFile {
    * @throws CommandFailure with wrong usage, if it is no such file
    */
   public static KnownCluster cluster(Path given) {
+    return read(given, NodeFile::cluster);
+  }
+
+  /**
+   * The same for a node that may run. A relative {@code data} counts from the folder in which the
+   * node was started, so the node is asked for it.
+   *
+   * @throws CommandFailure also if the node may run and its folder cannot be found
+   */
+  public static KnownCluster locate(Path given) {
+    return read(given, NodeFile::locate);
+  }
+
+  private KnownCluster locate() {
+    KnownCluster written = cluster();
+    Place here = written.places().get(0);
+    if (!isRelative()
+        || Disk.isLocked(here.lockFile())
+        || Ports.isFree(Ports.HTTP_HOST, here.http())) {
+      return written;
+    }
+    return new StatusClient()
+        .askPort(here.http())
+        .map(NodeFile::place)
+        .filter(told -> told.name().equals(here.name()) && Disk.isSame(told.configFile(), file))
+        .map(told -> clusterIn(told.data()))
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.NOBODY,
+                    "%s has a relative troupe.node.data, and port %d is taken but does not answer as its node: run this in the folder in which the node was started"
+                        .formatted(file, here.http())));
+  }
+
+  /** Refuses to start a node on another, empty folder, as a voter would forget its votes there. */
+  static void requireSameData(Place place) {
+    if (read(
+        place.configFile(),
+        it -> it.isRelative() && !Disk.isSame(it.cluster().data(), place.data()))) {
+      throw CommandFailure.usage(
+          "%s has a relative troupe.node.data, which names another folder from here: write \"%s\" there"
+              .formatted(place.configFile(), place.data()));
+    }
+  }
+
+  private boolean isRelative() {
+    return !Path.of(node.getString("data")).isAbsolute();
+  }
+
+  private static <T> T read(Path given, Function<NodeFile, T> what) {
     Path file = given.toAbsolutePath().normalize();
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
       throw CommandFailure.usage("--config: cannot read " + given);
     }
     try {
-      return new NodeFile(file, section(file)).cluster();
+      return what.apply(new NodeFile(file, section(file)));
     } catch (ConfigException | InvalidPathException e) {
       throw CommandFailure.usage("--config: " + given + ": " + e.getMessage());
     }
@@ -106,8 +158,11 @@ public final class NodeFile {
   }
 
   private KnownCluster cluster() {
+    return clusterIn(Path.of(node.getString("data")).toAbsolutePath().normalize());
+  }
+
+  private KnownCluster clusterIn(Path data) {
     String name = node.getString("name");
-    Path data = Path.of(node.getString("data")).toAbsolutePath().normalize();
     Map<NodePort, Integer> ports = new EnumMap<>(USUAL.ports());
     ports.replaceAll((port, usual) -> port("ports." + port.key(), usual));
     if (!isNumber("ports." + NodePort.DATA.key())) {

@@ -29,6 +29,11 @@ final class OtherNodes {
 
   /** True if nodes that answered name one that was not asked. */
   static boolean areNamed(List<NodeView> asked) {
+    return !named(asked).isEmpty();
+  }
+
+  /** The addresses of those. */
+  static List<String> named(List<NodeView> asked) {
     Set<String> known = new TreeSet<>();
     for (NodeView node : asked) {
       known.add(address(node.place().host(), node.place().cluster()));
@@ -39,11 +44,14 @@ final class OtherNodes {
     return asked.stream()
         .flatMap(node -> node.status().stream())
         .flatMap(OtherNodes::addresses)
-        .anyMatch(address -> !known.contains(address.substring(address.indexOf('@') + 1)));
+        .filter(address -> !known.contains(address.substring(address.indexOf('@') + 1)))
+        .distinct()
+        .toList();
   }
 
   private static String address(String host, int port) {
-    return host + ":" + port;
+    boolean isBareIpv6 = host.contains(":") && !host.startsWith("[");
+    return (isBareIpv6 ? "[" + host + "]" : host) + ":" + port;
   }
 
   /**

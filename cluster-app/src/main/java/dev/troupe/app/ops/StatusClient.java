@@ -40,7 +40,11 @@ public final class StatusClient {
    * of them asks through the cluster.
    */
   public List<NodeView> ask(KnownCluster cluster) {
-    List<NodeView> here = ask(cluster.places());
+    return askWithOthers(cluster.places());
+  }
+
+  List<NodeView> askWithOthers(List<Place> places) {
+    List<NodeView> here = ask(places);
     return here.stream()
         .filter(NodeView::reachable)
         .findFirst()

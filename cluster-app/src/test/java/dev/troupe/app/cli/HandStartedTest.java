@@ -10,6 +10,8 @@ import dev.troupe.app.ops.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -99,5 +101,16 @@ class HandStartedTest {
     assertThat(again.configFile()).isEqualTo(folder.resolve("n4.conf"));
     assertThat(again.data()).isEqualTo(n4.place().data());
     assertThat(again.ports()).isEqualTo(n4.place().ports());
+  }
+
+  @Test
+  void downFailsWhileAMemberThatItCannotFindStillListens() throws Exception {
+    Files.delete(n4.place().pidFile());
+    try (ServerSocket port =
+        new ServerSocket(n4.place().cluster(), 1, InetAddress.getLoopbackAddress())) {
+      assertThat(run("down", "--data", cluster.data().toString())).isEqualTo(ExitCode.FAILED);
+      assertThat(err.toString()).contains(":" + port.getLocalPort(), "still listens");
+    }
+    assertThat(n1.hasEnded()).isTrue();
   }
 }

@@ -164,4 +164,14 @@ class OwnMachineTest {
     assertThat(run(line)).as(line).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).startsWith("troupe: --");
   }
+
+  @Test
+  void downFindsANodeWhoseDataIsRelativeToAnotherFolder() throws Exception {
+    Files.writeString(config, Files.readString(config) + "troupe.node.data = var/lib/troupe");
+    Path copy = Files.copy(config, folder.resolve("another.conf"));
+    assertThat(run("down --config " + copy)).isEqualTo(ExitCode.NOBODY);
+    assertThat(node.isAlive()).isTrue();
+    assertThat(run("down --config FILE")).as(err.toString()).isEqualTo(ExitCode.OK);
+    assertThat(node.hasEnded()).isTrue();
+  }
 }

@@ -50,4 +50,16 @@ class CertificateWatchTest {
     assertThat(registry.get("troupe.certificate.expires").tag("of", "tls").gauge().value())
         .isEqualTo(END.getEpochSecond());
   }
+
+  @Test
+  void anAuthorityThatEndsFirstIsNamed() {
+    PemFiles files =
+        new PemFiles(
+            PEM.resolve("ec.pem"), PEM.resolve("ec.key"), Optional.of(PEM.resolve("short-ca.pem")));
+    ServiceStatus status =
+        status(new CertificateWatch("tls", files, () -> END.minus(Duration.ofDays(31))));
+    assertThat(status.problem()).isEmpty();
+    assertThat(status.details().path("renew").asText()).endsWith("short-ca.pem");
+    assertThat(Instant.parse(status.details().path("expires").asText())).isBefore(END);
+  }
 }

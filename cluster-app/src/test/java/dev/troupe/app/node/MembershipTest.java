@@ -3,8 +3,10 @@ package dev.troupe.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Configuration;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MembershipTest {
 
@@ -30,5 +32,16 @@ class MembershipTest {
     assertThat(catchesUp.problem(true)).isEmpty();
     assertThat(catchesUp.problem(false).orElseThrow()).contains("removed", "not added yet");
     assertThat(catchesUp.after("n4", WITH).after("n4", WITHOUT).problem(true)).isPresent();
+  }
+
+  @Test
+  void aNodeThatJoinedKnowsOfItsRemovalAfterARestart(@TempDir Path data) {
+    new StoredMembership("n4", data, true).update(WITHOUT);
+    StoredMembership added = new StoredMembership("n4", data, true);
+    assertThat(added.get()).isEqualTo(Membership.WAITING);
+    added.update(WITH);
+    StoredMembership restarted = new StoredMembership("n4", data, true);
+    restarted.update(WITHOUT);
+    assertThat(restarted.get()).isEqualTo(Membership.REMOVED);
   }
 }

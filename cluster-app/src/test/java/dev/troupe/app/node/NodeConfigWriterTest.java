@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterFile;
+import dev.troupe.app.ops.KeptNodes;
+import dev.troupe.app.ops.LaterNodes;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.Place;
 import java.nio.file.Files;
@@ -42,5 +44,23 @@ class NodeConfigWriterTest {
     NodeConfigWriter.write(cluster, cluster.places().get(0));
     Config config = NodeConfig.load(cluster.places().get(0).configFile());
     assertThat(NodeSettings.of(config).log().files()).isEqualTo(7);
+  }
+
+  @Test
+  void aRemovedNodeIsKeptWithoutTheStoreIfItHasTheMaster() throws Exception {
+    ClusterFile cluster =
+        new ClusterFile(folder, 4, 9000, Optional.empty())
+            .with(LaterNodes.NONE.remove("n1").remove("n2"));
+    Place first = cluster.firstPlaces().get(0);
+    assertThat(KeptNodes.of(cluster)).containsExactly(first);
+    NodeConfigWriter.write(cluster, first);
+    assertThat(NodeSettings.of(NodeConfig.load(first.configFile())).roles())
+        .containsExactly("gfs", "mapreduce");
+
+    Path common = folder.resolve(NodeConfigWriter.COMMON_FILE);
+    Files.writeString(common, "troupe { gfs.master-node = n2, mapreduce.registry-node = n3 }");
+    assertThat(KeptNodes.of(cluster)).extracting(Place::name).containsExactly("n2");
+    Files.writeString(common, "troupe.node.roles = [store]");
+    assertThat(KeptNodes.of(cluster)).isEmpty();
   }
 }

@@ -200,4 +200,20 @@ class NodeSettingsTest {
         .isInstanceOf(BadSetting.class)
         .hasMessageContaining(file.toString());
   }
+
+  @Test
+  void anAddedNodeWhoseNameSortsFirstGetsNoMaster(@TempDir Path folder) {
+    Config auto = ConfigFactory.parseString("master = auto");
+    String old = "troupe.node.data = \"%s\"\n".formatted(folder.resolve("n1"));
+    String listed = "troupe.node.members.a0.host = 127.0.0.2\n";
+    String joins =
+        listed + "troupe.node { name = a0, joins = on, data = \"%s\" }\n".formatted(folder);
+    assertThat(settings(old).keepHome("gfs", auto, "master")).isEqualTo("n1");
+    assertThat(settings(joins).keepHome("gfs", auto, "master")).isEqualTo("n1");
+    assertThat(settings(old + listed).keepHome("gfs", auto, "master")).isEqualTo("n1");
+
+    String gone = "troupe.node.members.n1.roles = [store]";
+    assertThat(settings(joins + gone).home("gfs", auto, "master")).isEqualTo("a0");
+    assertThat(settings(old + listed + gone).home("gfs", auto, "master")).isEqualTo("a0");
+  }
 }

@@ -1,0 +1,56 @@
+package dev.troupe.app.node;
+
+import dev.troupe.app.ops.Disk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which node has a service's master if no setting names one: the first by name at a node's first
+ * start, and the same for as long as it is listed. A node that is added must not take its place, as
+ * it would begin with an empty journal.
+ */
+final class AutoHome {
+  private AutoHome() {}
+
+  /**
+   * @param nodes those that play the role, in the order of their names
+   */
+  static String choose(NodeSettings node, String role, List<String> nodes) {
+    Optional<String> before = stored(node, role);
+    if (before.isPresent()) {
+      return before.filter(nodes::contains).orElse(nodes.get(0));
+    }
+    return nodes.stream()
+        .filter(name -> !(node.joins() && name.equals(node.name())))
+        .findFirst()
+        .orElse(nodes.get(0));
+  }
+
+  static void store(NodeSettings node, String role, String home) {
+    if (!stored(node, role).equals(Optional.of(home))) {
+      try {
+        Disk.replace(file(node, role), home + "\n");
+      } catch (IOException e) { // a full disk ends no start; the next one tries again
+        LoggerFactory.getLogger(AutoHome.class).warn("cannot write {}", file(node, role), e);
+      }
+    }
+  }
+
+  private static Optional<String> stored(NodeSettings node, String role) {
+    Path file = file(node, role);
+    try {
+      return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Path file(NodeSettings node, String role) {
+    return node.data().resolve(role + ".home");
+  }
+}

@@ -1,0 +1,65 @@
+package dev.troupe.app.ops;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.app.CommandFailure;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Nodes of {@code up} that the store's group has removed, and that {@code up} starts all the same,
+ * without the store: only their journal has the names of GFS's files, or the jobs of MapReduce.
+ */
+public final class KeptNodes {
+  /** The roles that have a part on one node alone, and the setting that names this node. */
+  private static final Map<String, String> HOMES =
+      Map.of("gfs", "troupe.gfs.master-node", "mapreduce", "troupe.mapreduce.registry-node");
+
+  private KeptNodes() {}
+
+  /** Those of a cluster, by the settings in its folder. */
+  public static List<Place> of(ClusterFile cluster) {
+    return cluster.firstPlaces().stream().filter(it -> !roles(cluster, it).isEmpty()).toList();
+  }
+
+  /** What a node still plays if it is kept; else nothing. */
+  static List<String> roles(ClusterFile cluster, Place place) {
+    if (!cluster.later().removed().contains(place.name())) {
+      return List.of();
+    }
+    Path file = cluster.data().resolve(NodeConfigWriter.COMMON_FILE);
+    try {
+      Config config =
+          ConfigFactory.parseFile(file.toFile())
+              .withFallback(ConfigFactory.defaultReference())
+              .resolve();
+      List<String> roles = configuredRoles(config, place);
+      boolean isHome =
+          roles.stream()
+              .filter(HOMES::containsKey)
+              .anyMatch(role -> home(cluster, config, role).equals(place.name()));
+      return isHome ? roles.stream().filter(role -> !role.equals("store")).toList() : List.of();
+    } catch (ConfigException e) {
+      throw CommandFailure.usage(e.getMessage());
+    }
+  }
+
+  private static String home(ClusterFile cluster, Config config, String role) {
+    String named = config.getString(HOMES.get(role));
+    if (!named.equals("auto")) {
+      return named;
+    }
+    return cluster.firstPlaces().stream()
+        .filter(place -> configuredRoles(config, place).contains(role))
+        .findFirst()
+        .orElseThrow()
+        .name();
+  }
+
+  private static List<String> configuredRoles(Config config, Place place) {
+    String own = "troupe.node.members." + place.name() + ".roles";
+    return config.getStringList(config.hasPath(own) ? own : "troupe.node.roles");
+  }
+}
