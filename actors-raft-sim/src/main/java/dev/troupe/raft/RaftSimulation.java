@@ -95,7 +95,7 @@ public final class RaftSimulation implements Simulation<RunReport> {
       }
       world.sim.network().usual(LINKS);
       List<SimClient> clients = clients(world);
-      trouble(world.sim);
+      trouble(world);
       Duration healed = world.sim.now();
       world.sim.runFor(settings.quiet());
       clients.forEach(SimClient::stop);
@@ -159,11 +159,15 @@ public final class RaftSimulation implements Simulation<RunReport> {
     return clients;
   }
 
-  private void trouble(Sim sim) {
+  private void trouble(RaftWorld world) {
+    Sim sim = world.sim;
+    Cancellable disks =
+        sim.events("disks", Duration.ofMillis(2_500), new DiskLoss(world)::mayBegin);
     Nemesis nemesis = sim.nemesis(FAULTS);
     Cancellable power = sim.events("power", Duration.ofSeconds(2), () -> mayFail(sim));
     sim.runFor(settings.faults());
     power.cancel();
+    disks.cancel();
     nemesis.stop();
   }
 

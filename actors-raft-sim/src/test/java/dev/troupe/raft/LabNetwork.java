@@ -100,6 +100,8 @@ final class LabNetwork {
             || message instanceof AppendRejected
             || message instanceof SnapshotReply
             || message instanceof ReadIndexReply
+            || message instanceof RaftMessage.TimeReply
+            || message instanceof RaftMessage.FromStorage
             || message instanceof ClientMessage.Reply;
     return !reply;
   }

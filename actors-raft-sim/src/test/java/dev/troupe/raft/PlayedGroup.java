@@ -28,6 +28,8 @@ final class PlayedGroup implements AutoCloseable {
       troupe.raft {
         journal-plugin = "troupe.testkit.sim.journal"
         snapshot-plugin = "troupe.testkit.sim.snapshot-store"
+        # As in the paper, a member that begins empty has a vote at once.
+        membership { founding-wait = 0, trust-unknown-storage = on }
       }
       """;
 

@@ -80,7 +80,7 @@ class QueryTimeTest {
       ReadIndex ask = group.await("n2", ReadIndex.class);
       group.send("n2", new ReadIndexReply("n2", 5, ask.number(), 1));
       group.sim.runUntil("an answer", () -> !call.ends.isEmpty(), Duration.ofSeconds(4));
-      assertThat(call.ends).containsExactly(Long.toString(stamp));
+      assertThat(Long.parseLong(call.ends.get(0)) - stamp).isBetween(0L, 50L);
     }
   }
 }

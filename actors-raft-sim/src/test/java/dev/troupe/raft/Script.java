@@ -1,7 +1,5 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftMessage.RequestVote;
-import dev.troupe.raft.RaftMessage.VoteReply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -149,7 +147,7 @@ final class Script implements AutoCloseable {
     for (int i = 0; i < MOST_ATTEMPTS && !world.leads(node); i++) {
       by.forEach(voter -> world.pass(voter, 1.1));
       timeout(node);
-      settle(all, message -> message instanceof RequestVote || message instanceof VoteReply);
+      settle(all, message -> List.of("RequestVote", "VoteReply").contains(kind(message)));
     }
     check(world.leads(node), node + " does not lead: " + world.words(node));
   }
@@ -204,7 +202,9 @@ final class Script implements AutoCloseable {
   }
 
   private static String kind(Object message) {
-    return message.getClass().getSimpleName();
+    return message instanceof RaftMessage.FromStorage signed
+        ? kind(signed.reply())
+        : message.getClass().getSimpleName();
   }
 
   /** The first message of the named kind on the named link. */

@@ -31,6 +31,7 @@ final class ScriptWorld implements AutoCloseable {
   private static final String SETTINGS =
       """
       troupe.raft {
+        membership.founding-wait = 0
         journal-plugin = "troupe.testkit.sim.journal"
         snapshot-plugin = "troupe.testkit.sim.snapshot-store"
         heartbeat-interval = 1 hour

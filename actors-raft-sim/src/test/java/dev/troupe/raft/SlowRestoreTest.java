@@ -48,6 +48,7 @@ class SlowRestoreTest {
     Slow parts = new Slow();
     try (RaftWorld world = new RaftWorld(seed, 3, parts)) {
       parts.slow = world.sim.node(SLOW_MEMBER);
+      world.sim.runUntil(() -> world.properties.committedIndex() > 0, RESTORE);
       parts.slow.crash();
       world.load(Duration.ofMillis(100), "a", "b");
       world.sim.runFor(Duration.ofSeconds(20));

@@ -54,7 +54,7 @@ class StandardRunTest {
     assertThat(all.busy()).as("commands refused as too many").isPositive();
     assertThat(all.leaseReads()).as("reads by lease").isPositive();
     assertThat(all.confirmedReads()).as("confirmed reads").isPositive();
-    assertThat(all.configurations()).as("nobody changes the members here").isZero();
+    assertThat(all.configurations()).as("storages given up and taken in").isPositive();
   }
 
   /**

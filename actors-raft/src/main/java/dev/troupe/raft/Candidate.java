@@ -58,10 +58,10 @@ final class Candidate extends Role {
   }
 
   @Override
-  protected Behavior<Command> onVoteReply(VoteReply reply) {
+  protected Behavior<Command> onVoteReply(VoteReply reply, boolean counts) {
     boolean ours = !reply.preVote() && reply.granted() && reply.term() == me.state().term();
-    if (!ours) {
-      return super.onVoteReply(reply);
+    if (!ours || !counts) {
+      return super.onVoteReply(reply, counts);
     }
     votes.add(reply.from());
     return me.configuration().isQuorum(votes::contains) ? new Leader(me) : this;

@@ -12,13 +12,27 @@ final class Configurations {
   /** What counts from an index on. The first one stands for all that the log no longer has. */
   private final TreeMap<Long, Configuration> byIndex = new TreeMap<>();
 
+  // The latest one, and the same without its storages, which is asked for with each commit.
+  private Configuration logged = Configuration.NONE;
+  private Configuration plain = Configuration.NONE;
+
   Configurations() {
     byIndex.put(0L, Configuration.NONE);
   }
 
-  /** The one that counts now. */
+  /** The one that counts now, without its {@link StorageIds}. */
   Configuration latest() {
-    return byIndex.lastEntry().getValue();
+    Configuration last = byIndex.lastEntry().getValue();
+    if (last != logged) {
+      logged = last;
+      plain = StorageIds.without(last);
+    }
+    return plain;
+  }
+
+  /** The storage that stands for one of its voters. */
+  long storageOf(String voter) {
+    return StorageIds.of(byIndex.lastEntry().getValue(), voter);
   }
 
   /** The index of its entry; 0 for the one that a group begins with. */
@@ -72,7 +86,7 @@ final class Configurations {
    */
   void begin(Configuration initial) {
     if (byIndex.size() == 1 && latest().isEmpty()) {
-      byIndex.put(byIndex.firstKey(), initial);
+      byIndex.put(byIndex.firstKey(), StorageIds.without(initial));
     }
   }
 }

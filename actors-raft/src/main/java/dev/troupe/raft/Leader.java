@@ -13,7 +13,6 @@ import dev.troupe.raft.RaftMessage.SnapshotReply;
 import dev.troupe.raft.RaftNode.Command;
 import dev.troupe.raft.RaftNode.Timeout;
 import dev.troupe.raft.RaftStatus.RoleName;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
@@ -41,7 +40,7 @@ final class Leader extends Role {
   private final Backlog unapplied = new Backlog();
 
   private boolean flushScheduled;
-  private long deadlineTimer = Long.MAX_VALUE;
+  private final DeadlineTimer deadlines;
   private final HeartbeatTimer heartbeat;
 
   Leader(Member me) {
@@ -53,10 +52,10 @@ final class Leader extends Role {
     this.firstIndex = me.log().lastIndex() + 1;
     this.lease =
         me.settings().reads().lease() ? Optional.of(new Lease(me, replicator)) : Optional.empty();
-    this.change =
-        new MembershipChange(me, firstIndex, replicator::isCaughtUp, this::appendConfiguration);
+    this.change = new MembershipChange(me, firstIndex, replicator, this::appendConfiguration);
     this.transfer = new LeadershipTransfer(me, replicator);
     this.heartbeat = new HeartbeatTimer(me);
+    this.deadlines = new DeadlineTimer(me);
     me.timers().cancel(Timeout.ELECTION);
     me.electionTimeouts().reset();
     heartbeat.start();
@@ -238,8 +237,8 @@ final class Leader extends Role {
   // ---- replies of followers
 
   @Override
-  protected void onAccepted(AppendAccepted reply) {
-    if (replicator.onAccepted(reply)) { // mostly not: what an idle group's followers answer
+  protected void onAccepted(AppendAccepted reply, long storage) {
+    if (replicator.onAccepted(reply, storage)) { // mostly not, in an idle group
       advanceCommit();
     }
     confirmReads();
@@ -249,14 +248,14 @@ final class Leader extends Role {
   }
 
   @Override
-  protected void onRejected(AppendRejected reply) {
-    replicator.onRejected(reply);
+  protected void onRejected(AppendRejected reply, long storage) {
+    replicator.onRejected(reply, storage);
     confirmReads();
   }
 
   @Override
-  protected void onSnapshotReply(SnapshotReply reply) {
-    replicator.onSnapshotReply(reply);
+  protected void onSnapshotReply(SnapshotReply reply, long storage) {
+    replicator.onSnapshotReply(reply, storage);
     advanceCommit();
     confirmReads();
   }
@@ -411,18 +410,22 @@ final class Leader extends Role {
           held.onRound(reads.round());
         });
     replicator.onHeartbeatDue();
+    deadlines.watchSkew();
     change.step();
+    change.admitStorages();
     transfer.step();
   }
 
   private void onDeadline() {
-    deadlineTimer = Long.MAX_VALUE;
-    if (me.nextDeadline() <= me.stamp()) {
+    if (deadlines.isDue()) {
       batch.add(Entry.tick(me.state().term(), stamp())); // once applied, the next deadline is known
       scheduleFlush();
-    } else {
-      startDeadlineTimer();
     }
+  }
+
+  @Override
+  protected void onTimeRequest(RaftMessage.TimeRequest ask) {
+    me.send(ask.from(), new RaftMessage.TimeReply(me.self(), term, ask.number(), stamp()));
   }
 
   @Override
@@ -430,26 +433,12 @@ final class Leader extends Role {
     super.onApplied(applied);
     unapplied.applied(applied.index());
     sayWhatItHolds();
-    startDeadlineTimer();
+    deadlines.start();
     return this;
   }
 
   @Override
   protected Compaction.Transfer transfer() {
     return replicator.transfer();
-  }
-
-  /** Nothing expires by itself: the leader commits an entry that bears the time. */
-  private void startDeadlineTimer() {
-    long deadline = me.nextDeadline();
-    if (deadline < deadlineTimer) {
-      deadlineTimer = deadline;
-      long wait = Math.max(1, deadline - me.setup().clock().wallMillis());
-      me.timers()
-          .startSingleTimer(
-              Timeout.DEADLINE,
-              Timeout.DEADLINE,
-              Duration.ofMillis(Math.min(wait, Duration.ofHours(1).toMillis())));
-    }
   }
 }

@@ -8,7 +8,7 @@ import org.apache.pekko.actor.typed.Behavior;
 /**
  * Learner (thesis 4.2.1): gets the log like a follower, but has no say: it never stands for
  * election, and nobody counts it. So is every member that is not yet a voter of its group, or knows
- * that it has been removed.
+ * that it has been removed, or has a storage that the log does not know ({@link StorageIds}).
  */
 final class Learner extends Following {
 

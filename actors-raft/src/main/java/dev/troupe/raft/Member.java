@@ -38,6 +38,8 @@ final class Member {
   private final Succession succession;
   private final ElectionTimeouts electionTimeouts;
   private final Compaction compaction;
+  private final StorageIdentity identity = new StorageIdentity(this);
+  private final LogClock logClock;
   private Configuration configuration;
   private boolean voter; // by that configuration
 
@@ -59,8 +61,10 @@ final class Member {
       TimerScheduler<RaftNode.Command> timers,
       Parent life,
       org.apache.pekko.actor.ActorRef storage,
-      RaftState state) {
+      RaftState state,
+      LogClock logClock) {
     this.setup = setup;
+    this.logClock = logClock;
     this.context = context;
     this.timers = timers;
     this.life = life;
@@ -148,7 +152,11 @@ final class Member {
 
   /** May stand for election: whoever has a say may, and mostly nothing else need be asked. */
   boolean mayStand() {
-    return voter || state.mayStand(self(), commitIndex);
+    return identity.isKnown() && (voter || state.mayStand(self(), commitIndex));
+  }
+
+  StorageIdentity identity() {
+    return identity;
   }
 
   /** Sends to all who have a say, but to itself. */
@@ -164,6 +172,7 @@ final class Member {
     configuration = state.configuration();
     voter = configuration.isVoter(self());
     setup.network().know(configuration.members());
+    identity.review();
   }
 
   /** A leader was heard of just now. */
@@ -186,7 +195,11 @@ final class Member {
 
   /** Log time for a new entry: our clock, but never behind what is stamped already. */
   long stamp() {
-    return Math.max(setup.clock().wallMillis(), state.log().lastTime());
+    return logClock.now(state.log().lastTime());
+  }
+
+  LogClock logClock() {
+    return logClock;
   }
 
   long commitIndex() {
@@ -312,13 +325,13 @@ final class Member {
     if (answeringBundled) {
       sendSoon(to, message);
     } else {
-      setup.network().toMember(to, message);
+      setup.network().toMember(to, identity.signed(message));
     }
   }
 
   /** The same for what may wait a little for its like. */
   void sendSoon(String to, RaftMessage message) {
-    setup.network().toMemberSoon(to, message);
+    setup.network().toMemberSoon(to, identity.signed(message));
   }
 
   /** What is sent from now on answers a message that came in a bundle, or does not any more. */

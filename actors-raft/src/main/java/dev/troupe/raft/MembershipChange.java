@@ -1,8 +1,8 @@
 package dev.troupe.raft;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -14,7 +14,7 @@ final class MembershipChange {
 
   private final Member me;
   private final long firstIndex;
-  private final Predicate<String> caughtUp;
+  private final Replicator replicator;
   private final Consumer<Configuration> append;
   private Configuration target;
   private ActorRef<GroupAdmin.Reply> replyTo;
@@ -24,10 +24,10 @@ final class MembershipChange {
    * @param firstIndex of the leader's term
    */
   MembershipChange(
-      Member me, long firstIndex, Predicate<String> caughtUp, Consumer<Configuration> append) {
+      Member me, long firstIndex, Replicator replicator, Consumer<Configuration> append) {
     this.me = me;
     this.firstIndex = firstIndex;
-    this.caughtUp = caughtUp;
+    this.replicator = replicator;
     this.append = append;
   }
 
@@ -40,7 +40,12 @@ final class MembershipChange {
       ask.replyTo().tell(hindrance.get());
       return;
     }
-    target = ask.target();
+    if (!ask.target().isQuorum(replicator::counts)) { // nobody could ever take them in
+      ask.replyTo()
+          .tell(new GroupAdmin.NotYet("too many voters have a storage that is not taken in yet"));
+      return;
+    }
+    target = StorageIds.without(ask.target());
     replyTo = ask.replyTo();
     deadline = me.now() + me.settings().membership().catchUpTimeout().toNanos();
     step();
@@ -51,9 +56,7 @@ final class MembershipChange {
     if (target == null && !me.configuration().isJoint()) {
       return;
     }
-    boolean committed =
-        me.commitIndex() >= firstIndex && me.commitIndex() >= me.state().configurationIndex();
-    if (!committed) {
+    if (!isCommitted()) {
       return;
     }
     Configuration current = me.configuration();
@@ -62,12 +65,24 @@ final class MembershipChange {
       return;
     }
     Optional<Configuration> next =
-        MembershipRules.next(current, target == null ? current : target, caughtUp);
+        MembershipRules.next(current, target == null ? current : target, replicator::isCaughtUp);
     if (next.isPresent()) {
-      append.accept(next.get());
+      append.accept(StorageRules.change(me.state(), next.get(), replicator::storage));
     } else if (me.now() - deadline > 0) {
       end(new GroupAdmin.Refused("new voters did not catch up in time; they stay learners"));
     }
+  }
+
+  /** One step towards taking in the storages that have caught up; to be called now and then. */
+  void admitStorages() {
+    Map<String, Long> waiting = replicator.waitingStorages();
+    if (!waiting.isEmpty() && isCommitted()) {
+      append.accept(StorageRules.admit(me.state(), waiting));
+    }
+  }
+
+  private boolean isCommitted() {
+    return me.commitIndex() >= firstIndex && me.commitIndex() >= me.state().configurationIndex();
   }
 
   /** The leader steps down: whether the change will be completed is the next one's affair. */

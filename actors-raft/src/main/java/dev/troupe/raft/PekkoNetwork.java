@@ -98,7 +98,8 @@ final class PekkoNetwork implements RaftNetwork {
 
   @Override
   public void toMember(String node, Object message) {
-    if (!byLane(node, memberName(), message)) {
+    // A leader of an older version cannot read this request, and would close the lane for it.
+    if (message instanceof RaftMessage.TimeRequest || !byLane(node, memberName(), message)) {
       tell(members.get(node), message);
     }
   }

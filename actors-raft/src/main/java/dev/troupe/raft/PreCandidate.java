@@ -18,6 +18,9 @@ final class PreCandidate extends Role {
   /** A set, so that a doubled message helps nobody. */
   private final SortedSet<String> granted = new TreeSet<>();
 
+  /** Those of them whose storage the log knows. */
+  private final SortedSet<String> counted = new TreeSet<>();
+
   PreCandidate(Member me) {
     super(me);
     startTimer();
@@ -44,13 +47,18 @@ final class PreCandidate extends Role {
   }
 
   @Override
-  protected Behavior<Command> onVoteReply(VoteReply reply) {
+  protected Behavior<Command> onVoteReply(VoteReply reply, boolean counts) {
     boolean ours = reply.preVote() && reply.granted() && reply.term() == me.state().term() + 1;
     if (!ours) {
-      return super.onVoteReply(reply);
+      return super.onVoteReply(reply, counts);
     }
     granted.add(reply.from());
-    return me.configuration().isQuorum(granted::contains) ? new Candidate(me) : this;
+    if (counts) {
+      counted.add(reply.from());
+    }
+    boolean couldWin = me.configuration().isQuorum(counted::contains);
+    boolean founds = me.log().lastIndex() == 0;
+    return couldWin && (!founds || me.identity().mayFound(granted)) ? new Candidate(me) : this;
   }
 
   /**

@@ -24,6 +24,8 @@ final class Progress {
   private final ArrayDeque<Sent> inflight = new ArrayDeque<>();
   private long inflightBytes;
 
+  long storage; // the one that all this is known of
+  boolean counts; // the log knows that storage
   long nextIndex;
   long matchIndex;
   Mode mode = Mode.PROBE;

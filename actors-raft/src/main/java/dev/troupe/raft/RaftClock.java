@@ -9,7 +9,7 @@ public interface RaftClock {
    */
   long monotonicNanos();
 
-  /** Time of day in milliseconds since the epoch; may jump; for the stamps of entries. */
+  /** Time of day in milliseconds since the epoch; may jump; log time approaches it slowly. */
   long wallMillis();
 
   /** The machine's own clocks. */

@@ -9,6 +9,9 @@ import java.util.List;
  */
 sealed interface RaftEvent extends KryoMessage {
 
+  /** The storage was blank when its group had a log already ({@link StorageIds}). */
+  record StorageIdDrawn(long storage) implements RaftEvent {}
+
   /** currentTerm has risen; nobody has this member's vote in it yet. */
   record TermAdvanced(long term) implements RaftEvent {}
 

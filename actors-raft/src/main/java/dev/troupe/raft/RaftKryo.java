@@ -66,5 +66,9 @@ public final class RaftKryo implements KryoModule {
     table.add(154, Lanes.Here.class);
     table.add(155, GroupAdmin.NotYet.class);
     table.add(156, Entries.class, new EntriesSerializer());
+    table.add(157, RaftEvent.StorageIdDrawn.class);
+    table.add(158, RaftMessage.FromStorage.class);
+    table.add(159, RaftMessage.TimeRequest.class);
+    table.add(160, RaftMessage.TimeReply.class);
   }
 }

@@ -12,6 +12,33 @@ sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
   /** Its term; of a pre-vote request, the term that it would stand in. */
   long term();
 
+  /** A vote or an acknowledgement: it counts only from the storage that the log knows. */
+  default boolean isCounted() {
+    return this instanceof AppendAccepted
+        || this instanceof AppendRejected
+        || this instanceof SnapshotReply
+        || this instanceof VoteReply;
+  }
+
+  /** A counted reply of a storage other than its member's {@link StorageIds#ORIGINAL}. */
+  record FromStorage(long storage, RaftMessage reply) implements RaftMessage {
+    @Override
+    public String from() {
+      return reply.from();
+    }
+
+    @Override
+    public long term() {
+      return reply.term();
+    }
+  }
+
+  /** A follower asks for the leader's log time ({@link ClockSync}). */
+  record TimeRequest(String from, long term, long number) implements RaftMessage {}
+
+  /** The leader's log time when it got the request of this number. */
+  record TimeReply(String from, long term, long number, long timeMillis) implements RaftMessage {}
+
   /**
    * RequestVote RPC (Figure 2).
    *

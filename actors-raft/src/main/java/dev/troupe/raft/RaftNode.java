@@ -67,15 +67,18 @@ final class RaftNode {
 
   /** A member, to be supervised with a back-off by whoever starts it. */
   static Behavior<Command> create(RaftSetup setup) {
+    LogClock clock = new LogClock(setup.clock()); // outlives a failure of the disk
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    Behaviors.withStash(STASH, stash -> recover(setup, context, timers, stash))));
+                    Behaviors.withStash(
+                        STASH, stash -> recover(setup, clock, context, timers, stash))));
   }
 
   private static Behavior<Command> recover(
       RaftSetup setup,
+      LogClock clock,
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       StashBuffer<Command> stash) {
@@ -92,7 +95,8 @@ final class RaftNode {
             Parent.OfLife.class,
             message -> {
               if (life.isFor(message) && message.message() instanceof RaftStorage.Recovered done) {
-                Member member = new Member(setup, context, timers, life, storage, done.state());
+                Member member =
+                    new Member(setup, context, timers, life, storage, done.state(), clock);
                 return stash.unstashAll(Following.of(member, Optional.empty()));
               }
               return Behaviors.same(); // something that a former life waited for

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import dev.troupe.raft.lane.LaneLimits;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /**
  * {@code troupe.raft}, read once and checked; see {@code troupe-raft.conf} for what each key means.
@@ -48,7 +49,14 @@ public record RaftSettings(
       boolean atMember, boolean lease, double maxClockDrift, Duration askOthersAfter) {}
 
   /** {@code troupe.raft.membership}. */
-  public record Membership(Duration catchUpTimeout) {}
+  public record Membership(
+      Duration catchUpTimeout, Duration foundingWait, boolean trustUnknownStorage) {
+
+    /** With the other settings as delivered. */
+    public Membership(Duration catchUpTimeout) {
+      this(catchUpTimeout, Duration.ofSeconds(3), false);
+    }
+  }
 
   /** {@code troupe.raft.client}. */
   public record Client(
@@ -106,7 +114,10 @@ public record RaftSettings(
                 config.getBoolean(PATH + "read.lease"),
                 drift(config),
                 duration(config, "read.ask-others-after")),
-            new Membership(duration(config, "membership.catch-up-timeout")),
+            new Membership(
+                duration(config, "membership.catch-up-timeout"),
+                foundingWait(config),
+                config.getBoolean(PATH + "membership.trust-unknown-storage")),
             new Client(
                 duration(config, "client.request-timeout"),
                 count(config, "client.max-queued"),
@@ -153,6 +164,14 @@ public record RaftSettings(
       throw bad(config, key, "must be at least 1 ms");
     }
     return value;
+  }
+
+  private static Duration foundingWait(Config config) {
+    String key = "membership.founding-wait";
+    if (config.getString(PATH + key).equals("forever")) {
+      return ChronoUnit.FOREVER.getDuration();
+    }
+    return config.getDuration(PATH + key).isZero() ? Duration.ZERO : duration(config, key);
   }
 
   private static int port(Config config) {

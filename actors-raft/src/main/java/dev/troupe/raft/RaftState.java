@@ -15,6 +15,8 @@ final class RaftState {
 
   private long term;
   private String votedFor;
+  private long storage = StorageIds.ORIGINAL;
+  private boolean blank = true;
   private SnapshotMeta snapshot = SnapshotMeta.NONE;
   private final RaftLog log = new RaftLog();
   private final Configurations configurations = new Configurations();
@@ -26,6 +28,26 @@ final class RaftState {
 
   Optional<String> votedFor() {
     return Optional.ofNullable(votedFor);
+  }
+
+  /** The id of the storage that holds this state. */
+  long storage() {
+    return storage;
+  }
+
+  /** It has no id, no log and has never voted: it may still be among the group's founders. */
+  boolean isBlank() {
+    return blank;
+  }
+
+  /** The storage that stands for a voter of the latest configuration. */
+  long storageOf(String voter) {
+    return configurations.storageOf(voter);
+  }
+
+  /** False if the member is a voter, and another storage stands for it, or none. */
+  boolean knows(String member, long id) {
+    return !configuration().isVoter(member) || storageOf(member) == id;
   }
 
   /** The latest snapshot on disk, or {@link SnapshotMeta#NONE}. */
@@ -47,7 +69,10 @@ final class RaftState {
     return configurations.latestIndex();
   }
 
-  /** Who was in the group by the entries up to {@code index}, which the log must still know. */
+  /**
+   * Who was in the group, with which storage, by the entries up to {@code index}, which the log
+   * must still know.
+   */
   Configuration configurationAt(long index) {
     return configurations.at(index);
   }
@@ -82,7 +107,11 @@ final class RaftState {
       onCompacted(compacted);
     } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
       onInstalled(installed.snapshot());
+    } else if (event instanceof RaftEvent.StorageIdDrawn drawn) {
+      check(blank, "an id for a storage that is in use");
+      storage = drawn.storage();
     }
+    blank &= event instanceof RaftEvent.TermAdvanced;
   }
 
   private void onTerm(long newTerm) {
@@ -145,11 +174,14 @@ final class RaftState {
         log.baseTerm(),
         log.baseTime(),
         log.slice(log.baseIndex() + 1, Long.MAX_VALUE),
-        configurations.at(log.baseIndex()));
+        configurations.at(log.baseIndex()),
+        storage);
   }
 
   static RaftState restore(Saved saved) {
     RaftState state = new RaftState();
+    state.storage = saved.storage();
+    state.blank = false;
     state.term = saved.term();
     state.votedFor = saved.votedFor().orElse(null);
     state.snapshot = saved.snapshot();
@@ -175,14 +207,23 @@ final class RaftState {
       long baseTerm,
       long baseTime,
       Entries entries,
-      Configuration baseConfiguration)
+      Configuration baseConfiguration,
+      long storage)
       implements KryoMessage {
 
     /** Before there were configurations in logs. */
     @Defaults
     static Saved older() {
       return new Saved(
-          0, Optional.empty(), SnapshotMeta.NONE, 0, 0, 0, Entries.NONE, Configuration.NONE);
+          0,
+          Optional.empty(),
+          SnapshotMeta.NONE,
+          0,
+          0,
+          0,
+          Entries.NONE,
+          Configuration.NONE,
+          StorageIds.ORIGINAL);
     }
   }
 }

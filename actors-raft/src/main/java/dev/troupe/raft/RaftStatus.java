@@ -94,6 +94,14 @@ public record RaftStatus(
       long silentNanos,
       boolean receivesSnapshot) {}
 
+  /**
+   * The member is a voter, but on a storage that the group's log does not know, as after its disk
+   * was replaced. It neither votes nor counts until a leader has brought it up to date.
+   */
+  public boolean hasUnknownStorage() {
+    return role == RoleName.LEARNER && configuration.isVoter(member);
+  }
+
   /** A member of which no more is known than this. */
   public RaftStatus(
       String group,

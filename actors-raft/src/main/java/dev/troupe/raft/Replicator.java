@@ -45,10 +45,40 @@ final class Replicator {
   void useConfiguration() {
     for (String member : me.configuration().members().keySet()) {
       if (!member.equals(me.self())) {
-        followers.computeIfAbsent(
-            member, peer -> new Progress(peer, me.log().lastIndex() + 1, me.now()));
+        Progress follower = followers.computeIfAbsent(member, this::unheard);
+        follower.counts = me.identity().counts(member, follower.storage);
       }
     }
+  }
+
+  private Progress unheard(String peer) {
+    Progress follower = new Progress(peer, me.log().lastIndex() + 1, me.now());
+    if (me.configuration().isVoter(peer)) {
+      follower.storage = me.state().storageOf(peer);
+    }
+    return follower;
+  }
+
+  /** The storage that a member has answered from last. */
+  long storage(String member) {
+    return member.equals(me.self()) ? me.state().storage() : followers.get(member).storage;
+  }
+
+  /** False for a voter that is known to have another storage than the log names. */
+  boolean counts(String member) {
+    Progress follower = followers.get(member);
+    return follower == null || (follower.counts && follower.storage != StorageIds.VACANT);
+  }
+
+  /** By voter, the storages that are up to date and that the log does not know. */
+  SortedMap<String, Long> waitingStorages() {
+    SortedMap<String, Long> waiting = new TreeMap<>();
+    for (Progress follower : followers.values()) {
+      if (!me.state().knows(follower.peer, follower.storage) && isCaughtUp(follower.peer)) {
+        waiting.put(follower.peer, follower.storage);
+      }
+    }
+    return waiting;
   }
 
   /** The configuration is committed: those who are not in it learn this, and nothing more. */
@@ -178,8 +208,8 @@ final class Replicator {
   /**
    * @return true if its sender has more than was known: so more may be committed
    */
-  boolean onAccepted(AppendAccepted reply) {
-    Progress follower = heardFrom(reply.from(), reply.round());
+  boolean onAccepted(AppendAccepted reply, long storage) {
+    Progress follower = heardFrom(reply.from(), storage, reply.round());
     if (follower == null || follower.mode == Progress.Mode.SNAPSHOT) {
       return false;
     }
@@ -203,8 +233,8 @@ final class Replicator {
   }
 
   /** §5.3: after a rejection, decrement nextIndex and try again; by whole terms (fast backup). */
-  void onRejected(AppendRejected reply) {
-    Progress follower = heardFrom(reply.from(), reply.round());
+  void onRejected(AppendRejected reply, long storage) {
+    Progress follower = heardFrom(reply.from(), storage, reply.round());
     boolean late = follower == null || reply.prevLogIndex() <= follower.matchIndex;
     if (late || follower.mode == Progress.Mode.SNAPSHOT) {
       return;
@@ -226,8 +256,14 @@ final class Replicator {
     }
   }
 
-  private Progress heardFrom(String peer, long round) {
+  private Progress heardFrom(String peer, long storage, long round) {
     Progress follower = followers.get(peer);
+    if (follower != null && follower.storage != storage) { // what the other one had is gone
+      follower = unheard(peer);
+      follower.storage = storage;
+      follower.counts = me.identity().counts(peer, storage);
+      followers.put(peer, follower);
+    }
     if (follower != null) {
       follower.lastAck = me.now();
       follower.ackedRound = Math.max(follower.ackedRound, round);
@@ -295,8 +331,8 @@ final class Replicator {
     }
   }
 
-  void onSnapshotReply(SnapshotReply reply) {
-    Progress follower = heardFrom(reply.from(), reply.round());
+  void onSnapshotReply(SnapshotReply reply, long storage) {
+    Progress follower = heardFrom(reply.from(), storage, reply.round());
     boolean current =
         follower != null
             && follower.transfer != null
@@ -325,9 +361,12 @@ final class Replicator {
     return statuses;
   }
 
-  /** matchIndex of a member; our own is what is on our disk. */
+  /** matchIndex of a member, as far as it counts; our own is what is on our disk. */
   long matchIndex(String member) {
-    return member.equals(me.self()) ? me.durableIndex() : followers.get(member).matchIndex;
+    if (member.equals(me.self())) {
+      return me.durableIndex();
+    }
+    return counts(member) ? followers.get(member).matchIndex : 0;
   }
 
   /** A quorum, ourselves included, has answered in this round or a later one. */
@@ -338,12 +377,12 @@ final class Replicator {
   /** A follower has answered in this round or a later one. */
   boolean hasAcked(String peer, long round) {
     Progress follower = followers.get(peer);
-    return follower != null && follower.ackedRound >= round;
+    return follower != null && follower.counts && follower.ackedRound >= round;
   }
 
   /** The latest round that a member has answered. */
   long ackedRound(String member) {
-    return followers.get(member).ackedRound;
+    return counts(member) ? followers.get(member).ackedRound : 0;
   }
 
   /** A quorum, ourselves included, has answered within an election timeout. */
@@ -354,13 +393,15 @@ final class Replicator {
 
   private boolean isQuorum(Predicate<Progress> holds) {
     return me.configuration()
-        .isQuorum(voter -> voter.equals(me.self()) || holds.test(followers.get(voter)));
+        .isQuorum(
+            voter ->
+                voter.equals(me.self()) || (counts(voter) && holds.test(followers.get(voter))));
   }
 
   /** It has the whole log. */
   boolean hasAll(String member) {
     Progress follower = followers.get(member);
-    return follower != null && follower.matchIndex == me.log().lastIndex();
+    return follower != null && follower.counts && follower.matchIndex == me.log().lastIndex();
   }
 
   /** It lacks no more than what came up since the last heartbeat but one (thesis 4.2.1). */
@@ -376,7 +417,7 @@ final class Replicator {
   Optional<String> mostAdvancedVoter() {
     return followers.values().stream()
         .filter(follower -> me.configuration().voters().containsKey(follower.peer))
-        .max(Comparator.comparingLong(follower -> follower.matchIndex))
+        .max(Comparator.comparingLong(follower -> matchIndex(follower.peer)))
         .map(follower -> follower.peer);
   }
 }

@@ -44,6 +44,9 @@ abstract class Role extends AbstractBehavior<Command> {
     return new Receive<>() {
       @Override
       public Behavior<Command> receiveMessage(Command message) throws Exception {
+        if (message instanceof RaftMessage ofMember) {
+          return onMemberMessage(ofMember);
+        }
         if (message instanceof HeartbeatHub.Bundled bundled) {
           return onBundled(bundled);
         }
@@ -62,8 +65,6 @@ abstract class Role extends AbstractBehavior<Command> {
 
   private Receive<Command> allCases() {
     return newReceiveBuilder()
-        .onMessage(AppendEntries.class, this::onAppendEntries)
-        .onMessage(RaftMessage.AppendAccepted.class, m -> inTerm(m, () -> onAccepted(m)))
         .onMessage(RaftStorage.Persisted.class, m -> onPersisted())
         .onMessage(RaftApplier.Applied.class, this::onApplied)
         .onMessage(RaftApplier.Answered.class, this::onAnswered)
@@ -71,14 +72,6 @@ abstract class Role extends AbstractBehavior<Command> {
         .onMessage(ClientMessage.Read.class, this::onRead)
         .onMessage(RaftNode.Flush.class, m -> onFlush())
         .onMessage(RaftNode.Timeout.class, this::onTimeout)
-        .onMessage(RaftMessage.AppendRejected.class, m -> inTerm(m, () -> onRejected(m)))
-        .onMessage(RequestVote.class, this::onRequestVote)
-        .onMessage(VoteReply.class, this::onVoteReply)
-        .onMessage(InstallSnapshot.class, this::onInstallSnapshot)
-        .onMessage(RaftMessage.ReadIndex.class, m -> inTerm(m, () -> onReadIndex(m)))
-        .onMessage(RaftMessage.ReadIndexReply.class, m -> inTerm(m, () -> onReadIndexReply(m)))
-        .onMessage(RaftMessage.TimeoutNow.class, this::onTimeoutNow)
-        .onMessage(SnapshotReply.class, m -> inTerm(m, () -> onSnapshotReply(m)))
         .onMessage(SnapshotReceiver.Written.class, this::onChunkWritten)
         .onMessage(SnapshotSender.ChunkRead.class, this::onChunkRead)
         .onMessage(RaftApplier.SnapshotTaken.class, this::onSnapshotTaken)
@@ -94,6 +87,43 @@ abstract class Role extends AbstractBehavior<Command> {
         .onSignal(PreRestart.class, signal -> onEnd())
         .onSignal(PostStop.class, signal -> onEnd())
         .build();
+  }
+
+  private Behavior<Command> onMemberMessage(RaftMessage message) {
+    Role role = me.identity().drawIfLate(message) ? stepDown(me.state().term(), leader()) : this;
+    return message instanceof RaftMessage.FromStorage signed
+        ? role.dispatch(signed.reply(), signed.storage())
+        : role.dispatch(message, StorageIds.ORIGINAL);
+  }
+
+  /** What members say to each other, the most frequent first. */
+  private Behavior<Command> dispatch(RaftMessage message, long storage) {
+    if (message instanceof AppendEntries m) {
+      return onAppendEntries(m);
+    } else if (message instanceof RaftMessage.AppendAccepted m) {
+      return inTerm(m, () -> onAccepted(m, storage));
+    } else if (message instanceof RaftMessage.AppendRejected m) {
+      return inTerm(m, () -> onRejected(m, storage));
+    } else if (message instanceof RaftMessage.ReadIndex m) {
+      return inTerm(m, () -> onReadIndex(m));
+    } else if (message instanceof RaftMessage.ReadIndexReply m) {
+      return inTerm(m, () -> onReadIndexReply(m));
+    } else if (message instanceof RequestVote m) {
+      return onRequestVote(m);
+    } else if (message instanceof VoteReply m) {
+      return onVoteReply(m, m.from().equals(me.self()) || me.identity().counts(m.from(), storage));
+    } else if (message instanceof InstallSnapshot m) {
+      return onInstallSnapshot(m);
+    } else if (message instanceof SnapshotReply m) {
+      return inTerm(m, () -> onSnapshotReply(m, storage));
+    } else if (message instanceof RaftMessage.TimeoutNow m) {
+      return onTimeoutNow(m);
+    } else if (message instanceof RaftMessage.TimeRequest m) {
+      return inTerm(m, () -> onTimeRequest(m));
+    } else if (message instanceof RaftMessage.TimeReply m) {
+      return inTerm(m, () -> onTimeReply(m));
+    }
+    return this;
   }
 
   // ---- all servers, rule 2 (§5.1): a higher term makes a follower
@@ -183,21 +213,10 @@ abstract class Role extends AbstractBehavior<Command> {
   private Behavior<Command> onBundled(HeartbeatHub.Bundled bundled) {
     me.answeringBundled(bundled.message() instanceof AppendEntries);
     try {
-      return handOn(bundled.message());
+      return onMemberMessage(bundled.message());
     } finally {
       me.answeringBundled(false);
     }
-  }
-
-  /** What bundles are full of, without looking for its place in the long list once more. */
-  private Behavior<Command> handOn(RaftMessage message) {
-    if (message instanceof AppendEntries entries) {
-      return onAppendEntries(entries);
-    }
-    if (message instanceof RaftMessage.AppendAccepted accepted) {
-      return inTerm(accepted, () -> onAccepted(accepted));
-    }
-    return Behavior.interpretMessage(this, getContext(), message);
   }
 
   /** Whoever sends entries or a snapshot in a term leads it (§5.2). */
@@ -217,18 +236,25 @@ abstract class Role extends AbstractBehavior<Command> {
 
   // ---- replies: only some roles wait for them
 
-  protected Behavior<Command> onVoteReply(VoteReply reply) {
+  /**
+   * @param counts the log knows the storage that gives it
+   */
+  protected Behavior<Command> onVoteReply(VoteReply reply, boolean counts) {
     boolean late = reply.granted() && reply.preVote(); // bears a term that nobody is in yet
     return reply.term() > me.state().term() && !late
         ? stepDown(reply.term(), Optional.empty())
         : this;
   }
 
-  protected void onAccepted(RaftMessage.AppendAccepted reply) {}
+  protected void onAccepted(RaftMessage.AppendAccepted reply, long storage) {}
 
-  protected void onRejected(RaftMessage.AppendRejected reply) {}
+  protected void onRejected(RaftMessage.AppendRejected reply, long storage) {}
 
-  protected void onSnapshotReply(SnapshotReply reply) {}
+  protected void onSnapshotReply(SnapshotReply reply, long storage) {}
+
+  protected void onTimeRequest(RaftMessage.TimeRequest ask) {}
+
+  protected void onTimeReply(RaftMessage.TimeReply reply) {}
 
   protected void onReadIndex(RaftMessage.ReadIndex ask) {}
 
@@ -241,7 +267,8 @@ abstract class Role extends AbstractBehavior<Command> {
   // ---- clients: only a leader serves them
 
   protected Behavior<Command> onPropose(ClientMessage.Propose frame) {
-    if (me.frames().mayRefuse(frame)) { // else the client hears of the new leader, or tries again
+    // A client that is not refused hears of the new leader, or tries again.
+    if (me.identity().remembers() && me.frames().mayRefuse(frame)) {
       me.sendToClient(
           frame.client(),
           new ClientMessage.FrameRefused(

@@ -54,6 +54,16 @@ public interface StateMachine {
   }
 
   /**
+   * True if the answer would show something whose deadline has come by {@code timeMillis}, and
+   * whose removal is not applied yet. The query then waits, and this is asked again after the next
+   * entries: so nothing is read after its deadline, and nothing that was gone for one read is there
+   * for a later one. Not asked while no deadline of the group is due; must change nothing.
+   */
+  default boolean awaitsExpiry(byte[] query, long timeMillis) {
+    return false;
+  }
+
+  /**
    * True for a query that takes long, such as one that looks at the whole state: {@link #slowQuery}
    * is then asked in place of {@link #query}. Asked before each query; must be quick itself.
    */

@@ -10,7 +10,7 @@ import dev.troupe.raft.ClientMessage.Propose;
 final class TakenFrames {
 
   /** Up to this term a former life may have led, and what it took is forgotten. */
-  private final long forgottenTerm;
+  private long forgottenTerm;
 
   private long ledTerm;
   private ClientStreams streams = new ClientStreams();
@@ -21,6 +21,11 @@ final class TakenFrames {
   TakenFrames(String self, RaftState recovered) {
     boolean votedForItself = recovered.votedFor().filter(self::equals).isPresent();
     this.forgottenTerm = votedForItself ? recovered.term() : recovered.term() - 1;
+  }
+
+  /** The member may have led up to this term on another storage. */
+  void forgetUpTo(long term) {
+    forgottenTerm = Math.max(forgottenTerm, term);
   }
 
   /** A term that it led has ended. */

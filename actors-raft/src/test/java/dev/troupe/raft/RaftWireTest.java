@@ -101,11 +101,16 @@ class RaftWireTest {
     samples.put(
         "saved",
         new RaftState.Saved(
-            7, Optional.of("n1"), snapshot, 65, 5, 99, Entries.of(entries), Configuration.NONE));
+            7, Optional.of("n1"), snapshot, 65, 5, 99, Entries.of(entries), Configuration.NONE, 0));
+    samples.put(
+        "saved-with-storage",
+        new RaftState.Saved(
+            7, Optional.empty(), snapshot, 65, 5, 99, Entries.NONE, Configuration.NONE, 4711));
+    samples.put("storage-id-drawn", new RaftEvent.StorageIdDrawn(4711));
     samples.put(
         "saved-without-vote",
         new RaftState.Saved(
-            7, Optional.empty(), SnapshotMeta.NONE, 0, 0, 0, Entries.NONE, Configuration.NONE));
+            7, Optional.empty(), SnapshotMeta.NONE, 0, 0, 0, Entries.NONE, Configuration.NONE, 0));
   }
 
   private static void addMessages(
@@ -115,6 +120,11 @@ class RaftWireTest {
         "request-vote-of-a-transfer", new RaftMessage.RequestVote("n1", 7, 72, 6, false, true));
     samples.put("read-index", new RaftMessage.ReadIndex("n2", 7, 12));
     samples.put("read-index-reply", new RaftMessage.ReadIndexReply("n1", 7, 12, 70));
+    samples.put(
+        "from-storage",
+        new RaftMessage.FromStorage(4711, new RaftMessage.AppendAccepted("n2", 7, 71, 3)));
+    samples.put("time-request", new RaftMessage.TimeRequest("n2", 7, 5));
+    samples.put("time-reply", new RaftMessage.TimeReply("n1", 7, 5, 99));
     samples.put("timeout-now", new RaftMessage.TimeoutNow("n1", 7));
     samples.put("vote-reply", new RaftMessage.VoteReply("n2", 7, true, false));
     samples.put("append-entries", new RaftMessage.AppendEntries("n1", 7, 71, 6, entries, 70, 1000));

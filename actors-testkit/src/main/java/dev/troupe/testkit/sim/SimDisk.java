@@ -34,8 +34,8 @@ public final class SimDisk {
   private final long usualMin;
   private final long usualMax;
   private final ArrayDeque<Write> unsynced = new ArrayDeque<>();
-  private final StoredEvents events = new StoredEvents();
-  private final StoredSnapshots snapshots = new StoredSnapshots();
+  private StoredEvents events = new StoredEvents();
+  private StoredSnapshots snapshots = new StoredSnapshots();
   private long minNanos;
   private long maxNanos;
   private long lastSync;
@@ -154,6 +154,11 @@ public final class SimDisk {
 
   private long drawTime() {
     return maxNanos > minNanos ? random.nextLong(minNanos, maxNanos + 1) : minNanos;
+  }
+
+  void loseAll() {
+    events = new StoredEvents();
+    snapshots = new StoredSnapshots();
   }
 
   void crash() {

@@ -120,6 +120,14 @@ public final class SimNode {
     files.crash();
   }
 
+  /** Crashes the node and gives it an empty disk: its events, snapshots and files are gone. */
+  public void replaceDisk() {
+    crash();
+    kernel.trace.event(kernel.now(), "NEW DISK " + name, "");
+    disk.loseAll();
+    files.loseAll();
+  }
+
   /**
    * Starts a node that is down, on what its disk has kept. Called from inside a task of the
    * simulation it takes effect as the next thing. No effect if it is up.

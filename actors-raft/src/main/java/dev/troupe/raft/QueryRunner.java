@@ -1,0 +1,154 @@
+package dev.troupe.raft;
+
+import dev.troupe.raft.RaftApplier.Answered;
+import dev.troupe.raft.RaftApplier.SlowAnswered;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/**
+ * The part of {@link RaftApplier} that answers confirmed queries: at once, on another thread if
+ * they are slow, or after the removal of what has expired. The member bounds how many wait.
+ */
+final class QueryRunner {
+
+  /** One query of a read. */
+  record Asked(ClientMessage.Read read, int place, long timeMillis) {}
+
+  private final ActorContext<RaftApplier.Command> context;
+  private final RaftSetup setup;
+  private final Parent member;
+  private final StateMachine machine;
+  private final Prefetch prefetch;
+  private final Executor blocking;
+  private final Queue<Asked> slow = new ArrayDeque<>();
+  private final Queue<Asked> awaitingExpiry = new ArrayDeque<>();
+  private boolean slowUnderWay;
+  private long appliedIndex;
+  private long appliedTime;
+  private long nextDeadline = Long.MAX_VALUE;
+
+  QueryRunner(
+      ActorContext<RaftApplier.Command> context,
+      RaftSetup setup,
+      Parent member,
+      StateMachine machine,
+      Prefetch prefetch,
+      Executor blocking) {
+    this.context = context;
+    this.setup = setup;
+    this.member = member;
+    this.machine = machine;
+    this.prefetch = prefetch;
+    this.blocking = blocking;
+  }
+
+  void onRead(ClientMessage.Read read, long timeMillis) {
+    ReplySender replies = replies(read);
+    long time = Math.max(timeMillis, appliedTime);
+    int answered = 0;
+    for (int place = 0; place < read.queries().size(); place++) {
+      prefetch.queries(read.queries(), place);
+      answered += answer(read, place, time, replies) ? 1 : 0;
+    }
+    replies.flush();
+    member.tell(new Answered(answered));
+    beginSlow();
+  }
+
+  /** The state has come so far. */
+  void onApplied(long index, long timeMillis, long deadline) {
+    appliedIndex = index;
+    appliedTime = timeMillis;
+    nextDeadline = deadline;
+    int answered = 0;
+    for (int left = awaitingExpiry.size(); left > 0; left--) {
+      Asked next = awaitingExpiry.remove();
+      ReplySender replies = replies(next.read());
+      answered += answer(next.read(), next.place(), next.timeMillis(), replies) ? 1 : 0;
+      replies.flush();
+    }
+    if (answered > 0) {
+      member.tell(new Answered(answered));
+    }
+    beginSlow();
+  }
+
+  /** False if the query has to wait. */
+  private boolean answer(ClientMessage.Read read, int place, long time, ReplySender replies) {
+    byte[] query = read.queries().get(place);
+    try {
+      boolean due = nextDeadline <= time && machine.awaitsExpiry(query, time);
+      if (due || machine.isSlow(query)) {
+        (due ? awaitingExpiry : slow).add(new Asked(read, place, time));
+        replies.flush(); // answers that travel together have places without a gap
+        return false;
+      }
+      replies.add(read.batch(), place, machine.query(query, Math.max(time, appliedTime)));
+    } catch (Throwable e) {
+      replies.flush();
+      failed(read, place, e);
+    }
+    return true;
+  }
+
+  private ReplySender replies(ClientMessage.Read read) {
+    int maxBytes = setup.settings().maxAppendBytes();
+    return new ReplySender(
+        setup.network(), read.client(), read.incarnation(), maxBytes, () -> appliedIndex);
+  }
+
+  /** A query that is too much for the state machine harms whoever asks it, and nobody else. */
+  private void failed(ClientMessage.Read read, int place, Throwable failure) {
+    MachineFaults.requireOwn(failure);
+    context.getLog().error("a query of {} bytes failed", read.queries().get(place).length, failure);
+    setup
+        .network()
+        .toClient(
+            read.client(), new ClientMessage.QueryFailed(read.incarnation(), read.batch(), place));
+  }
+
+  private void beginSlow() {
+    if (slow.isEmpty() || slowUnderWay) {
+      return;
+    }
+    Asked next = slow.poll();
+    slowUnderWay = true;
+    CompletableFuture<byte[]> answer;
+    try {
+      byte[] query = next.read().queries().get(next.place());
+      answer =
+          CompletableFuture.supplyAsync(
+              machine.slowQuery(query, Math.max(next.timeMillis(), appliedTime)), blocking);
+    } catch (Throwable e) {
+      answer = CompletableFuture.failedFuture(e);
+    }
+    context.pipeToSelf(
+        answer,
+        (reply, failure) ->
+            new SlowAnswered(
+                next,
+                Optional.ofNullable(reply),
+                Optional.ofNullable(
+                    failure instanceof CompletionException ? failure.getCause() : failure)));
+  }
+
+  void onSlowAnswered(SlowAnswered answered) {
+    slowUnderWay = false;
+    ClientMessage.Read read = answered.query().read();
+    int place = answered.query().place();
+    if (answered.reply().isPresent()) {
+      ReplySender replies = replies(read);
+      replies.add(read.batch(), place, answered.reply().get());
+      replies.flush();
+    } else {
+      failed(read, place, answered.failure().orElseGet(NullPointerException::new));
+    }
+    member.tell(new Answered(1));
+    beginSlow();
+  }
+}
