@@ -22,8 +22,8 @@ final class Authority {
   }
 
   /** A key and a certificate of a machine's own, in its folder. */
-  void issueTo(Path machine) throws IOException {
-    Shell.run("", folder, "sh", "-ec", issue);
+  void issueTo(Path machine, String address) throws IOException {
+    Shell.run("", folder, "sh", "-ec", issue.replace("10.0.0.1", address));
     for (String file : new String[] {"node.pem", "key.pem", "ca.pem"}) {
       Files.copy(folder.resolve(file), machine.resolve(file));
     }

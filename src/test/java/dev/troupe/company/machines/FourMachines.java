@@ -59,6 +59,12 @@ final class FourMachines implements Callable<Integer> {
   private double inStep;
 
   @Option(
+      names = "--transport",
+      defaultValue = "TLS",
+      description = "What carries Raft: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+  private Transport transport;
+
+  @Option(
       names = "--folder",
       defaultValue = "target/four-machines",
       description = "For the machines' files, which stay (default: src/test/${DEFAULT-VALUE}).")
@@ -80,7 +86,7 @@ final class FourMachines implements Callable<Integer> {
     Table table = new Table(System.out, (long) (inStep * 1000));
     Files.createDirectories(folder);
     try {
-      play(new Stage(folder.toRealPath(), troupe.toRealPath(), table));
+      play(new Stage(folder.toRealPath(), troupe.toRealPath(), transport, table));
     } catch (IllegalStateException e) {
       table.broken("ended early", e.getMessage());
     }

@@ -84,13 +84,19 @@ final class Machine {
           data = "%s"
           members {
         %s  }
-          tls { certificate = "%s/node.pem", key = "%s/key.pem", ca = "%s/ca.pem" }
+          %s
           redis-password-file = "%s/password"
           %s
         }
         """
-            .formatted(
-                name, root.resolve("var/lib/troupe"), hosts, etc(), etc(), etc(), etc(), more));
+            .formatted(name, root.resolve("var/lib/troupe"), hosts, tls(), etc(), more));
+  }
+
+  private String tls() {
+    return Files.exists(etc().resolve("node.pem"))
+        ? "tls { certificate = \"%1$s/node.pem\", key = \"%1$s/key.pem\", ca = \"%1$s/ca.pem\" }"
+            .formatted(etc())
+        : "";
   }
 
   void start() throws IOException {

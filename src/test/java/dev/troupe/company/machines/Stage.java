@@ -16,23 +16,26 @@ final class Stage {
   private static final String PASSWORD = "open sesame";
 
   private final Table table;
-  private final Switch network = new Switch();
+  private final Switch network;
   private final Load load = new Load();
   private final List<Machine> all = new ArrayList<>();
 
   /** Those whose nodes are members and run. */
   private final List<Machine> members = new ArrayList<>();
 
-  Stage(Path folder, Path troupe, Table table) throws IOException {
+  Stage(Path folder, Path troupe, Transport transport, Table table) throws IOException {
     this.table = table;
+    this.network = new Switch(transport.address(100));
     Path run = Files.createTempDirectory(folder, "run-");
     Authority authority = new Authority(run.resolve("authority"), Path.of("../../README.md"));
     for (int i = 1; i <= MACHINES; i++) {
-      Machine machine = new Machine("n" + i, "10.0.0." + i, run.resolve("n" + i), troupe);
+      Machine machine = new Machine("n" + i, transport.address(i), run.resolve("n" + i), troupe);
       network.connect(machine.name(), machine.address(), Machine.HTTP_PORT);
       Files.createDirectories(machine.etc());
       Files.writeString(machine.etc().resolve("password"), PASSWORD + "\n");
-      authority.issueTo(machine.etc());
+      if (transport == Transport.TLS) {
+        authority.issueTo(machine.etc(), machine.address());
+      }
       all.add(machine);
     }
   }

@@ -11,7 +11,15 @@ import java.util.Collection;
  */
 final class Switch {
 
-  private static final String ADDRESS = "10.0.0.100";
+  /** Lets a device carry loopback addresses, of which lo keeps 127.0.0.1 alone. */
+  private static final String ROUTE_LOOPBACK =
+      """
+      ip address flush dev lo
+      ip address add 127.0.0.1/32 dev lo
+      echo 1 > /proc/sys/net/ipv4/conf/all/route_localnet
+      """;
+
+  private final String own;
 
   /**
    * From one machine to another.
@@ -27,12 +35,14 @@ final class Switch {
    * @throws IllegalStateException if this process can reach any other: then the machines' addresses
    *     could be somebody else's
    */
-  Switch() throws IOException {
+  Switch(String address) throws IOException {
     if (NetworkInterface.networkInterfaces().anyMatch(it -> !it.getName().equals("lo"))) {
       throw new IllegalStateException("not in a network of its own: run scripts/four-machines");
     }
+    own = address;
+    rules(ROUTE_LOOPBACK, "sh", "-e");
     Shell.run("ip link add switch type bridge");
-    Shell.run("ip address add " + ADDRESS + "/24 dev switch");
+    Shell.run("ip address add " + own + "/24 scope global dev switch");
     Shell.run("ip link set switch up");
   }
 
@@ -45,7 +55,8 @@ final class Switch {
     Shell.run("ip link add " + name + " type veth peer name eth0 netns " + name);
     Shell.run("ip link set " + name + " master switch up");
     Shell.run("ip -n " + name + " link set lo up");
-    Shell.run("ip -n " + name + " address add " + address + "/24 dev eth0");
+    rules(ROUTE_LOOPBACK, "ip", "netns", "exec", name, "sh", "-e");
+    Shell.run("ip -n " + name + " address add " + address + "/24 scope global dev eth0");
     Shell.run("ip -n " + name + " link set eth0 up");
     rules(
         """
@@ -56,14 +67,14 @@ final class Switch {
           }
         }
         """
-            .formatted(ADDRESS, loopbackPort),
+            .formatted(own, loopbackPort),
         "ip",
         "netns",
         "exec",
         name,
-        "sh",
-        "-ec",
-        "echo 1 > /proc/sys/net/ipv4/conf/eth0/route_localnet; nft -f -");
+        "nft",
+        "-f",
+        "-");
   }
 
   /** From now on so many of a hundred packets are lost on these ways; nobody is told. */
