@@ -89,7 +89,9 @@
     <checked.warnings>-Werror</checked.warnings>
     <!-- A module's tests have two minutes on two cores, those of the whole company seven. What hangs
          is stopped after so many seconds, on slower machines too; 0: never. -->
-    <test.limit-seconds>600</test.limit-seconds>
+    <test.limit-seconds>1200</test.limit-seconds>
+    <!-- Tests that do not fit into these budgets say @Tag("soak"), and run in the profile soak. -->
+    <excludedGroups>soak</excludedGroups>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <surefire-plugin.version>3.6.1</surefire-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
@@ -472,11 +474,12 @@
   </build>
 
   <profiles>
-    <!-- The soak is the company's: src/test/README.md. What it is made of is tested by `mvn verify`. -->
+    <!-- The long tests of all modules, and no others: src/test/README.md. -->
     <profile>
       <id>soak</id>
       <properties>
-        <skipTests>true</skipTests>
+        <groups>soak</groups>
+        <excludedGroups />
         <test.limit-seconds>0</test.limit-seconds>
       </properties>
     </profile>

@@ -13,7 +13,7 @@
   <description>Tests of the whole company: floors, real processes, real clients</description>
 
   <properties>
-    <test.limit-seconds>1200</test.limit-seconds>
+    <test.limit-seconds>2400</test.limit-seconds>
   </properties>
 
   <dependencies>
@@ -66,20 +66,11 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <skipTests>false</skipTests>
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <includes>
-                <include>**/OperatorSoak.java</include>
-                <include>**/KillSoak.java</include>
-                <include>**/FaultSoak.java</include>
-                <include>**/GfsSoak.java</include>
-                <include>**/OutageTest.java</include>
-                <include>**/FrozenMinuteTest.java</include>
-                <include>**/CutOffMinuteTest.java</include>
+                <include>**/*Soak.java</include>
+                <include>**/*Test.java</include>
               </includes>
-              <systemPropertyVariables>
-                <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
-              </systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class DemoTest {
 
   /** The worst moment: another thread is about to start the dead node again. */
   @Test
+  @Tag("soak")
   void brokenOffAfterTheKill() throws Exception {
     Running demo = start(12_000);
     awaitLine(demo, "SIGKILL to n2");
@@ -98,6 +100,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("soak")
   void downDuringADemo() throws Exception {
     Running demo = start(100_000_000);
     awaitLine(demo, "Counting its words");

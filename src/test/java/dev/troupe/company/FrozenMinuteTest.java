@@ -15,12 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader is frozen for a minute; the others go on, and then it follows them by itself. */
-@Order(1)
+@Tag("soak")
 class FrozenMinuteTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -19,6 +19,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,6 +172,7 @@ class TroupeScriptTest {
 
   /** With the real product, which a Maven of this test's own hands over as if it was just built. */
   @Test
+  @Tag("soak")
   void theSecondStartBuildsNothingAndTakesItsClassesFromTheArchive() throws IOException {
     home = Path.of(System.getProperty("java.home"));
     executable(

@@ -12,12 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes as processes: started, seen, stopped, by the command line alone. */
-@Order(2)
 class UpStatusDownTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -26,6 +25,7 @@ class UpStatusDownTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("soak")
   void twoClustersLiveSideBySide() throws IOException {
     Path spaced = Files.createDirectory(folder.resolve("a folder"));
     try (TestCluster one = new TestCluster(spaced.resolve("one"), 1).storeOnly()) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,7 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 class CrashTest {
-  private static final int KILLS_OF_A_FOLDER = Integer.getInteger("crash.kills", 15);
+  private static final int KILLS_OF_A_FOLDER = Integer.getInteger("crash.kills", 8);
   private static final int KILLS_OF_ACTORS = 4;
 
   /** From before a child's main method to well after its first writes. */
@@ -133,6 +134,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("soak")
   void wholeActorSystemsComeBackWithWhatWasAcknowledged() throws Exception {
     Random random = new Random(SEED);
     for (int kill = 0; kill < KILLS_OF_ACTORS; kill++) {

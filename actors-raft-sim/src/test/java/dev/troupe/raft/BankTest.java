@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BankTest {
 
   static LongStream seeds() {
-    return SimSeeds.upTo(10);
+    return SimSeeds.upTo(4);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -3,10 +3,12 @@ package dev.troupe.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One mistake for each build; all ten are {@link PlantedBugHunt}. */
+@Tag("soak")
 class PlantedBugsTest {
 
   @Test

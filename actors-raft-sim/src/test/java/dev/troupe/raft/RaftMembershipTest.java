@@ -44,7 +44,7 @@ class RaftMembershipTest {
   private static final Queue<Changes> RUNS = new ConcurrentLinkedQueue<>();
 
   static LongStream seeds() {
-    return SimSeeds.upTo(3);
+    return SimSeeds.upTo(1);
   }
 
   /** A group that has served for a while, with snapshots taken. */

@@ -111,6 +111,8 @@ class DamagedSnapshotOnDiskTest {
 
   /** So many that there is a snapshot, at each member that applies them. */
   private void write(String client) throws Exception {
+    String[] groupAndNode = client.split("@");
+    await("a leader", () -> status(groupAndNode[0], groupAndNode[1]).commit() > 0);
     List<FutureCall> calls = new ArrayList<>();
     for (int i = 0; i < WRITES; i++) {
       calls.add(new FutureCall(Call.Kind.WRITE, "k" + i + "=" + "v".repeat(100)));
@@ -228,6 +230,7 @@ class DamagedSnapshotOnDiskTest {
     }
     cluster.start("n1");
     start("bad", "n1", List.of("n1"));
+    await("a leader", () -> status("bad", "n1").leader().isPresent());
     assertThat(call("bad@n1", Call.Kind.READ, "k1")).isEqualTo("v".repeat(100));
     assertThat(stops).as("it was said once").isEmpty();
   }

@@ -159,9 +159,24 @@ class EntriesTest {
   }
 
   private static void assertSame(List<Entry> entries, List<Entry> expected) {
-    assertThat(entries).usingRecursiveFieldByFieldElementComparator().isEqualTo(expected);
+    assertThat(fields(entries)).isEqualTo(fields(expected));
     assertThat(Entries.of(entries).encoded()).isEqualTo(Entries.of(expected).encoded());
     assertThat(Entries.of(entries).bytes()).isEqualTo(Entry.bytes(expected));
+  }
+
+  private static List<?> fields(List<Entry> entries) {
+    return entries.stream()
+        .map(
+            it ->
+                List.of(
+                    it.term(),
+                    it.timeMillis(),
+                    it.kind(),
+                    it.session(),
+                    it.sequence(),
+                    it.acknowledged(),
+                    ByteBuffer.wrap(it.command())))
+        .toList();
   }
 
   private List<Entry> some(int count) {

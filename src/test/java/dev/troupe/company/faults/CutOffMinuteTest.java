@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The leader loses its links to the others for a minute, both ways; its clients still reach it. The
  * others go on, and when the links are back all three serve.
  */
-@Order(1)
+@Tag("soak")
 class CutOffMinuteTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -17,8 +17,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Minutes of kills, freezes and cut links, one or two at a time, while clients of all nodes work on
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * printed, and left in {@code target/soak}.
  */
 @Tag("soak")
-@Execution(ExecutionMode.SAME_THREAD)
 class FaultSoak {
   private static final Duration MINUTES =
       Duration.ofMinutes(Integer.getInteger("soak.minutes", 20));

@@ -16,13 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** GFS as its users meet it, with odd files, damaged ones, full disks and nodes that fail. */
-@Execution(ExecutionMode.SAME_THREAD)
 class GfsFaultsTest {
 
   private static final int CHUNK = 64 << 10;
@@ -254,6 +252,7 @@ class GfsFaultsTest {
   }
 
   @Test
+  @Tag("soak")
   void whereAllDisksAreFullWritersWaitForRoom() throws Exception {
     Path some = file("waits", 3 * CHUNK);
     troupe.run("gfs", "put", some, "/there").ok();

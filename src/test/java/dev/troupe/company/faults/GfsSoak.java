@@ -23,8 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Large files and long jobs while nodes are killed. {@code mvn -Psoak verify} runs it; {@code
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * often a worker is killed meanwhile, {@code -Dsoak.seed=S} draws others.
  */
 @Tag("soak")
-@Execution(ExecutionMode.SAME_THREAD)
 class GfsSoak {
 
   private static final long FILE = Long.getLong("soak.gfs.megabytes", 2048) << 20;

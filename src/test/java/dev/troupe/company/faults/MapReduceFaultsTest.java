@@ -22,15 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** MapReduce as its users meet it, with odd text, jobs that misbehave and nodes that fail. */
-@Execution(ExecutionMode.SAME_THREAD)
 class MapReduceFaultsTest {
 
   private static final String TEXT =
@@ -161,6 +159,7 @@ class MapReduceFaultsTest {
   }
 
   @Test
+  @Tag("soak")
   void countsAreExactThoughWorkersAreKilledAndFrozen() throws Exception {
     Random random = new Random(11);
     StringBuilder text = new StringBuilder();

@@ -9,13 +9,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A majority, or all, of the nodes away: errors in time, then full service without a hand. */
-@Execution(ExecutionMode.SAME_THREAD)
+@Tag("soak")
 class OutageTest {
 
   /** {@code client.request-timeout}, and what a busy machine may add. */

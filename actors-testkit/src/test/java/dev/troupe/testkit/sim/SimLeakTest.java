@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("it counts the simulations and the threads of the whole JVM")
 class SimLeakTest {
   @Test
+  @Tag("soak")
   void twoHundredSimulationsLeaveNothingBehind() {
     play(100); // the first hundred fills the JVM's and the libraries' caches
     long heapBefore = usedHeap();
