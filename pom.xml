@@ -57,6 +57,7 @@
     <jedis.version>8.0.2</jedis.version>             <!-- client of the key-value commands and of the demo -->
     <micrometer.version>1.17.2</micrometer.version>  <!-- metrics of a node, in Prometheus' text format -->
     <pcollections.version>4.0.2</pcollections.version> <!-- immutable maps: state that a checkpoint may hold on to -->
+    <luaj.version>3.0.1</luaj.version>               <!-- compiles the store's Lua scripts; logs replay by its bytecode -->
     <slf4j.version>2.0.20</slf4j.version>            <!-- what Pekko and we log through -->
     <logback.version>1.6.6</logback.version>         <!-- where logs go -->
 
@@ -245,6 +246,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.luaj</groupId>
+        <artifactId>luaj-jse</artifactId>
+        <version>${luaj.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -1,0 +1,70 @@
+package dev.troupe.raft.script;
+
+/**
+ * The work that scripts may still do. It is counted, not timed, so all replicas stop a script at
+ * the same instruction. The limits are no settings, as replicas and replays must agree on them.
+ */
+public final class Budget {
+  static final long STEPS = 2_000_000;
+  static final long BYTES = 32 << 20;
+
+  /** Bounds every recursion, so that a script never reaches the end of the thread's stack. */
+  static final int DEPTH = 200;
+
+  private static final int BYTES_PER_STEP = 32;
+
+  /** Ends a script. It is no {@link ScriptError}, so {@code pcall} does not catch it. */
+  static final class Exceeded extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Exceeded(String limit) {
+      super("Script exceeded the limit of " + limit, null, false, false);
+    }
+  }
+
+  private long steps;
+  private long bytes;
+
+  /** A full budget, for one thread. */
+  public Budget() {}
+
+  /** The steps that were taken so far. */
+  public long stepsTaken() {
+    return Math.min(steps, STEPS);
+  }
+
+  void steps(long count) {
+    steps += count;
+    if (steps > STEPS) throw new Exceeded(STEPS + " steps");
+  }
+
+  /** Pays for memory. Garbage is not given back: collectors differ between replicas. */
+  void allocate(long count) {
+    bytes += count;
+    if (bytes > BYTES) throw new Exceeded(BYTES + " bytes of memory");
+    steps(count / BYTES_PER_STEP);
+  }
+
+  /** Pays for a simple loop over so many bytes or slots. */
+  void scan(long count) {
+    steps(count / 8);
+  }
+
+  /** Pays for an error that leaves so many levels of recursion, at which the JVM is slow. */
+  void unwind(int levels) {
+    steps(300L * levels);
+  }
+
+  void allocateString(long length) {
+    allocate(40 + length);
+  }
+
+  String substring(String text, int from, int to) {
+    allocateString(to - from);
+    return text.substring(from, to);
+  }
+
+  static void checkDepth(int depth) {
+    if (depth > DEPTH) throw new Exceeded(DEPTH + " levels of nesting");
+  }
+}

@@ -1,0 +1,108 @@
+package dev.troupe.raft.script;
+
+import java.util.List;
+
+/** Turns the result of a script into a reply, by Redis' rules. It calls no metamethod. */
+final class ReplyWriter {
+  private static final int MAX_ERROR = 64 << 10;
+
+  private final Budget budget;
+  private final Buffer out;
+  private final boolean resp3;
+  private final boolean scriptResp3;
+
+  ReplyWriter(Budget budget, int clientProtocol, int scriptProtocol) {
+    this.budget = budget;
+    out = new Buffer(budget);
+    resp3 = clientProtocol == 3;
+    scriptResp3 = scriptProtocol == 3;
+  }
+
+  static byte[] error(String message) {
+    return Values.bytes(
+        "-" + oneLine(message.substring(0, Math.min(message.length(), MAX_ERROR))) + "\r\n");
+  }
+
+  private static String oneLine(String text) {
+    return text.replace('\r', ' ').replace('\n', ' ');
+  }
+
+  byte[] reply(Object value) {
+    write(value, 0);
+    return Values.bytes(out.toString());
+  }
+
+  private void write(Object value, int depth) {
+    if (depth > Budget.DEPTH) line('-', "ERR reached lua stack limit");
+    else if (value instanceof String text) bulk('$', text);
+    else if (value instanceof Double number) number(':', Numbers.toLong(number));
+    else if (value instanceof Table table) table(table, depth + 1);
+    else if (value instanceof Boolean truth && scriptResp3 && resp3) line('#', truth ? "t" : "f");
+    else if (value instanceof Boolean truth && (scriptResp3 || truth)) number(':', truth ? 1 : 0);
+    else out.add(resp3 ? "_\r\n" : "$-1\r\n");
+  }
+
+  private void table(Table table, int depth) {
+    budget.steps(8);
+    if (table.field("err") instanceof String text) {
+      line('-', clean(text).stripTrailing());
+    } else if (table.field("ok") instanceof String text) {
+      line('+', clean(text));
+    } else if (table.field("double") instanceof Double number) {
+      lineOrBulk(',', Numbers.general(number, 17, budget));
+    } else if (table.field("big_number") instanceof String text) {
+      lineOrBulk('(', clean(text));
+    } else if (table.field("verbatim_string") instanceof Table verbatim
+        && verbatim.field("format") instanceof String format
+        && verbatim.field("string") instanceof String text) {
+      if (resp3) bulk('=', (clean(format) + "   ").substring(0, 3) + ":" + text);
+      else bulk('$', text);
+    } else if (table.field("map") instanceof Table map) {
+      keyed('%', map, 2, depth);
+    } else if (table.field("set") instanceof Table set) {
+      keyed('~', set, 1, depth);
+    } else {
+      list(table, depth);
+    }
+  }
+
+  private void keyed(char type, Table table, int valuesPerKey, int depth) {
+    List<Object[]> pairs = table.pairs(budget);
+    if (resp3) number(type, pairs.size());
+    else number('*', (long) pairs.size() * valuesPerKey);
+    for (Object[] pair : pairs) {
+      for (int i = 0; i < valuesPerKey; i++) write(pair[i], depth);
+    }
+  }
+
+  private void list(Table table, int depth) {
+    int count = 0;
+    while (table.get(count + 1.0, budget) != null) count++;
+    budget.steps(count);
+    number('*', count);
+    for (int i = 1; i <= count; i++) write(table.get((double) i, budget), depth);
+  }
+
+  private String clean(String text) {
+    budget.steps(text.length() / 2);
+    return oneLine(text);
+  }
+
+  private void lineOrBulk(char type, String text) {
+    if (resp3) line(type, text);
+    else bulk('$', text);
+  }
+
+  private void bulk(char type, String text) {
+    number(type, text.length());
+    out.add(text).add("\r\n");
+  }
+
+  private void number(char type, long number) {
+    line(type, Long.toString(number));
+  }
+
+  private void line(char type, String text) {
+    out.addByte(type).add(text).add("\r\n");
+  }
+}

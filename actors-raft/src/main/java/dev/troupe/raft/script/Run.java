@@ -1,0 +1,175 @@
+package dev.troupe.raft.script;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One execution of a script: its call stack, and all the state that it can change. */
+final class Run {
+  /** LuaJ's exceptions record the stack, and may unwind a deep parser. */
+  static final int STEPS_PER_SYNTAX_ERROR = 50_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Run.class);
+
+  final Budget budget;
+  final Operators operators;
+  final RedisLibrary redis;
+  final JsonLibrary json = new JsonLibrary();
+
+  /** The algorithm of this class is specified, so it is the same in each JVM. */
+  final Random random;
+
+  /** The active calls, null for a builtin. An error leaves them here until it is caught. */
+  private final List<Frame> stack = new ArrayList<>();
+
+  private final Map<Object, Integer> addresses = new HashMap<>();
+  private Table globals;
+
+  Run(Budget budget, long seed, ScriptEngine.Commands commands) {
+    this.budget = budget;
+    operators = new Operators(this);
+    redis = new RedisLibrary(commands);
+    random = new Random(MathLibrary.scramble(seed));
+  }
+
+  Table globals() {
+    return globals;
+  }
+
+  byte[] reply(Script script, List<byte[]> keys, List<byte[]> args, int protocol) {
+    try {
+      globals = BaseLibrary.globals(list(keys), list(args), budget);
+      try {
+        Object result = callForOne(Closure.ofChunk(script.code(), globals));
+        return new ReplyWriter(budget, protocol, redis.protocol()).reply(result);
+      } catch (ScriptError e) {
+        return failure(script, message(caught(e, 0)));
+      }
+    } catch (Budget.Exceeded e) {
+      return failure(script, "ERR " + e.getMessage());
+    } catch (RedisLibrary.CommandFailure e) {
+      throw e.failure;
+    } catch (RuntimeException e) {
+      // Thrown on, it would stop every replica at each replay. Its text may differ between JVMs.
+      LOG.error("The script engine failed in script {}", script.sha(), e);
+      return failure(script, "ERR Internal error of the script engine");
+    }
+  }
+
+  private Table list(List<byte[]> items) {
+    Table table = new Table(budget);
+    for (byte[] item : items) {
+      budget.allocateString(item.length);
+      table.append(Values.text(item), budget);
+    }
+    return table;
+  }
+
+  private String message(Object error) {
+    if (!(error instanceof Table table)) return "ERR " + display(error);
+    return table.field("err") instanceof String text ? text : "ERR unknown error";
+  }
+
+  private byte[] failure(Script script, String message) {
+    for (int i = stack.size() - 1; i >= 0; i--) {
+      Frame frame = stack.get(i);
+      if (frame != null)
+        return ReplyWriter.error(
+            message + " script: " + script.sha() + ", on @" + frame.position() + ".");
+    }
+    return ReplyWriter.error(message);
+  }
+
+  Object callForOne(Object function, Object... args) {
+    return Values.at(call(function, args), 0);
+  }
+
+  Object[] call(Object function, Object[] args) {
+    budget.steps(3 + args.length / 2);
+    if (!Values.isFunction(function)) {
+      Object handler = Operators.metamethod(function, "__call");
+      if (!Values.isFunction(handler)) throw typeError("call", function);
+      return call(handler, prepend(function, args));
+    }
+    int depth = stack.size();
+    Budget.checkDepth(depth + 1);
+    stack.add(null);
+    Object[] results;
+    if (function instanceof Closure closure) {
+      Frame frame = new Frame(this, closure, args);
+      do {
+        stack.set(depth, frame);
+        results = frame.execute();
+        frame = frame.tailCall();
+      } while (frame != null);
+    } else {
+      results = ((Builtin) function).call(this, args);
+    }
+    stack.remove(depth);
+    budget.steps(results.length / 2);
+    return results;
+  }
+
+  /** Returns true and the results, or false and the error. */
+  Object[] protectedCall(Object function, Object[] args) {
+    int depth = stack.size();
+    try {
+      return prepend(true, call(function, args));
+    } catch (ScriptError e) {
+      Object error = caught(e, depth);
+      stack.subList(depth, stack.size()).clear();
+      return Values.several(false, error);
+    }
+  }
+
+  private Object caught(ScriptError e, int depth) {
+    budget.unwind(1 + stack.size() - depth);
+    Object error = e.value(where(frame(0) == null && stack.size() > depth ? 1 : 0));
+    if (error instanceof String text) budget.allocateString(text.length());
+    return error;
+  }
+
+  /** The start of an error message for a level of the stack; level 0 is the running function. */
+  String where(int level) {
+    return frame(level) == null ? "" : frame(level).position() + ": ";
+  }
+
+  private Frame frame(int level) {
+    return level < stack.size() ? stack.get(stack.size() - 1 - level) : null;
+  }
+
+  ScriptError typeError(String action, Object value) {
+    String variable = frame(0) == null ? null : frame(0).describe(value);
+    String type = "a " + Values.type(value) + " value";
+    return ScriptError.of(
+        where(0)
+            + "attempt to "
+            + action
+            + " "
+            + (variable == null ? type : variable + " (" + type + ")"));
+  }
+
+  /** A value as text. Tables and functions are numbered in the order in which they are shown. */
+  String display(Object value) {
+    if (value == null) return "nil";
+    if (value instanceof Boolean) return value.toString();
+    if (value == Values.JSON_NULL) return "userdata: (nil)";
+    String text = Values.asString(value, budget);
+    if (text != null) return text;
+    budget.allocate(256);
+    addresses.putIfAbsent(value, addresses.size() + 1);
+    return Values.type(value) + ": 0x" + HexFormat.of().toHexDigits(addresses.get(value));
+  }
+
+  private static Object[] prepend(Object first, Object[] rest) {
+    Object[] all = new Object[rest.length + 1];
+    all[0] = first;
+    System.arraycopy(rest, 0, all, 1, rest.length);
+    return all;
+  }
+}
