@@ -25,7 +25,7 @@ final class Builtins {
   private Builtins() {}
 
   static void addTo(KryoTable table) {
-    table.enter(MODULE, 0, KryoTable.FIRST_FREE_ID - 1);
+    table.enter(MODULE, 0, KryoTable.FIRST_MODULE_ID - 1);
     addPrimitives(table);
     table.put(10, byte[].class, new CodecSerializer<byte[]>(ArrayCodecs.BYTES));
     table.put(11, byte[][].class, new CodecSerializer<byte[][]>(ArrayCodecs.BYTE_ARRAYS));

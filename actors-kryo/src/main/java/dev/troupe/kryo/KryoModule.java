@@ -9,7 +9,10 @@ package dev.troupe.kryo;
  */
 public interface KryoModule {
 
-  /** The smallest id that this module may use, at least {@value KryoTable#FIRST_FREE_ID}. */
+  /**
+   * The smallest id that this module may use; for an application, {@value
+   * KryoTable#FIRST_APPLICATION_ID} or more.
+   */
   int firstId();
 
   /** The largest id that this module may use, at most {@value KryoTable#LAST_ID}. */

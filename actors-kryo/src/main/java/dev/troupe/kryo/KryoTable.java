@@ -20,7 +20,18 @@ import java.util.TreeMap;
 public final class KryoTable {
 
   /** Smaller ids belong to this module: primitives, collections, time, actor references. */
-  public static final int FIRST_FREE_ID = 100;
+  static final int FIRST_MODULE_ID = 100;
+
+  /**
+   * Free only in a program without Troupe's other modules: Raft's ids begin here. The value stays,
+   * as stored data have the ids that were counted from it.
+   *
+   * @deprecated new modules begin at {@link #FIRST_APPLICATION_ID}
+   */
+  @Deprecated public static final int FIRST_FREE_ID = FIRST_MODULE_ID;
+
+  /** No module of Troupe uses this id or a larger one. */
+  public static final int FIRST_APPLICATION_ID = 1_000;
 
   /** The largest id there is, so that the table stays a small array. */
   public static final int LAST_ID = 65_535;
@@ -39,7 +50,7 @@ public final class KryoTable {
   private final Map<Integer, Row> rows = new TreeMap<>();
   private final Map<Class<?>, Registration> byClass = new IdentityHashMap<>();
   private final Map<String, Range> ranges = new HashMap<>();
-  private Registration[] byId = new Registration[FIRST_FREE_ID];
+  private Registration[] byId = new Registration[FIRST_MODULE_ID];
   private String module;
   private Range range;
 
@@ -114,8 +125,15 @@ public final class KryoTable {
         (other, taken) -> {
           if (first <= taken.last() && taken.first() <= last) {
             throw new KryoTableException(
-                "the ids of module %s (%d to %d) overlap those of module %s (%d to %d)"
-                    .formatted(name, first, last, other, taken.first(), taken.last()));
+                "the ids of module %s (%d to %d) overlap those of module %s (%d to %d); ids from %d on are for applications"
+                    .formatted(
+                        name,
+                        first,
+                        last,
+                        other,
+                        taken.first(),
+                        taken.last(),
+                        FIRST_APPLICATION_ID));
           }
         });
     module = name;

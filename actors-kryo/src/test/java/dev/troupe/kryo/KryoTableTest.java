@@ -145,7 +145,7 @@ class KryoTableTest {
     assertThat(
             KryoTables.of(
                 off.withFallback(ConfigFactory.parseString(shop)).withFallback(reference)))
-        .noneMatch(row -> row.id() >= KryoTable.FIRST_FREE_ID);
+        .noneMatch(row -> row.id() >= KryoTable.FIRST_MODULE_ID);
     var wrong = ConfigFactory.parseString("troupe.kryo.modules.shop = \"java.lang.String\"");
     assertThatThrownBy(() -> KryoTables.of(wrong.withFallback(reference)))
         .isInstanceOf(KryoTableException.class)

@@ -24,6 +24,7 @@ final class PekkoNetwork implements RaftNetwork {
   private final String group;
   private final String self;
   private final ActorRefResolver resolver;
+  private final MemberAddresses whereabouts;
   private final PekkoHub hub;
   private final Optional<Lanes> lanes;
   private final RemotingWatch remoting;
@@ -39,12 +40,17 @@ final class PekkoNetwork implements RaftNetwork {
     this.hub = hub;
     this.lanes = lanes;
     this.remoting = RemotingWatch.of(system);
-    know(spec.members());
+    this.whereabouts = new MemberAddresses(self, spec.members(), spec.joins());
+    use(spec.members());
     hub.starting();
   }
 
   @Override
   public void know(SortedMap<String, String> addresses) {
+    use(whereabouts.resolve(addresses));
+  }
+
+  private void use(SortedMap<String, String> addresses) {
     addresses.forEach(
         (node, address) -> {
           if (!node.equals(self) && !address.equals(known.put(node, address))) {
@@ -89,10 +95,18 @@ final class PekkoNetwork implements RaftNetwork {
   }
 
   String memberName() {
+    return memberName(group);
+  }
+
+  static String memberName(String group) {
     return "raft-" + group;
   }
 
   String clientName() {
+    return clientName(group);
+  }
+
+  static String clientName(String group) {
     return "raft-" + group + "-client";
   }
 

@@ -198,6 +198,11 @@ public final class Raft implements Extension {
         .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
   }
 
+  /** The actors below {@code /system} without which a started group serves nobody on this node. */
+  public List<String> actorNames(String group) {
+    return List.of(PekkoNetwork.memberName(group), PekkoNetwork.clientName(group), PekkoHub.NAME);
+  }
+
   /** What waits in this node's client of a group; nothing, if the group was not started here. */
   public ClientQueue clientQueue(String group) {
     Started started = groups.get(group);

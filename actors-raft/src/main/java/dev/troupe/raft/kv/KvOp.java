@@ -18,6 +18,13 @@ public enum KvOp {
 
   /** {@link #EXEC} with queries alone. */
   EXEC_QUERIES(12, Kind.BULKY_QUERY),
+  /**
+   * A page of a backup. The number is an id of the client's choice, the second a cursor: 0 holds
+   * the state fast, a negative one lets it go. The reply has the state's log time and number of
+   * keys, the next cursor (0 at the end), and the page's number of keys and {@link BackupFile}
+   * records.
+   */
+  BACKUP(31, Kind.BULKY_QUERY),
   SET(32, Kind.COMMAND),
   GETDEL(33, Kind.COMMAND),
   GETEX(34, Kind.COMMAND),

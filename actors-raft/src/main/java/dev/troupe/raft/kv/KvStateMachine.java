@@ -19,6 +19,7 @@ public final class KvStateMachine implements StateMachine {
   private final KvReader reader = new KvReader();
   private final KvReader inner = new KvReader();
   private final KeyFetch keys = new KeyFetch();
+  private final BackupViews backups = new BackupViews();
   private Store store = new Store();
   private long time;
 
@@ -46,6 +47,9 @@ public final class KvStateMachine implements StateMachine {
   }
 
   private byte[] apply() {
+    if (reader.op() == KvOp.BACKUP) { // a reply from the log must be the same on all members
+      return BackupViews.AMONG_WRITES;
+    }
     if (reader.op().isQuery()) {
       if (reader.op() == KvOp.WATCH) {
         store.versions().keep();
@@ -61,6 +65,9 @@ public final class KvStateMachine implements StateMachine {
   }
 
   private byte[] answer(long now) {
+    if (reader.op() == KvOp.BACKUP) {
+      return backups.answer(store, reader.number(), reader.second(), now);
+    }
     return reader.op() == KvOp.EXEC_QUERIES
         ? new Transaction(store, reader, inner, now).run()
         : new Queries(store, reader, now).answer();
@@ -104,6 +111,7 @@ public final class KvStateMachine implements StateMachine {
   public void advanceTime(long timeMillis) {
     if (timeMillis > time) {
       time = timeMillis;
+      backups.dropIdle(time);
       store.expireUntil(time);
       usage.set(store);
     }

@@ -76,6 +76,7 @@ final class CommandTable {
   }
 
   private static void wholeStore() {
+    local("troupe.backup", 3, "noscript troupe", "A page of a backup", BackupCommands::page);
     keys("scan", -2, "readonly", 0, 0, 0, "A page of the keys", KeyCommands::scan);
     keys("keys", 2, "readonly", 0, 0, 0, "The keys that match", KeyCommands::keys);
     keys("dbsize", 1, "readonly fast", 0, 0, 0, "How many keys", KeyCommands::dbsize);

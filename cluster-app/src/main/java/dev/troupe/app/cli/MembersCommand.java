@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -131,17 +132,21 @@ final class MembersCommand implements Callable<Integer> {
     Optional<String> leader =
         group(best(view.nodes())).map(latest -> latest.path("leader").textValue());
     Majority majority = Majority.of(group, view.away(ClusterView.STORE));
+    Set<String> unknown = view.withUnknownStorage(ClusterView.STORE);
     if (json) {
       ObjectNode object = Json.MAPPER.createObjectNode().put("leader", leader.orElse(null));
       for (String kind : new String[] {"voters", "outgoing", "learners"}) {
         object.set(kind, group.path(kind));
       }
       majority.away().forEach(object.putArray("away")::add);
+      unknown.forEach(object.putArray("unknownStorage")::add);
       object.put("mayFail", majority.mayFail());
       out.println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(object));
     } else {
       out.print(MembersTable.of(group, leader));
       out.println(majority.words());
+      unknown.forEach(
+          name -> out.println(name + " counts as away: its storage is not yet known to the group"));
     }
     out.flush();
   }

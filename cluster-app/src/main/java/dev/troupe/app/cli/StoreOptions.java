@@ -73,7 +73,7 @@ final class StoreOptions {
       scope = ScopeType.INHERIT,
       paramLabel = "SECONDS",
       defaultValue = "10",
-      description = "For the whole command, over all nodes (default: ${DEFAULT-VALUE}).")
+      description = "For each request to the store, over all nodes (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
   StoreOptions() {

@@ -29,6 +29,8 @@ import picocli.CommandLine.Spec;
       StatusCommand.class,
       MembersCommand.class,
       KvCommand.class,
+      BackupCommands.Save.class,
+      BackupCommands.Load.class,
       GfsCommand.class,
       MrCommand.class,
       DemoCommand.class,

@@ -7,6 +7,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.KeptNodes;
 import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeConfigWriter;
+import dev.troupe.app.ops.NodeFolders;
 import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusTable;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Spec;
     name = "up",
     description =
         "Starts a cluster on this machine: one JVM for each node, on loopback. With some of the "
-            + "nodes already up it starts those that are missing.")
+            + "nodes already up it starts those that are missing. With another --base-port a "
+            + "stopped cluster moves to other ports.")
 final class UpCommand implements Callable<Integer> {
 
   private static final int DEFAULT_NODES = 3;
@@ -86,6 +88,10 @@ final class UpCommand implements Callable<Integer> {
     Map<Place, Process> started;
     makeFolder();
     try (FileChannel lock = lock()) {
+      Optional<ClusterFile> before = ClusterFile.read(file.data());
+      if (before.isPresent()) {
+        takeOver(before.get(), cluster.file());
+      }
       file.write();
       NodeConfigWriter.writeCommonIfMissing(cluster.file());
       if (!detach) {
@@ -97,6 +103,15 @@ final class UpCommand implements Callable<Integer> {
       report(cluster.awaitReady(started, Duration.ofSeconds(timeoutSeconds)), started);
     }
     return detach || started.isEmpty() ? ExitCode.OK : stay(started);
+  }
+
+  private void takeOver(ClusterFile before, ClusterFile now) throws IOException {
+    PrintWriter err = spec.commandLine().getErr();
+    if (before.basePort() != now.basePort()) {
+      NodeFolders.prepareMove(before, now.basePort());
+      err.printf("the cluster moves from base port %d to %d%n", before.basePort(), now.basePort());
+    }
+    NodeFolders.losses(now).forEach(err::println);
   }
 
   private void sayWhoIsLeftOut(ClusterFile file) {
@@ -130,7 +145,7 @@ final class UpCommand implements Callable<Integer> {
 
   /** What is remembered of the folder, with what was given now. */
   ClusterFile cluster() {
-    Optional<ClusterFile> existing = options.existing();
+    Optional<ClusterFile> existing = ClusterFile.read(options.data());
     Optional<Path> password =
         Optional.ofNullable(passwordFile).map(file -> file.toAbsolutePath().normalize());
     password.filter(file -> !Files.isReadable(file)).ifPresent(UpCommand::refusePasswordFile);
@@ -154,7 +169,7 @@ final class UpCommand implements Callable<Integer> {
     return new ClusterFile(
         cluster.data(),
         cluster.nodes(),
-        cluster.basePort(),
+        options.basePort().orElse(cluster.basePort()),
         password.or(cluster::passwordFile),
         javaOptions.given().or(cluster::javaOptions),
         cluster.later());

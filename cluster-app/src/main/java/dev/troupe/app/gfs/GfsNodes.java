@@ -2,9 +2,9 @@ package dev.troupe.app.gfs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.LocalHttp;
 import dev.troupe.app.ops.NodePort;
@@ -12,7 +12,6 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.net.Address;
 import dev.troupe.net.LaneSettings;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,8 +67,8 @@ final class GfsNodes {
 
   /** The files with which nodes prove who they are, if they do. */
   static Optional<LaneSettings.Tls> tls(KnownCluster cluster) {
-    File file = cluster.places().get(0).configFile().toFile();
-    Config node = ConfigFactory.parseFile(file).resolve();
+
+    Config node = ConfigFiles.parseIfThere(cluster.places().get(0).configFile()).resolve();
     String path = "troupe.node.tls.";
     if (!node.hasPath(path + "certificate") || node.getString(path + "certificate").isEmpty()) {
       return Optional.empty();

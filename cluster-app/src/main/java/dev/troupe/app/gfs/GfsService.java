@@ -195,6 +195,13 @@ public final class GfsService implements NodeService {
     }
 
     @Override
+    public List<String> actors() {
+      return node.settings().name().equals(master)
+          ? List.of(GfsActors.CHUNK_SERVER, GfsActors.MASTER)
+          : List.of(GfsActors.CHUNK_SERVER);
+    }
+
+    @Override
     public void bindTo(MeterRegistry registry) {
       GfsMeters.bind(registry, last);
       if (node.settings().name().equals(master)) {

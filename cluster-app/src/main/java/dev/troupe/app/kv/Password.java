@@ -1,8 +1,8 @@
 package dev.troupe.app.kv;
 
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ops.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -18,7 +18,7 @@ public final class Password {
   public static String read(String key, Path file) {
     List<String> lines;
     try {
-      lines = Files.readAllLines(file);
+      lines = TextFiles.read(file).lines().toList();
     } catch (IOException e) {
       throw CommandFailure.usage(key + ": cannot read " + file + ": " + e.getMessage());
     }

@@ -7,6 +7,7 @@ import dev.troupe.net.tls.ClientTls;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,13 +74,29 @@ public final class StoreClient implements AutoCloseable {
 
   /** A command that changes nothing. */
   public Object read(String... words) {
-    return execute(false, raw(words));
+    return execute(false, List.of(), raw(words));
   }
 
   /** A command that is executed once, however often it has to be sent. */
   public Object write(String... words) {
     sequence++;
-    return execute(true, raw(words));
+    return execute(true, List.of(), raw(words));
+  }
+
+  /** Commands of any bytes that are executed together and once; fails if one of them does. */
+  public void writeAll(List<byte[][]> commands) {
+    sequence++;
+    if (commands.size() == 1) { // may be larger than a transaction can be
+      execute(true, List.of(), commands.get(0));
+      return;
+    }
+    List<byte[][]> queued = new ArrayList<>(commands);
+    queued.add(0, raw("MULTI"));
+    for (Object reply : (List<?>) execute(true, queued, raw("EXEC"))) {
+      if (reply instanceof JedisDataException e) {
+        throw new CommandFailure(ExitCode.FAILED, words(e), e);
+      }
+    }
   }
 
   private static byte[][] raw(String... words) {
@@ -90,7 +107,7 @@ public final class StoreClient implements AutoCloseable {
     return raw;
   }
 
-  private Object execute(boolean write, byte[][] words) {
+  private Object execute(boolean write, List<byte[][]> before, byte[][] words) {
     long deadline = System.nanoTime() + limit.toNanos();
     refusal = Optional.empty();
     somebodyIsThere = false;
@@ -98,6 +115,8 @@ public final class StoreClient implements AutoCloseable {
       Duration left = Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
       try {
         connect(write, left);
+        before.forEach(connection::send);
+        before.forEach(sent -> connection.reply());
         return attempt(write, words);
       } catch (JedisConnectionException e) {
         failIfNoneIsTrusted(e);

@@ -159,6 +159,13 @@ final class MapReducePart implements NodeService.Running {
   }
 
   @Override
+  public List<String> actors() {
+    return coordinates()
+        ? List.of(MapReduceActors.WORKER, MapReduceActors.REGISTRY)
+        : List.of(MapReduceActors.WORKER);
+  }
+
+  @Override
   public void bindTo(MeterRegistry meters) {
     MapReduceMeters.bind(meters, worker, registry);
   }

@@ -46,7 +46,8 @@ final class NamedNodes {
                     new Named(it.address(), it.roles().contains(StoreService.NAME), false)));
     groups.stream()
         .filter(group -> group.group().equals(ClusterView.STORE))
-        .flatMap(group -> group.configuration().members().entrySet().stream())
+        .map(group -> settings.addresses().resolve(group.configuration().members()))
+        .flatMap(members -> members.entrySet().stream())
         .forEach(it -> named.put(it.getKey(), new Named(it.getValue(), true, false)));
     Set<Member> lost = cluster.getUnreachable();
     for (Member member : cluster.getMembers()) {

@@ -3,10 +3,10 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.kv.Password;
+import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.net.tls.MutualTls;
 import java.nio.file.Files;
@@ -42,9 +42,7 @@ public final class NodeConfig {
       throw new BadSetting("--config", "cannot read " + file);
     }
     try {
-      Config own =
-          ConfigFactory.parseFile(
-              file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false));
+      Config own = ConfigFiles.parse(file);
       Config defaults = ConfigFactory.defaultReference();
       new KnownKeys(defaults).check(own.resolveWith(defaults));
       DERIVED.forEach((key, source) -> refuseDerived(own, key, source));

@@ -6,6 +6,7 @@ import dev.troupe.app.ops.Ports;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,10 +23,12 @@ import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.Allow;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,21 +95,27 @@ final class NodeHttp {
   private CompletionStage<HttpResponse> answer(HttpRequest request) {
     String path = request.getUri().path();
     Function<NodeStatus, HttpResponse> page = page(path);
-    if (path.equals("/members") && request.method().equals(HttpMethods.POST)) {
-      return new MembersHttp(node.system()).answer(request);
-    }
-    if (path.equals("/nodes") && request.method().equals(HttpMethods.GET)) {
-      request.discardEntityBytes(node.system());
-      return node.status().thenCompose(others::all).thenApply(NodeHttp::json);
-    }
-    if (page == null) {
+    boolean changes = path.equals("/members");
+    if (page == null && !changes && !path.equals("/nodes")) {
       return reject(request, HttpResponse.create().withStatus(StatusCodes.NOT_FOUND));
     }
-    if (!request.method().equals(HttpMethods.GET)) {
-      return reject(request, HttpResponse.create().withStatus(StatusCodes.METHOD_NOT_ALLOWED));
+    List<HttpMethod> allowed =
+        changes ? List.of(HttpMethods.POST) : List.of(HttpMethods.GET, HttpMethods.HEAD);
+    if (!allowed.contains(request.method())) {
+      return reject(
+          request,
+          HttpResponse.create()
+              .withStatus(StatusCodes.METHOD_NOT_ALLOWED)
+              .addHeader(Allow.create(allowed.toArray(HttpMethod[]::new))));
+    }
+    if (changes) {
+      return new MembersHttp(node.system()).answer(request);
     }
     request.discardEntityBytes(node.system());
-    return node.status().thenApply(page);
+    // Pekko leaves out the body of an answer to HEAD.
+    return page == null
+        ? node.status().thenCompose(others::all).thenApply(NodeHttp::json)
+        : node.status().thenApply(page);
   }
 
   /** What answers a path; null if nothing does. */

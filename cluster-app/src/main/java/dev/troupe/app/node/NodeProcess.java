@@ -30,7 +30,7 @@ public final class NodeProcess {
   /**
    * Runs the node of a configuration file until the process is told to end.
    *
-   * @param say gets one line when the node serves
+   * @param say gets one line when the node serves, and one if the store knows it at another address
    * @throws CommandFailure for what its user can mend: a bad setting (exit status 2), a taken port,
    *     a folder that another node uses, storage that cannot be read (1)
    */
@@ -109,8 +109,13 @@ public final class NodeProcess {
       throws IOException {
     Path pidFile = settings.data().resolve("node.pid");
     PidFile.of(ProcessHandle.current()).write(pidFile);
+    NodeServices.Factory checked =
+        (system, node) -> {
+          Relocation.warnAtStart(system, node, say);
+          return factory.start(system, node);
+        };
     NodeRuntime runtime =
-        new NodeRuntime(config, settings, factory, now -> say.accept(serves(now)));
+        new NodeRuntime(config, settings, checked, now -> say.accept(serves(now)));
     Thread hook = new Thread(runtime::stop, "troupe-stop");
     Runtime.getRuntime().addShutdownHook(hook);
     try {

@@ -62,6 +62,11 @@ public interface NodeService {
      */
     CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit);
 
+    /** Its actors below {@code /system} that never end: the node is unhealthy if one does. */
+    default List<String> actors() {
+      return List.of();
+    }
+
     /** Shows in a registry what it measures. */
     default void bindTo(MeterRegistry registry) {}
 

@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.raft.MemberAddresses;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -249,6 +250,13 @@ public record NodeSettings(
       AutoHome.store(this, role, home);
     }
     return home;
+  }
+
+  /** Where this node looks for the members that the store's log names. */
+  MemberAddresses addresses() {
+    Map<String, String> listed = new TreeMap<>();
+    members.forEach((node, member) -> listed.put(node, member.address()));
+    return new MemberAddresses(name, listed, joins);
   }
 
   /** This node among the members. */

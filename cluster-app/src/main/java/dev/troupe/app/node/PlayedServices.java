@@ -28,11 +28,13 @@ final class PlayedServices implements NodeServices {
 
   private final ActorSystem<?> system;
   private final DataLane lane;
+  private final PartWatch parts;
   private final Map<String, NodeService.Running> running = new LinkedHashMap<>();
 
   private PlayedServices(ActorSystem<?> system, DataLane lane) {
     this.system = system;
     this.lane = lane;
+    this.parts = new PartWatch(system);
   }
 
   /** Starts those of the given ones that the node has as roles, in their order. */
@@ -55,6 +57,8 @@ final class PlayedServices implements NodeServices {
           played.running.put(service.name(), service.start(node));
         }
       }
+      played.parts.watch(
+          played.running.values().stream().flatMap(it -> it.actors().stream()).toList());
       return played;
     } catch (Exception e) {
       played.close();
@@ -100,15 +104,16 @@ final class PlayedServices implements NodeServices {
             done -> {
               SortedMap<String, ServiceStatus> services = new TreeMap<>();
               asked.forEach((name, status) -> services.put(name, status.join()));
-              return new NodeStatus(groups, services, ready(services));
+              return new NodeStatus(groups, services, parts.allLive() && ready(services));
             });
   }
 
-  private static CompletableFuture<ServiceStatus> status(
+  private CompletableFuture<ServiceStatus> status(
       NodeService.Running service, List<RaftStatus> groups, Duration limit) {
     return service
         .status(groups, limit)
         .exceptionally(failure -> ServiceStatus.unready("does not answer: " + failure))
+        .thenApply(told -> parts.correct(told, service.actors()))
         .toCompletableFuture();
   }
 

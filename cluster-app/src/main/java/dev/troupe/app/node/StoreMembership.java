@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.raft.Configuration;
+import dev.troupe.raft.MemberAddresses;
 import dev.troupe.raft.RaftNotice;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.util.Collections;
@@ -14,12 +15,14 @@ import java.util.TreeSet;
 final class StoreMembership {
 
   private final NodeSettings settings;
+  private final MemberAddresses addresses;
   private final Set<String> former = new HashSet<>();
   private Configuration configuration = Configuration.NONE;
   private long term;
 
   StoreMembership(NodeSettings settings) {
     this.settings = settings;
+    this.addresses = settings.addresses();
     // Without a store the first node by name stands in for the one that leads.
     boolean hasStore = settings.members().values().stream().anyMatch(StoreMembership::playsStore);
     term = !hasStore && settings.members().firstKey().equals(settings.name()) ? 1 : 0;
@@ -39,7 +42,7 @@ final class StoreMembership {
       term = 0;
     } else if (notice instanceof RaftNotice.MembersChanged changed) {
       former.addAll(configuration.members().values());
-      configuration = changed.configuration();
+      configuration = Configuration.of(addresses.resolve(changed.configuration().members()));
       former.removeAll(configuration.members().values());
     }
   }

@@ -149,11 +149,15 @@ final class StoreService implements NodeService {
     private final Cancellable refresh;
     private final String self;
     private final StoredMembership membership;
+    private final NodeSettings settings;
+    private final Relocation relocation;
     private RedisServer.Bound door;
 
     Part(ActorSystem<?> system, NodeSettings settings) {
       this.system = system;
       this.self = settings.name();
+      this.settings = settings;
+      this.relocation = new Relocation(system, settings);
       this.membership = new StoredMembership(self, settings.data(), settings.joins());
       this.refresh =
           system
@@ -168,7 +172,8 @@ final class StoreService implements NodeService {
     private void remember(List<RaftStatus> members) {
       Optional<RaftStatus> store = members.stream().filter(StoreService::isStore).findFirst();
       last.set(store);
-      store.ifPresent(status -> membership.update(status.configuration()));
+      store.ifPresent(membership::update);
+      store.ifPresent(relocation::step);
     }
 
     private boolean isRemoved() {
@@ -178,13 +183,33 @@ final class StoreService implements NodeService {
     @Override
     public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
       remember(groups);
+      Optional<RaftStatus> store = groups.stream().filter(StoreService::isStore).findFirst();
       ServiceStatus status =
-          membership
-              .get()
-              .problem(hasLeader(groups))
+          store
+              .flatMap(this::whyWithoutVote)
+              .or(() -> membership.get().problem(hasLeader(groups)))
               .map(ServiceStatus::unready)
               .orElseGet(ServiceStatus::ready);
+      status
+          .details()
+          .put("unknownStorage", store.filter(RaftStatus::hasUnknownStorage).isPresent());
       return CompletableFuture.completedFuture(status);
+    }
+
+    private Optional<String> whyWithoutVote(RaftStatus store) {
+      if (store.hasUnknownStorage()) {
+        return Optional.of(
+            "its storage is not yet known to the group: no vote until a leader has brought it up to date"
+                + (store.leader().isPresent() ? "" : "; no leader known (docs/backup.md)"));
+      }
+      return membership.catchesUp(store)
+          ? Optional.of("is being sent the log, which does not name it yet")
+          : Relocation.problem(settings, store.configuration());
+    }
+
+    @Override
+    public List<String> actors() {
+      return Raft.get(system).actorNames(ClusterView.STORE);
     }
 
     @Override

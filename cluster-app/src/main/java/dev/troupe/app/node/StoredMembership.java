@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import dev.troupe.app.ops.Disk;
 import dev.troupe.raft.Configuration;
+import dev.troupe.raft.RaftStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ final class StoredMembership {
   private final boolean joins;
   private volatile Membership now;
 
+  /** The log has named this node with its present storage, in this ActorSystem's time. */
+  private boolean named;
+
   StoredMembership(String self, Path data, boolean joins) {
     this.self = self;
     this.file = data.resolve("store.joined");
@@ -29,6 +33,22 @@ final class StoredMembership {
 
   Membership get() {
     return now;
+  }
+
+  synchronized void update(RaftStatus store) {
+    named |=
+        store.lastIndex() > 0 && store.configuration().isMember(self) && !store.hasUnknownStorage();
+    if (!catchesUp(store)) {
+      update(store.configuration());
+    }
+  }
+
+  /**
+   * A node that gets the log from its beginning, as on a new disk, passes configurations from
+   * before it was added. That is no removal.
+   */
+  synchronized boolean catchesUp(RaftStatus store) {
+    return !named && store.leader().isPresent() && !store.configuration().isMember(self);
   }
 
   synchronized void update(Configuration configuration) {

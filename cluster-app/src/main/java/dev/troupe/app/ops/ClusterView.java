@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What the nodes' answers amount to: lags, the exit status, and the JSON that checks rely on. */
 public final class ClusterView {
@@ -66,7 +67,7 @@ public final class ClusterView {
     for (NodeView node : nodes) {
       for (JsonNode member : node.groups()) {
         if (member.path("group").asText().equals(group)) {
-          boolean well = member.path("term").asLong() > 0;
+          boolean well = member.path("term").asLong() > 0 && !awaitsAdmission(member);
           (well ? there : away).add(member.path("member").asText());
           KINDS.forEach(kind -> member.path(kind).fieldNames().forEachRemaining(away::add));
         }
@@ -74,6 +75,24 @@ public final class ClusterView {
     }
     away.removeAll(there);
     return away;
+  }
+
+  /** The voters of a group that answer, but whose storage the group does not know yet. */
+  public Set<String> withUnknownStorage(String group) {
+    return nodes.stream()
+        .flatMap(node -> node.groups().stream())
+        .filter(member -> member.path("group").asText().equals(group) && awaitsAdmission(member))
+        .map(member -> member.path("member").asText())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Its own log may not have come to the entry that has made it a voter. */
+  private boolean awaitsAdmission(JsonNode member) {
+    String name = member.path("member").asText();
+    JsonNode latest = leaders.getOrDefault(member.path("group").asText(), member);
+    return member.path("role").asText().equals("learner")
+        && !member.path("learners").has(name)
+        && (latest.path("voters").has(name) || latest.path("outgoing").has(name));
   }
 
   /** How many entries a member is behind what its group's leader knows to be committed. */

@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.CommandFailure;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -29,12 +28,9 @@ public final class KeptNodes {
     if (!cluster.later().removed().contains(place.name())) {
       return List.of();
     }
-    Path file = cluster.data().resolve(NodeConfigWriter.COMMON_FILE);
+
     try {
-      Config config =
-          ConfigFactory.parseFile(file.toFile())
-              .withFallback(ConfigFactory.defaultReference())
-              .resolve();
+      Config config = settings(cluster);
       List<String> roles = configuredRoles(config, place);
       boolean isHome =
           roles.stream()
@@ -44,6 +40,23 @@ public final class KeptNodes {
     } catch (ConfigException e) {
       throw CommandFailure.usage(e.getMessage());
     }
+  }
+
+  /** True for the node with the master of GFS. */
+  static boolean hasMaster(ClusterFile cluster, Place place) {
+    try {
+      Config config = settings(cluster);
+      return configuredRoles(config, place).contains("gfs")
+          && home(cluster, config, "gfs").equals(place.name());
+    } catch (ConfigException e) {
+      throw CommandFailure.usage(e.getMessage());
+    }
+  }
+
+  private static Config settings(ClusterFile cluster) {
+    return ConfigFiles.parseIfThere(cluster.data().resolve(NodeConfigWriter.COMMON_FILE))
+        .withFallback(ConfigFactory.defaultReference())
+        .resolve();
   }
 
   private static String home(ClusterFile cluster, Config config, String role) {

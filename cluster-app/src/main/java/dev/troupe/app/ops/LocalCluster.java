@@ -81,7 +81,7 @@ public final class LocalCluster {
     Map<Place, Process> started = new LinkedHashMap<>();
     for (Place place : missing) {
       if (!cluster.later().added().contains(place)) { // whose file is its user's own
-        NodeConfigWriter.write(cluster, place);
+        NodeConfigWriter.writeForJointStart(cluster, place);
       }
       ours.add(place);
       started.put(place, launcher.start(place));

@@ -31,16 +31,30 @@ public final class NodeConfigWriter {
     }
   }
 
-  /** Writes the file of one node; {@code up} does at each start of it. */
+  /** Writes the file of one node. */
   public static void write(ClusterFile cluster, Place place) {
+    write(cluster, place, "");
+  }
+
+  /**
+   * The same as {@code up} does at each start of a node. It starts all first members, so nodes with
+   * empty folders can wait for all of them, and never found a second group beside a slow node with
+   * data.
+   */
+  static void writeForJointStart(ClusterFile cluster, Place place) {
+    boolean all = cluster.later().removed().isEmpty();
+    write(cluster, place, all ? "troupe.raft.membership.founding-wait = forever\n" : "");
+  }
+
+  private static void write(ClusterFile cluster, Place place, String defaults) {
     try {
-      Disk.replace(place.configFile(), text(cluster, place) + keptRoles(cluster, place));
+      Disk.replace(place.configFile(), text(cluster, place, defaults) + keptRoles(cluster, place));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  static String text(ClusterFile cluster, Place place) {
+  private static String text(ClusterFile cluster, Place place, String defaults) {
     String members =
         cluster.firstPlaces().stream()
             .map(
@@ -64,7 +78,7 @@ public final class NodeConfigWriter {
         %s
           }%s
         }
-        include %s
+        %sinclude %s
         """
         .formatted(
             COMMON_FILE,
@@ -73,6 +87,7 @@ public final class NodeConfigWriter {
             ports(place),
             members,
             password,
+            defaults,
             "file(" + quoted(cluster.data().resolve(COMMON_FILE).toString()) + ")");
   }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
@@ -147,9 +146,7 @@ public final class NodeFile {
    * Without the defaults of the libraries, which take long to read and are hardly ever referred to.
    */
   private static Config section(Path file) {
-    Config own =
-        ConfigFactory.parseFile(
-            file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false));
+    Config own = ConfigFiles.parse(file);
     Config resolved = own.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
     if (!resolved.isResolved()) {
       resolved = own.withFallback(ConfigFactory.defaultReference()).resolve();

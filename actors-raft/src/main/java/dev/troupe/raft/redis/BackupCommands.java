@@ -1,0 +1,15 @@
+package dev.troupe.raft.redis;
+
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+
+/** {@code TROUPE.BACKUP <id> <cursor>}: see {@link KvOp#BACKUP}. */
+final class BackupCommands {
+
+  private BackupCommands() {}
+
+  static void page(RedisConnection connection, RespCommand c) throws CommandException {
+    byte[] query = KvCommand.encode(KvOp.BACKUP, 0, c.integer(1), c.integer(2));
+    connection.request(Request.of(KvOp.BACKUP, query));
+  }
+}
