@@ -1,11 +1,17 @@
 package dev.troupe.company;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.app.kv.Endpoint;
+import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.Waits;
 import dev.troupe.company.Cli.Outcome;
@@ -16,6 +22,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A cluster of real processes in a folder and on ports of its own; gone when it is closed. */
@@ -58,6 +66,49 @@ final class TestCluster implements AutoCloseable {
 
   int basePort() {
     return basePort;
+  }
+
+  /** Where a node is, 1 to N. */
+  Place place(int i) {
+    return Place.of(data, basePort, i);
+  }
+
+  /** A client that asks this node alone. */
+  StoreClient client(int i) {
+    return new StoreClient(List.of(Endpoint.of(place(i))), Optional.empty(), Cli.LIMIT);
+  }
+
+  /** Starts one node by the file that it has, with more in its environment. */
+  Cli.Running startNode(int i, Map<String, String> environment) {
+    List<String> command = QuickStart.java("-Xmx512m", QuickStart.nativeLibrary());
+    command.addAll(List.of("node", "--config", place(i).configFile().toString()));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(environment);
+    Cli.Running running = Cli.start(builder);
+    commands.add(running);
+    return running;
+  }
+
+  /** Kills nodes, and waits until they are gone. */
+  void kill(int... numbers) {
+    for (int i : numbers) {
+      LocalCluster.process(place(i)).orElseThrow().destroyForcibly();
+      assertThat(Waits.until(Cli.LIMIT, POLL, () -> !Disk.isLocked(place(i).lockFile()))).isTrue();
+    }
+  }
+
+  /** The value of a key as a node gives it; null if there is none. */
+  String get(int i, String key) {
+    try (StoreClient store = client(i)) {
+      return store.read("GET", key) instanceof byte[] value ? new String(value, UTF_8) : null;
+    }
+  }
+
+  /** Executes a write at a node, once. */
+  Object write(int i, String... words) {
+    try (StoreClient store = client(i)) {
+      return store.write(words);
+    }
   }
 
   /** Runs a command for this cluster. */

@@ -14,6 +14,9 @@ record CheckedConfig(Config config) {
   private static final Duration LEAST = Duration.ofMillis(1);
   private static final Duration MOST = Duration.ofDays(365);
 
+  /** Pekko kills an actor that asks for a timer of more than 248 days; a longer wait is cut. */
+  private static final Duration LONGEST_WAIT = Duration.ofDays(24);
+
   String text(String key) {
     return config.getString(PATH + key);
   }
@@ -24,6 +27,12 @@ record CheckedConfig(Config config) {
       throw bad(key, "must be from 1 ms to 365 days");
     }
     return value;
+  }
+
+  /** A duration for which a timer is set. */
+  Duration timer(String key) {
+    Duration value = duration(key);
+    return value.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : value;
   }
 
   int count(String key, int least, int most) {

@@ -28,15 +28,15 @@ public record ClientSettings(
   public static ClientSettings of(Config application) {
     CheckedConfig config = new CheckedConfig(application);
     return new ClientSettings(
-        config.duration("client.time-limit"),
-        config.duration("client.master-wait"),
-        config.duration("client.server-wait"),
-        config.duration("client.pause"),
+        config.timer("client.time-limit"),
+        config.timer("client.master-wait"),
+        config.timer("client.server-wait"),
+        config.timer("client.pause"),
         config.count("client.read-ahead", 1, 256),
         config.count("client.write-window", 1, 256),
         config.count("client.cached-places", 64, 1 << 20),
-        config.duration("client.renew-draft"),
+        config.timer("client.renew-draft"),
         config.bytes("client.append-queue-bytes", GfsLimits.PIECE, Long.MAX_VALUE),
-        config.duration("client.append-idle"));
+        config.timer("client.append-idle"));
   }
 }

@@ -92,7 +92,7 @@ public record GfsSettings(
     return new Master(
         config.count("master.queued-requests", 1, 1_000_000),
         config.count("master.batch-requests", 1, 1_000),
-        config.duration("master.tick"),
+        config.timer("master.tick"),
         config.duration("master.start-wait"),
         config.duration("master.suspect-after"),
         config.duration("master.missing-after"),

@@ -23,6 +23,9 @@ public record JournalSettings(
   private static final int LEAST_SEGMENT = 256 << 10;
   private static final int MOST_SEGMENT = 1 << 30;
 
+  /** A longer pause is cut, so that no sum with it overflows. */
+  private static final Duration LONGEST_PAUSE = Duration.ofDays(24);
+
   /** Checks the bounds. */
   public JournalSettings {
     within("segment-bytes", segmentBytes, LEAST_SEGMENT, MOST_SEGMENT);
@@ -66,11 +69,16 @@ public record JournalSettings(
           config.getBytes("min-free-bytes"),
           config.getBytes("reserve-bytes"),
           config.getBytes("reclaim-bytes"),
-          config.getDuration("reopen.at-least"),
-          config.getDuration("reopen.at-most"));
+          pause(config, "reopen.at-least"),
+          pause(config, "reopen.at-most"));
     } catch (ConfigException | ArithmeticException e) {
       throw new IllegalArgumentException("troupe.journal: " + e.getMessage(), e);
     }
+  }
+
+  private static Duration pause(Config config, String key) {
+    Duration value = config.getDuration(key);
+    return value.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : value;
   }
 
   Path writeAheadFolder() {

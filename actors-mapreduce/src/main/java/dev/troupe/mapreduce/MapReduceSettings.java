@@ -19,6 +19,9 @@ public record MapReduceSettings(
   private static final String PATH = "troupe.mapreduce.";
   private static final Duration TICK = Duration.ofMillis(10);
 
+  /** Pekko kills an actor that asks for a timer of more than 248 days; a longer wait is cut. */
+  private static final Duration LONGEST_WAIT = Duration.ofDays(24);
+
   /** When a task is run a second time though its attempt goes on. */
   public record Patience(
       Duration stallTimeout, double slowFactor, double backupFactor, Duration slowLeast) {}
@@ -45,7 +48,8 @@ public record MapReduceSettings(
    * @throws ConfigException that names the key, if a value is missing or out of its bounds
    */
   public static MapReduceSettings of(Config config) {
-    Duration heartbeat = duration(config, "heartbeat-interval", TICK);
+    Duration heartbeat =
+        atMost(LONGEST_WAIT.dividedBy(4), duration(config, "heartbeat-interval", TICK));
     Duration repeat = duration(config, "shuffle.repeat-after", TICK);
     return new MapReduceSettings(
         count(config, "slots", 0, 256),
@@ -98,8 +102,12 @@ public record MapReduceSettings(
 
   private static Duration duration(Config config, String key, Duration least) {
     Duration value = config.getDuration(PATH + key);
-    return require(
-        config, key, value.compareTo(least) >= 0, "at least " + least.toMillis() + " ms", value);
+    String rule = "at least " + least.toMillis() + " ms";
+    return atMost(LONGEST_WAIT, require(config, key, value.compareTo(least) >= 0, rule, value));
+  }
+
+  private static Duration atMost(Duration most, Duration value) {
+    return value.compareTo(most) > 0 ? most : value;
   }
 
   private static <T> T require(Config config, String key, boolean holds, String rule, T value) {

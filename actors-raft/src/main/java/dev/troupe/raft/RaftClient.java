@@ -77,8 +77,12 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     this.writes = new WriteStream(setup, incarnation);
     this.reads = new ReadQueue(setup, incarnation);
     setup.bounds().onAfterwards(this::scheduleFlush);
+    Duration quarter = setup.settings().sessions().timeout().dividedBy(4);
+    // A session may last longer than a timer can.
     timers.startTimerWithFixedDelay(
-        KeepAlive.INSTANCE, KeepAlive.INSTANCE, setup.settings().sessions().timeout().dividedBy(4));
+        KeepAlive.INSTANCE,
+        KeepAlive.INSTANCE,
+        quarter.toDays() > 0 ? Duration.ofDays(1) : quarter);
   }
 
   static Behavior<Command> create(ClientSetup setup) {

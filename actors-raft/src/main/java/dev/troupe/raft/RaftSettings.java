@@ -75,6 +75,12 @@ public record RaftSettings(
   private static final String PATH = "troupe.raft.";
 
   /**
+   * Pekko kills an actor that asks for a timer of more than 248 days, and an election's timeout may
+   * grow eightfold. A longer wait is cut, not refused: its author means "never".
+   */
+  private static final Duration LONGEST = Duration.ofDays(24);
+
+  /**
    * Reads {@code troupe.raft} of an application's configuration.
    *
    * @throws ConfigException that names the key, if a value is missing or out of its bounds
@@ -82,11 +88,11 @@ public record RaftSettings(
   public static RaftSettings of(Config config) {
     RaftSettings settings =
         new RaftSettings(
-            duration(config, "heartbeat-interval"),
+            duration(config, "heartbeat-interval", LONGEST.dividedBy(4)),
             new Coalescing(
                 count(config, "heartbeat-coalescing.from-groups"),
-                duration(config, "heartbeat-coalescing.window")),
-            duration(config, "election-timeout-min"),
+                duration(config, "heartbeat-coalescing.window", LONGEST.dividedBy(8))),
+            duration(config, "election-timeout-min", LONGEST.dividedBy(2)),
             duration(config, "election-timeout-max"),
             bytes(config, "max-append-bytes", 1024),
             count(config, "max-inflight-messages"),
@@ -106,7 +112,7 @@ public record RaftSettings(
                 bytes(config, "snapshot.max-chunk-bytes", 1),
                 Path.of(config.getString(PATH + "snapshot-dir"))),
             new Sessions(
-                duration(config, "session.timeout"),
+                duration(config, "session.timeout", ChronoUnit.CENTURIES.getDuration()),
                 count(config, "session.max-sessions"),
                 bytes(config, "session.max-bytes", 1)),
             new Reads(
@@ -159,11 +165,15 @@ public record RaftSettings(
   }
 
   private static Duration duration(Config config, String key) {
+    return duration(config, key, LONGEST);
+  }
+
+  private static Duration duration(Config config, String key, Duration most) {
     Duration value = Duration.ofMillis(config.getDuration(PATH + key).toMillis());
     if (value.isZero() || value.isNegative()) {
       throw bad(config, key, "must be at least 1 ms");
     }
-    return value;
+    return value.compareTo(most) > 0 ? most : value;
   }
 
   private static Duration foundingWait(Config config) {

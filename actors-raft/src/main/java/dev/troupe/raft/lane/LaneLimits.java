@@ -10,7 +10,4 @@ import java.time.Duration;
  * @param deadAfter how long a connection may be without an answer
  * @param maxWaitingBytes what may wait to be sent to one node
  */
-public record LaneLimits(boolean enabled, int port, Duration deadAfter, int maxWaitingBytes) {
-
-  static final String DEAD_AFTER = "troupe.raft.lane.dead-after";
-}
+public record LaneLimits(boolean enabled, int port, Duration deadAfter, int maxWaitingBytes) {}

@@ -1,5 +1,6 @@
 package dev.troupe.raft.lane;
 
+import dev.troupe.raft.RaftSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,7 +47,7 @@ public final class RemotingWatch implements Extension {
   private final Optional<ActorRef<Object>> watcher;
 
   private RemotingWatch(ActorSystem<?> system) {
-    Duration deadAfter = system.settings().config().getDuration(LaneLimits.DEAD_AFTER);
+    Duration deadAfter = RaftSettings.of(system.settings().config()).lane().deadAfter();
     watcher =
         ArteryConnections.of(system)
             .map(

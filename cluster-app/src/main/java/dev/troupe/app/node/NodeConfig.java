@@ -81,8 +81,37 @@ public final class NodeConfig {
             .withValue("troupe.redis.host", text(settings.bindHost()))
             .withValue("troupe.redis.port", number(settings.redisPort()))
             .withValue("troupe.redis.password", text(password(settings)));
-    Config shared = withinHeap(all, settings);
+    Config shared = withinHeap(withBoundedPlugins(all), settings);
     return settings.tls().map(tls -> withTls(shared, tls)).orElse(shared);
+  }
+
+  /**
+   * Pekko itself reads these durations from the sections of our plugins, and sets timers by them.
+   */
+  private static Config withBoundedPlugins(Config config) {
+    Config bounded = config;
+    for (String plugin : List.of("journal", "raft-journal", "snapshot-store")) {
+      for (String wait :
+          List.of(
+              "circuit-breaker.call-timeout",
+              "circuit-breaker.reset-timeout",
+              "recovery-event-timeout")) {
+        String key = "troupe." + plugin + "." + wait;
+        if (isTooLong(config, key)) {
+          bounded = bounded.withValue(key, text(SettingsReader.LONGEST_WAIT.toDays() + " days"));
+        }
+      }
+    }
+    return bounded;
+  }
+
+  private static boolean isTooLong(Config config, String key) {
+    try {
+      return config.hasPath(key)
+          && config.getDuration(key).compareTo(SettingsReader.LONGEST_WAIT) > 0;
+    } catch (ConfigException e) {
+      throw new BadSetting(key, e.getMessage());
+    }
   }
 
   private static Config withinHeap(Config config, NodeSettings settings) {

@@ -26,6 +26,9 @@ final class SettingsReader {
   private static final Set<String> MEMBER_KEYS =
       Set.of("host", "cluster-port", "redis-port", "roles");
 
+  /** Pekko kills an actor that asks for a timer of more than 248 days; a longer wait is cut. */
+  static final Duration LONGEST_WAIT = Duration.ofDays(24);
+
   private final Config section;
 
   SettingsReader(Config config) {
@@ -91,7 +94,7 @@ final class SettingsReader {
         duration.compareTo(least) >= 0,
         key,
         "must be at least " + least.toMillis() + " ms, not " + duration.toMillis() + " ms");
-    return duration;
+    return duration.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : duration;
   }
 
   Path requiredPath(String key) {

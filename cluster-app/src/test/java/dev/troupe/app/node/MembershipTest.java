@@ -3,8 +3,11 @@ package dev.troupe.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.raft.Configuration;
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.RaftStatus.RoleName;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,5 +46,21 @@ class MembershipTest {
     StoredMembership restarted = new StoredMembership("n4", data, true);
     restarted.update(WITHOUT);
     assertThat(restarted.get()).isEqualTo(Membership.REMOVED);
+  }
+
+  @Test
+  void aNodeOnANewDiskIsNotTakenForRemovedWhileItGetsTheLog(@TempDir Path data) {
+    StoredMembership node = new StoredMembership("n4", data, false);
+    node.update(status(RoleName.FOLLOWER, 0, WITH));
+    node.update(status(RoleName.LEARNER, 1, WITH));
+    node.update(status(RoleName.LEARNER, 5, WITHOUT));
+    assertThat(node.get()).isEqualTo(Membership.MEMBER);
+    node.update(status(RoleName.FOLLOWER, 9, WITH));
+    node.update(status(RoleName.LEARNER, 10, WITHOUT));
+    assertThat(node.get()).isEqualTo(Membership.REMOVED);
+  }
+
+  private static RaftStatus status(RoleName role, long index, Configuration members) {
+    return new RaftStatus("kv", "n4", role, 1, Optional.of("n1"), index, index, index, 0, members);
   }
 }

@@ -107,4 +107,15 @@ class TemplateTest {
     Config config = NodeConfig.load(cluster.places().get(0).configFile());
     assertThat(config.getInt("troupe.redis.max-connections")).isEqualTo(9);
   }
+
+  /** The template may say more. Below {@code node} it says otherwise: a node shares its heap. */
+  @Test
+  void explainsRaftsKeysInTheWordsOfTheirModule() throws IOException {
+    Config module = ConfigFactory.defaultReference().getConfig("troupe.raft");
+    for (var key : allSet().getConfig("troupe.raft").withoutPath("node").entrySet()) {
+      assertThat(String.join("", key.getValue().origin().comments()))
+          .as(key.getKey())
+          .startsWith(String.join("", module.getValue(key.getKey()).origin().comments()));
+    }
+  }
 }
