@@ -1,6 +1,5 @@
 package dev.troupe.raft.script;
 
-
 /** The global variables and the basic functions (Lua 5.1 Reference Manual, §5.1). */
 final class BaseLibrary {
   private static final Builtin NEXT =

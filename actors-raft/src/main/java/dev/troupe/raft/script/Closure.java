@@ -1,6 +1,5 @@
 package dev.troupe.raft.script;
 
-
 /** A function written in Lua, with the variables that it captured. */
 final class Closure {
   /** A captured variable: a register of a frame, until its block ends. */

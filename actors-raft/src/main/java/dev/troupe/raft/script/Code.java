@@ -58,6 +58,7 @@ final class Code {
 
   private static Object original(LuaValue value, Lexer lexer) {
     if (value.isnil()) return null;
+    if (value.type() == LuaValue.TNUMBER) return value.todouble(); // The default step of a loop.
     return value.isboolean() ? (Object) value.toboolean() : lexer.original(value.tojstring());
   }
 

@@ -51,6 +51,7 @@ final class Operators {
     for (int i = 0; i < MAX_METATABLE_CHAIN; i++) {
       Object handler = metamethod(target, "__newindex");
       if (!(target instanceof Table table)) throw run.typeError("index", target);
+      if (table.isFrozen()) throw new ScriptError(Table.READ_ONLY);
       if (handler == null || table.get(key, budget) != null) {
         table.set(key, value, budget);
         return;

@@ -1,6 +1,5 @@
 package dev.troupe.raft.script;
 
-
 /** Turns the reply of a command into a Lua value, by Redis' rules. */
 final class ReplyReader {
   private final Cursor in;

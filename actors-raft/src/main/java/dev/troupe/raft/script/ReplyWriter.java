@@ -45,7 +45,7 @@ final class ReplyWriter {
   private void table(Table table, int depth) {
     budget.steps(8);
     if (table.field("err") instanceof String text) {
-      line('-', clean(text).stripTrailing());
+      line('-', clean(text));
     } else if (table.field("ok") instanceof String text) {
       line('+', clean(text));
     } else if (table.field("double") instanceof Double number) {

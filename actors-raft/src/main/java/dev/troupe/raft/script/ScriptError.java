@@ -1,6 +1,5 @@
 package dev.troupe.raft.script;
 
-
 /** A Lua error, which {@code pcall} catches. */
 final class ScriptError extends RuntimeException {
   private static final long serialVersionUID = 1;

@@ -1,6 +1,5 @@
 package dev.troupe.raft.script;
 
-
 /** {@code string} (Lua 5.1 Reference Manual, §5.4). */
 final class StringLibrary {
   static final Table TABLE =

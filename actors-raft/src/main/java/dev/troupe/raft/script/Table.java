@@ -11,6 +11,8 @@ import java.util.Map;
  * no hash code shows. Reading changes nothing, so threads share the frozen libraries.
  */
 final class Table {
+  static final String READ_ONLY = "Attempt to modify a readonly table";
+
   /**
    * A key outside the array. It stays when its value is removed, as a traversal may stand on it.
    */
@@ -45,6 +47,10 @@ final class Table {
   Table freeze() {
     frozen = true;
     return this;
+  }
+
+  boolean isFrozen() {
+    return frozen;
   }
 
   Table metatable() {
@@ -142,7 +148,7 @@ final class Table {
   }
 
   private void checkWritable() {
-    if (frozen) throw new ScriptError("Attempt to modify a readonly table");
+    if (frozen) throw ScriptError.of(READ_ONLY);
   }
 
   private void trim() {

@@ -1,6 +1,5 @@
 package dev.troupe.raft.script;
 
-
 /** {@code table} (Lua 5.1 Reference Manual, §5.5). */
 final class TableLibrary {
   static final Table TABLE =
