@@ -1,12 +1,15 @@
 package dev.troupe.raft.script;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * The work that scripts may still do. It is counted, not timed, so all replicas stop a script at
  * the same instruction. The limits are no settings, as replicas and replays must agree on them.
  */
 public final class Budget {
-  static final long STEPS = 2_000_000;
-  static final long BYTES = 32 << 20;
+  static final long STEPS = 1_000_000;
+  static final long BYTES = 16 << 20;
 
   /** Bounds every recursion, so that a script never reaches the end of the thread's stack. */
   static final int DEPTH = 200;
@@ -22,6 +25,9 @@ public final class Budget {
     }
   }
 
+  /** The scripts whose compilation is paid for, by their source. */
+  final Map<String, Script> compiled = new HashMap<>();
+
   private long steps;
   private long bytes;
 
@@ -29,7 +35,7 @@ public final class Budget {
   public Budget() {}
 
   /** The steps that were taken so far. */
-  public long stepsTaken() {
+  long stepsTaken() {
     return Math.min(steps, STEPS);
   }
 
@@ -52,7 +58,7 @@ public final class Budget {
 
   /** Pays for an error that leaves so many levels of recursion, at which the JVM is slow. */
   void unwind(int levels) {
-    steps(300L * levels);
+    steps(100L * levels);
   }
 
   void allocateString(long length) {

@@ -60,6 +60,7 @@ final class Numbers {
 
   /** {@code %.Ng}. */
   static String general(double value, int digits, Budget budget) {
+    budget.steps(3);
     budget.allocateString(24);
     if (value == (long) value && Math.abs(value) < 1e17) {
       String whole = Long.toString(Math.abs((long) value));

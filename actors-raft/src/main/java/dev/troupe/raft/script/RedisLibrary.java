@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 /** {@code redis}: the commands of the store, and helpers for replies. */
 final class RedisLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(RedisLibrary.class);
-  private static final int STEPS_PER_COMMAND = 100;
-  private static final int STEPS_PER_ARGUMENT = 40;
+  private static final int STEPS_PER_COMMAND = 40;
+  private static final int STEPS_PER_ARGUMENT = 15;
   private static final int STEPS_PER_LOG_LINE = 2000;
   private static final int MAX_LOG_LINE = 1024;
   private static final int REPL_ALL = 3;
@@ -91,7 +91,6 @@ final class RedisLibrary {
     } catch (RuntimeException e) {
       throw new CommandFailure(e);
     }
-    budget.steps(Math.min(commands.extraSteps(), Budget.STEPS));
     return new ReplyReader(reply, budget).read();
   }
 

@@ -65,7 +65,7 @@ record Script(Checked checked, String sha, Code code, long steps) {
     return Set.copyOf(flags);
   }
 
-  private static Script refused(Object why, long steps) {
+  static Script refused(Object why, long steps) {
     return new Script(new Checked("ERR " + why, false, Set.of()), null, null, steps);
   }
 }

@@ -22,14 +22,6 @@ public final class ScriptEngine {
      * engine.
      */
     byte[] call(List<byte[]> argv, int protocol);
-
-    /**
-     * The steps that the last call costs beyond the usual, for work that its reply does not show,
-     * such as a walk over all keys. A step is some 50 ns. All replicas must say the same.
-     */
-    default long extraSteps() {
-      return 0;
-    }
   }
 
   /**
@@ -64,7 +56,12 @@ public final class ScriptEngine {
 
   /** Compiles a script without running it. */
   public Checked check(byte[] source) {
-    return compiled(source).checked();
+    return check(source, new Budget());
+  }
+
+  /** Compiles a script on a shared budget. A run on the same budget does not pay for that again. */
+  public Checked check(byte[] source, Budget budget) {
+    return compiled(source, budget).checked();
   }
 
   /**
@@ -93,22 +90,30 @@ public final class ScriptEngine {
       int protocol,
       Commands commands,
       Budget budget) {
-    Script script;
-    try {
-      budget.steps(1); // Nothing is compiled on a budget that is spent.
-      script = compiled(source);
-      // Paid whether the script is cached or not: the cache differs between replicas.
-      budget.steps(script.steps());
-    } catch (Budget.Exceeded e) {
-      return ReplyWriter.error("ERR " + e.getMessage());
-    }
+    Script script = compiled(source, budget);
     if (script.checked().error() != null) return ReplyWriter.error(script.checked().error());
     return new Run(budget, seed, commands).reply(script, keys, args, protocol);
   }
 
-  private Script compiled(byte[] source) {
+  private Script compiled(byte[] source, Budget budget) {
     if (source.length > Script.MAX_BYTES) return Script.TOO_LONG;
-    String text = Values.text(source);
+    try {
+      budget.scan(source.length);
+      String text = Values.text(source);
+      Script script = budget.compiled.get(text);
+      if (script == null) {
+        script = cached(text);
+        // Paid whether the script was cached or not: the cache differs between replicas.
+        budget.steps(script.steps());
+        budget.compiled.put(text, script);
+      }
+      return script;
+    } catch (Budget.Exceeded e) {
+      return Script.refused(e.getMessage(), 0);
+    }
+  }
+
+  private Script cached(String text) {
     synchronized (cache) {
       Script known = cache.get(text);
       if (known != null) return known;

@@ -129,6 +129,7 @@ final class StringLibrary {
     int copied = 0;
     int count = 0;
     for (; count < most && matcher.findNext(); count++) {
+      a.budget().steps(4);
       out.add(text.substring(copied, matcher.start()));
       if (template == null) out.add(replacement(a, matcher));
       else expand(template, matcher, out, a.budget());

@@ -66,7 +66,7 @@ final class TableLibrary {
   }
 
   private static void move(Table table, double from, double to, Budget budget) {
-    budget.steps(1);
+    budget.steps(2);
     table.set(to, table.get(from, budget), budget);
   }
 
