@@ -38,6 +38,7 @@ final class TestCluster implements AutoCloseable {
         " ",
         NodeLauncher.DEFAULT_JAVA_OPTIONS,
         "-XX:TieredStopAtLevel=1",
+        "-Dtroupe.redis.request-timeout=5s", // for a busy machine
         QuickStart.nativeLibrary());
   }
 

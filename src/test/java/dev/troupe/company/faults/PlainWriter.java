@@ -53,13 +53,21 @@ final class PlainWriter extends Client {
       acknowledged.put(key, value);
       acks.acknowledged(sentAt);
     } catch (Resp.Refused refused) {
-      failed(refused);
+      if (refused.code().equals("UNKNOWN")) {
+        perhaps(slot, key, value);
+      } else {
+        failed(refused);
+      }
     } catch (IOException broken) {
-      unknown.put(key, value);
-      generation[slot]++;
-      acks.unknown.increment();
+      perhaps(slot, key, value);
       lost(broken);
     }
+  }
+
+  private void perhaps(int slot, String key, String value) {
+    unknown.put(key, value);
+    generation[slot]++;
+    acks.unknown.increment();
   }
 
   private void failed(Resp.Refused refused) {

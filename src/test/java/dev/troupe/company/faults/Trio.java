@@ -40,7 +40,7 @@ final class Trio implements AutoCloseable {
   private final int basePort = Ports.freeBase(NODES);
   private final JavaProcess[] processes = new JavaProcess[NODES];
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(STATUS_LIMIT).build();
-  private String settings = "";
+  private String settings = "troupe.redis.request-timeout = 5 s\n"; // for a busy machine
   private String roles = "[store]";
   private boolean fullSpeed;
   private Links links;

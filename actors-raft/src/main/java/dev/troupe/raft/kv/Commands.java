@@ -44,7 +44,7 @@ final class Commands {
     switch (ask.op()) {
       case SET:
       case APPEND:
-      case SETRANGE:
+      case SETRANGE, RENAME, COPY, INCRBYFLOAT, RESTORE:
         return 2;
       case MSET:
       case MSETNX:
@@ -78,6 +78,16 @@ final class Commands {
         return persist(old);
       case CAS:
         return compareAndSet(old);
+      case RENAME:
+        return rename(old);
+      case COPY:
+        return Resp.integer(old != null && copy(old) ? 1 : 0);
+      case INCRBYFLOAT:
+        return incrByFloat(old);
+      case SETBIT:
+        return setBit(old);
+      case RESTORE:
+        return old != null && ask.has(KvCommand.NX) ? KvErrors.KEY_EXISTS : set(old);
       default:
         return KvErrors.MALFORMED;
     }
@@ -218,6 +228,59 @@ final class Commands {
       store.put(key, ask.copy(2), old.deadline);
     }
     return Resp.integer(equal ? 1 : 0);
+  }
+
+  private byte[] rename(Entry old) {
+    if (old == null) {
+      return KvErrors.NO_SUCH_KEY;
+    }
+    boolean moved = !ask.is(1, old.key) && copy(old);
+    if (moved) {
+      store.remove(ask.key(key, 0));
+    }
+    return ask.has(KvCommand.NX) ? Resp.integer(moved ? 1 : 0) : Resp.OK;
+  }
+
+  /**
+   * To the second key, with the deadline. Values are never changed in place, so they are shared.
+   */
+  private boolean copy(Entry from) {
+    ask.key(key, 1);
+    if (ask.has(KvCommand.NX) && store.find(key) != null) {
+      return false;
+    }
+    store.put(key, from.value, from.deadline);
+    return true;
+  }
+
+  private byte[] incrByFloat(Entry old) {
+    try {
+      byte[] sum = Decimals.sum(old == null ? new byte[] {'0'} : old.value, ask.copy(1));
+      if (tooLarge(sum.length)) {
+        return KvErrors.VALUE_TOO_LARGE;
+      }
+      store.put(key, sum, deadline(old));
+      return Resp.bulk(sum);
+    } catch (CommandException e) {
+      return Resp.error(e.getMessage());
+    }
+  }
+
+  /** The number is the offset, in bits. */
+  private byte[] setBit(Entry old) {
+    long at = ask.number() >>> 3;
+    if (tooLarge(at + 1)) {
+      return KvErrors.VALUE_TOO_LARGE;
+    }
+    byte[] before = Queries.bytes(old);
+    int bit = Queries.bit(before, ask.number());
+    int flip = bit ^ (ask.has(KvCommand.ONE) ? 1 : 0);
+    if (flip == 1 || at >= before.length) {
+      byte[] value = Arrays.copyOf(before, Math.max(before.length, (int) at + 1));
+      value[(int) at] ^= (byte) (flip << (7 - (ask.number() & 7)));
+      store.put(key, value, deadline(old));
+    }
+    return Resp.integer(bit);
   }
 
   private byte[] del() {

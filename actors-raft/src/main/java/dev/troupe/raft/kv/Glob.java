@@ -5,16 +5,16 @@ package dev.troupe.raft.kv;
  * and {@code \} before a character that is meant as it is. Bytes are compared, not characters. The
  * time is at most the product of the two lengths, whatever the pattern.
  */
-final class Glob {
+public final class Glob {
 
   private final byte[] pattern;
   private int next;
 
-  Glob(byte[] pattern) {
+  public Glob(byte[] pattern) {
     this.pattern = pattern;
   }
 
-  boolean matches(byte[] text) {
+  public boolean matches(byte[] text) {
     int p = 0;
     int t = 0;
     int star = -1;

@@ -17,6 +17,31 @@ package dev.troupe.raft.kv;
  */
 public final class KvCommand {
 
+  /**
+   * The revision of the commands that this version applies. Revision 2 has more {@linkplain
+   * KvOp#revision operations}, and {@link #REVISED}. Propose neither before all members of the
+   * group have it: their states would differ.
+   */
+  public static final int REVISION = 2;
+
+  /**
+   * Any command: keys whose deadline log time has reached are not there for it, also before their
+   * removal. EXPIRETIME rounds. Without it a command does exactly what it does in revision 1.
+   */
+  public static final int REVISED = 1 << 7;
+
+  /** EVAL: the script is named by its SHA-1. */
+  static final int BY_DIGEST = 1;
+
+  /** EVAL: the script must not write. */
+  static final int READ_ONLY = 1 << 1;
+
+  /** EVAL: the proposing node found the store full. */
+  public static final int STORE_FULL = 1 << 2;
+
+  /** SETBIT: the new bit. */
+  static final int ONE = 1;
+
   /** SET, MSETNX: only if the key is not there. */
   public static final int NX = 1;
 
@@ -62,6 +87,16 @@ public final class KvCommand {
 
   private KvCommand() {}
 
+  /** What an encoded command does. */
+  public static KvOp op(byte[] command) {
+    return KvOp.byCode(command[0]);
+  }
+
+  /** Sets a flag in a command that is not submitted yet. */
+  public static void addFlag(byte[] command, int flag) {
+    command[1] |= (byte) flag;
+  }
+
   /** Encodes a command whose arguments are byte arrays. */
   public static byte[] encode(KvOp op, int flags, long number, long second, byte[]... arguments) {
     return encode(op, flags, number, second, new Arrays(arguments), 0, arguments.length);
@@ -74,7 +109,7 @@ public final class KvCommand {
 
   static boolean isBulky(KvOp op, int flags) {
     return switch (op) {
-      case GETDEL, GETEX, EXEC -> true;
+      case GETDEL, GETEX, EXEC, EVAL -> true;
       case SET -> (flags & GET) != 0;
       default -> op.isBulkyQuery();
     };

@@ -45,7 +45,30 @@ public enum KvOp {
    * watched, the first the largest reply, in bytes. The reply is an array, or null where a watched
    * key has changed.
    */
-  EXEC(45, Kind.COMMAND);
+  EXEC(45, Kind.COMMAND),
+
+  /** The number chooses the key. */
+  RANDOMKEY(13, Kind.BULKY_QUERY, 2),
+  TIME(14, Kind.QUERY, 2),
+  GETBIT(15, Kind.QUERY, 2),
+  LCS(16, Kind.BULKY_QUERY, 2),
+  DUMP(17, Kind.BULKY_QUERY, 2),
+  ENCODING(18, Kind.QUERY, 2),
+  REFCOUNT(19, Kind.QUERY, 2),
+  MEMORY(20, Kind.QUERY, 2),
+  SCRIPT_EXISTS(21, Kind.QUERY, 2),
+  RENAME(46, Kind.COMMAND, 2),
+  COPY(47, Kind.COMMAND, 2),
+  INCRBYFLOAT(48, Kind.COMMAND, 2),
+  SETBIT(49, Kind.COMMAND, 2),
+  RESTORE(50, Kind.COMMAND, 2),
+  /**
+   * A script. Its arguments are the limits of its commands, its source or digest, as many keys as
+   * the number says, and its own arguments.
+   */
+  EVAL(51, Kind.COMMAND, 2),
+  SCRIPT_LOAD(52, Kind.COMMAND, 2),
+  SCRIPT_FLUSH(53, Kind.COMMAND, 2);
 
   private enum Kind {
     QUERY,
@@ -63,10 +86,21 @@ public enum KvOp {
 
   private final int code;
   private final Kind kind;
+  private final int revision;
 
   KvOp(int code, Kind kind) {
+    this(code, kind, 1);
+  }
+
+  KvOp(int code, Kind kind, int revision) {
+    this.revision = revision;
     this.code = code;
     this.kind = kind;
+  }
+
+  /** The first {@link KvCommand#REVISION} that has it. */
+  public int revision() {
+    return revision;
   }
 
   int code() {

@@ -8,27 +8,33 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 
 /**
  * A captured store, and its form in a file: in {@linkplain ChunkOutput chunks}, first a header
  * (magic number, version, log time, number of keys), then each key (length of key, length of value,
  * deadline, both) in the order of the slots. Version 2, written once a key was watched, has what
- * {@link Versions} keeps behind the header, and each key's version behind its deadline. The same
- * state always makes the same bytes.
+ * {@link Versions} keeps behind the header, and each key's version behind its deadline. Versions 3
+ * and 4 are 1 and 2 with the script cache before the keys, and are written only while it holds
+ * something. The same state always makes the same bytes.
  */
 final class KvSnapshot implements StateMachine.Capture {
 
   private static final int MAGIC = 0x54524b56;
   private static final int WITHOUT_VERSIONS = 1;
   private static final int WITH_VERSIONS = 2;
+  private static final int PLUS_SCRIPTS = 2;
+  private static final int LATEST = WITH_VERSIONS + PLUS_SCRIPTS;
   private static final int MAX_LENGTH = 1 << 29;
 
   private final long time;
   private final long size;
   private final Versions versions;
+  private final List<byte[]> scripts;
   private SlotTable[] slots;
 
-  KvSnapshot(long time, long size, SlotTable[] slots, Versions versions) {
+  KvSnapshot(long time, long size, SlotTable[] slots, Versions versions, List<byte[]> scripts) {
+    this.scripts = scripts;
     this.versions = versions;
     this.time = time;
     this.size = size;
@@ -40,11 +46,15 @@ final class KvSnapshot implements StateMachine.Capture {
     ChunkOutput chunks = new ChunkOutput(out);
     DataOutputStream data = new DataOutputStream(chunks);
     data.writeInt(MAGIC);
-    data.writeInt(versions.areKept() ? WITH_VERSIONS : WITHOUT_VERSIONS);
+    int version = versions.areKept() ? WITH_VERSIONS : WITHOUT_VERSIONS;
+    data.writeInt(scripts.isEmpty() ? version : version + PLUS_SCRIPTS);
     data.writeLong(time);
     data.writeLong(size);
     if (versions.areKept()) {
       versions.writeTo(data);
+    }
+    if (!scripts.isEmpty()) {
+      writeScripts(data);
     }
     for (int slot = 0; slot < slots.length; slot++) {
       SlotTable table = slots[slot];
@@ -55,6 +65,14 @@ final class KvSnapshot implements StateMachine.Capture {
     data.flush();
     chunks.finish();
     slots = null; // written once; what has been replaced since may go
+  }
+
+  private void writeScripts(DataOutputStream data) throws IOException {
+    data.writeInt(scripts.size());
+    for (byte[] source : scripts) {
+      data.writeInt(source.length);
+      data.write(source);
+    }
   }
 
   private void write(DataOutputStream data, Entry e) throws IOException {
@@ -84,14 +102,16 @@ final class KvSnapshot implements StateMachine.Capture {
       throw new IOException("not a snapshot of a key-value store: " + Integer.toHexString(magic));
     }
     int version = data.readInt();
-    if (version < WITHOUT_VERSIONS || version > WITH_VERSIONS) {
-      throw new IOException(
-          "snapshot of version " + version + ", this node reads up to " + WITH_VERSIONS);
+    if (version < WITHOUT_VERSIONS || version > LATEST) {
+      throw new IOException("snapshot of version " + version + ", this node reads up to " + LATEST);
     }
     long time = data.readLong();
     long size = data.readLong();
-    if (version == WITH_VERSIONS) {
+    if (version == WITH_VERSIONS || version == WITH_VERSIONS + PLUS_SCRIPTS) {
       store.versions().readFrom(data);
+    }
+    for (int left = version > WITH_VERSIONS ? length(data.readInt()) : 0; left > 0; left--) {
+      store.scripts().add(bytes(data, length(data.readInt())));
     }
     readKeys(data, size, store);
     return time;

@@ -20,6 +20,7 @@ public final class KvStateMachine implements StateMachine {
   private final KvReader inner = new KvReader();
   private final KeyFetch keys = new KeyFetch();
   private final BackupViews backups = new BackupViews();
+  private final Scripts scripts = new Scripts();
   private Store store = new Store();
   private long time;
 
@@ -41,27 +42,52 @@ public final class KvStateMachine implements StateMachine {
   public byte[] apply(long index, long timeMillis, byte[] command) {
     advanceTime(timeMillis);
     store.versions().at(index);
-    byte[] reply = reader.read(command) ? apply() : KvErrors.MALFORMED;
+    scripts.beginEntry(index);
+    byte[] reply = read(command) ? apply() : KvErrors.MALFORMED;
+    usage.set(store);
     store.versions().at(index + 1); // where keys expire that do so before the next command
     return reply;
+  }
+
+  /** False if these bytes are no command. */
+  private boolean read(byte[] command) {
+    boolean isCommand = reader.read(command);
+    store.hideUntil(hiddenUntil(reader));
+    return isCommand;
+  }
+
+  /** Log time never goes back, so a key that it hides is hidden from all later commands too. */
+  private long hiddenUntil(KvReader command) {
+    return command.has(KvCommand.REVISED) ? time : Store.HIDE_NOTHING;
   }
 
   private byte[] apply() {
     if (reader.op() == KvOp.BACKUP) { // a reply from the log must be the same on all members
       return BackupViews.AMONG_WRITES;
     }
+    if (reader.op() == KvOp.WATCH) {
+      prepareWatch();
+    }
     if (reader.op().isQuery()) {
-      if (reader.op() == KvOp.WATCH) {
-        store.versions().keep();
-      }
       return answer(time);
     }
-    byte[] reply =
-        reader.op() == KvOp.EXEC
-            ? new Transaction(store, reader, inner, time).run()
-            : new Commands(store, reader, time).apply();
-    usage.set(store);
-    return reply;
+    if (Scripts.handles(reader.op())) {
+      return scripts.apply(store, reader, time, Long.MAX_VALUE);
+    }
+    return reader.op() == KvOp.EXEC
+        ? new Transaction(store, reader, inner, time, scripts).run()
+        : new Commands(store, reader, time).apply();
+  }
+
+  /** Keys that have expired already go now; later their removal would count as a change. */
+  private void prepareWatch() {
+    store.versions().keep();
+    Key key = new Key();
+    for (int i = 0; i < reader.count(); i++) {
+      if (store.isHidden(reader.key(key, i))) {
+        store.remove(key);
+      }
+    }
   }
 
   private byte[] answer(long now) {
@@ -69,8 +95,15 @@ public final class KvStateMachine implements StateMachine {
       return backups.answer(store, reader.number(), reader.second(), now);
     }
     return reader.op() == KvOp.EXEC_QUERIES
-        ? new Transaction(store, reader, inner, now).run()
+        ? new Transaction(store, reader, inner, now, scripts).run()
         : new Queries(store, reader, now).answer();
+  }
+
+  @Override
+  public boolean awaitsExpiry(byte[] query, long timeMillis) {
+    return read(query)
+        && reader.op().isQuery()
+        && new DueKeys(store, timeMillis).areMetBy(reader, inner);
   }
 
   @Override
@@ -78,13 +111,15 @@ public final class KvStateMachine implements StateMachine {
     return query(query, time);
   }
 
-  /** The time moves what TTL answers, and nothing else: keys expire by log time alone. */
+  /** The time moves what TTL and TIME answer, and nothing else: keys expire by log time alone. */
   @Override
   public byte[] query(byte[] query, long timeMillis) {
-    if (!reader.read(query) || !reader.op().isQuery()) {
+    if (!read(query) || !reader.op().isQuery()) {
       return KvErrors.MALFORMED;
     }
-    return answer(Math.max(time, timeMillis));
+    byte[] reply = answer(Math.max(time, timeMillis));
+    usage.take(store.counts());
+    return reply;
   }
 
   @Override
@@ -99,7 +134,8 @@ public final class KvStateMachine implements StateMachine {
       return () -> KvErrors.MALFORMED;
     }
     SlotTable[] frozen = store.freeze();
-    return () -> new Scan(slot -> frozen[slot], ask).all();
+    long hiddenUntil = hiddenUntil(ask);
+    return () -> new Scan(slot -> frozen[slot], ask, hiddenUntil).all();
   }
 
   @Override
@@ -124,7 +160,8 @@ public final class KvStateMachine implements StateMachine {
 
   @Override
   public Capture capture() {
-    return new KvSnapshot(time, store.size(), store.freeze(), store.versions().copy());
+    return new KvSnapshot(
+        time, store.size(), store.freeze(), store.versions().copy(), store.scripts().sources());
   }
 
   @Override

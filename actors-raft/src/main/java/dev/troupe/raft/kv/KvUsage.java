@@ -10,7 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class KvUsage {
 
   private final AtomicLong bytes = new AtomicLong();
+  private final AtomicLong peakBytes = new AtomicLong();
   private final AtomicLong expiring = new AtomicLong();
+  private final AtomicLong hits = new AtomicLong();
+  private final AtomicLong misses = new AtomicLong();
+  private final AtomicLong expired = new AtomicLong();
+  private final AtomicLong scripts = new AtomicLong();
 
   /**
    * What keys, values and deadlines take, in bytes of memory: their own bytes, 96 for each key and
@@ -20,12 +25,50 @@ public final class KvUsage {
     return bytes.get();
   }
 
+  /** The most that {@link #bytes} has been. */
+  public long peakBytes() {
+    return peakBytes.get();
+  }
+
   /** How many keys have a deadline, as of the same command. */
   public long expiring() {
     return expiring.get();
   }
 
+  /** Keys that reads have found at this member. */
+  public long hits() {
+    return hits.get();
+  }
+
+  /** Keys that reads have not found at this member. */
+  public long misses() {
+    return misses.get();
+  }
+
+  /** Keys that this member has removed for their deadline. */
+  public long expired() {
+    return expired.get();
+  }
+
+  /** Scripts in the cache. */
+  public long scripts() {
+    return scripts.get();
+  }
+
+  /** One thread writes, so no atomic addition is needed. */
+  void take(KeyCounts counts) {
+    hits.setRelease(hits.getPlain() + counts.hits);
+    misses.setRelease(misses.getPlain() + counts.misses);
+    expired.setRelease(expired.getPlain() + counts.expired);
+    counts.hits = 0;
+    counts.misses = 0;
+    counts.expired = 0;
+  }
+
   void set(Store store) {
+    take(store.counts());
+    scripts.setRelease(store.scripts().size());
+    peakBytes.setRelease(Math.max(peakBytes.getPlain(), store.bytes()));
     bytes.setRelease(store.bytes());
     expiring.setRelease(store.expiring());
   }

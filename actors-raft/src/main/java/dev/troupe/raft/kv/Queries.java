@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.troupe.raft.kv.SlotTable.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** What is asked of the store and changes nothing. */
 final class Queries {
@@ -13,6 +14,7 @@ final class Queries {
   private static final byte[] NONE = Resp.simple("none");
   private static final long NO_KEY = -2;
   private static final long NO_DEADLINE = -1;
+  private static final int LONGEST_EMBEDDED = 44;
 
   private final Store store;
   private final KvReader ask;
@@ -31,11 +33,23 @@ final class Queries {
   byte[] answer() {
     switch (ask.op()) {
       case DBSIZE:
-        return Resp.integer(store.size());
+        return Resp.integer(store.size() - store.hidden());
+      case RANDOMKEY:
+        return new Scan(store::slot, ask, store.hiddenUntil()).any();
+      case TIME:
+        return Resp.array(
+            List.of(
+                Resp.bulk(Long.toString(time / 1000)),
+                Resp.bulk(Long.toString(time % 1000 * 1000))));
+      case SCRIPT_EXISTS:
+        return Resp.array(
+            IntStream.range(0, ask.count())
+                .mapToObj(i -> Resp.integer(store.scripts().has(ask.copy(i)) ? 1 : 0))
+                .toList());
       case SCAN:
-        return new Scan(store::slot, ask).page();
+        return new Scan(store::slot, ask, store.hiddenUntil()).page();
       case KEYS:
-        return new Scan(store::slot, ask).all();
+        return new Scan(store::slot, ask, store.hiddenUntil()).all();
       default:
         return ask.count() == 0 ? KvErrors.MALFORMED : ofKeys();
     }
@@ -60,6 +74,14 @@ final class Queries {
         return Resp.integer(ttl(find(0)));
       case TYPE:
         return find(0) == null ? NONE : STRING;
+      case GETBIT:
+        return Resp.integer(bit(bytes(find(0)), ask.number()));
+      case LCS:
+        return ask.count() < 2
+            ? KvErrors.MALFORMED
+            : Lcs.answer(bytes(find(0)), bytes(find(1)), ask);
+      case DUMP, ENCODING, REFCOUNT, MEMORY:
+        return describe(find(0));
       default:
         return KvErrors.MALFORMED;
     }
@@ -70,7 +92,44 @@ final class Queries {
   }
 
   private Entry find(int argument) {
-    return store.find(ask.key(key, argument));
+    Entry entry = store.find(ask.key(key, argument));
+    if (entry == null) {
+      store.counts().misses++;
+    } else {
+      store.counts().hits++;
+    }
+    return entry;
+  }
+
+  static byte[] bytes(Entry entry) {
+    return entry == null ? new byte[0] : entry.value;
+  }
+
+  /** Bits count from the highest of the first byte. */
+  static int bit(byte[] value, long offset) {
+    return offset >>> 3 < value.length ? value[(int) (offset >>> 3)] >> (7 - (offset & 7)) & 1 : 0;
+  }
+
+  private byte[] describe(Entry entry) {
+    if (entry == null) {
+      return Resp.NULL;
+    }
+    int overhead =
+        Store.KEY_OVERHEAD + (entry.deadline == Store.NEVER ? 0 : Store.DEADLINE_OVERHEAD);
+    return switch (ask.op()) {
+      case DUMP -> Resp.bulk(DumpFormat.write(entry.value));
+      case ENCODING -> Resp.bulk(encoding(entry.value));
+      case MEMORY -> Resp.integer(overhead + entry.key.length + entry.value.length);
+      default -> Resp.integer(1);
+    };
+  }
+
+  /** What Redis chooses when it is given this value by SET. */
+  private static String encoding(byte[] value) {
+    if (integer(value) != null) {
+      return "int";
+    }
+    return value.length <= LONGEST_EMBEDDED ? "embstr" : "raw";
   }
 
   /** The number is the largest reply that is wanted, in bytes; 0 for no limit. */
@@ -116,7 +175,7 @@ final class Queries {
     }
     long[] versions = new long[ask.count()];
     for (int i = 0; i < versions.length; i++) {
-      Entry entry = find(i);
+      Entry entry = store.find(ask.key(key, i));
       versions[i] = store.versions().of(key, entry);
     }
     return KvWatch.reply(versions);
@@ -130,10 +189,15 @@ final class Queries {
       return NO_DEADLINE;
     }
     if (ask.has(KvCommand.DEADLINE)) {
-      return ask.has(KvCommand.SECONDS) ? entry.deadline / 1000 : entry.deadline;
+      long seconds = ask.has(KvCommand.REVISED) ? rounded(entry.deadline) : entry.deadline / 1000;
+      return ask.has(KvCommand.SECONDS) ? seconds : entry.deadline;
     }
     long left = Math.max(1, entry.deadline - time); // it is there until the log says otherwise
-    return ask.has(KvCommand.SECONDS) ? left / 1000 + (left % 1000 >= 500 ? 1 : 0) : left;
+    return ask.has(KvCommand.SECONDS) ? rounded(left) : left;
+  }
+
+  private static long rounded(long millis) {
+    return millis / 1000 + (millis % 1000 >= 500 ? 1 : 0);
   }
 
   /** A decimal integer as Redis takes one: no sign but '-', no leading zero, no space. */

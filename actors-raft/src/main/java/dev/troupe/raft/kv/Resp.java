@@ -74,6 +74,11 @@ public final class Resp {
     return aggregate('%', keysAndValues.size() / 2, keysAndValues);
   }
 
+  /** A message out of band, of elements that are encoded already. */
+  public static byte[] push(List<byte[]> elements) {
+    return aggregate('>', elements.size(), elements);
+  }
+
   private static byte[] aggregate(char type, int count, List<byte[]> elements) {
     byte[] head = (type + Integer.toString(count) + "\r\n").getBytes(ISO_8859_1);
     int size = head.length;

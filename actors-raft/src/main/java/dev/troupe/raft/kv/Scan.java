@@ -21,12 +21,15 @@ final class Scan {
   private final KvReader ask;
   private final Glob glob;
   private final List<byte[]> found = new ArrayList<>();
+  private final long hiddenUntil;
   private long size;
 
   /**
    * @param slots the table of each slot; null for an empty one
+   * @param hiddenUntil keys with a deadline up to this time are left out
    */
-  Scan(IntFunction<SlotTable> slots, KvReader ask) {
+  Scan(IntFunction<SlotTable> slots, KvReader ask, long hiddenUntil) {
+    this.hiddenUntil = hiddenUntil;
     this.slots = slots;
     this.ask = ask;
     this.glob = ask.count() > 0 ? new Glob(ask.copy(0)) : null;
@@ -54,6 +57,25 @@ final class Scan {
     return Resp.array(List.of(Resp.bulk(Long.toUnsignedString(next)), Resp.array(found)));
   }
 
+  /** RANDOMKEY: the first key from the place that the number names, around the end if need be. */
+  byte[] any() {
+    int first = (int) (ask.number() >>> HASH_BITS);
+    boolean begun = false;
+    for (int i = 0; i < 2 * Slots.COUNT; i++) {
+      SlotTable table = slots.apply(first + i & Slots.COUNT - 1);
+      if (table == null) {
+        continue;
+      }
+      for (Entry e = table.ceiling(begun ? 0 : (int) ask.number()); e != null; e = table.after(e)) {
+        if (e.deadline > hiddenUntil) {
+          return Resp.bulk(e.key);
+        }
+      }
+      begun = true;
+    }
+    return Resp.NULL;
+  }
+
   private long walk(int firstSlot, int firstHash, long count) {
     long left = count;
     int hash = firstHash;
@@ -71,7 +93,7 @@ final class Scan {
   }
 
   private void take(Entry e) {
-    if (glob == null || glob.matches(e.key)) {
+    if (e.deadline > hiddenUntil && (glob == null || glob.matches(e.key))) {
       byte[] key = Resp.bulk(e.key);
       size += key.length;
       found.add(key);

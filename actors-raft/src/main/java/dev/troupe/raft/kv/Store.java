@@ -2,6 +2,7 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.TreeSet;
 
 /**
@@ -25,7 +26,10 @@ final class Store {
   /** To remove so many keys takes some milliseconds, and a member's heartbeats may wait for it. */
   static final int MOST_EXPIRED = 4_096;
 
-  private record Deadline(long at, byte[] key) implements Comparable<Deadline> {
+  /** For {@link #hideUntil}. */
+  static final long HIDE_NOTHING = Long.MIN_VALUE;
+
+  record Deadline(long at, byte[] key) implements Comparable<Deadline> {
     @Override
     public int compareTo(Deadline other) {
       int order = Long.compare(at, other.at);
@@ -37,6 +41,10 @@ final class Store {
   private final TreeSet<Deadline> deadlines = new TreeSet<>();
   private final Key expired = new Key();
   private final Versions versions = new Versions();
+  private final ScriptCache scripts = new ScriptCache();
+  private final KeyCounts counts = new KeyCounts();
+  private long hiddenUntil = HIDE_NOTHING;
+  private long keyBytes;
   private long size;
   private long bytes;
   private int epoch;
@@ -63,6 +71,51 @@ final class Store {
 
   /** Null if the key is not there. The entry is for reading only. */
   Entry find(Key key) {
+    Entry entry = stored(key);
+    return entry == null || entry.deadline <= hiddenUntil ? null : entry;
+  }
+
+  /** For the next command, keys with a deadline up to this time are not there. */
+  void hideUntil(long time) {
+    hiddenUntil = time;
+  }
+
+  long hiddenUntil() {
+    return hiddenUntil;
+  }
+
+  /** True if the key has expired and waits for its removal. */
+  boolean isHidden(Key key) {
+    return find(key) != stored(key);
+  }
+
+  /** How many such keys there are; takes time for each. */
+  long hidden() {
+    return deadlines.headSet(after(hiddenUntil)).size();
+  }
+
+  /** The keys that are not hidden, and whose deadline is this time or before it. */
+  Iterator<Deadline> dueBy(long time) {
+    return deadlines.subSet(after(hiddenUntil), after(Math.max(time, hiddenUntil))).iterator();
+  }
+
+  private static Deadline after(long time) {
+    return new Deadline(Math.min(time, NEVER - 1) + 1, new byte[0]);
+  }
+
+  long meanKeyBytes() {
+    return size == 0 ? 0 : keyBytes / size;
+  }
+
+  ScriptCache scripts() {
+    return scripts;
+  }
+
+  KeyCounts counts() {
+    return counts;
+  }
+
+  private Entry stored(Key key) {
     SlotTable table = slots[key.slot()];
     return table == null ? null : table.find(key);
   }
@@ -74,10 +127,12 @@ final class Store {
     if (entry == null) {
       entry = table.add(key, value, NEVER);
       size++;
+      keyBytes += entry.key.length;
       bytes += KEY_OVERHEAD + entry.key.length + value.length;
     } else {
       bytes += value.length - entry.value.length;
       entry.value = value;
+      counts.expired += entry.deadline <= hiddenUntil ? 1 : 0;
     }
     entry.version = versions.now();
     moveDeadline(entry, deadline);
@@ -92,19 +147,22 @@ final class Store {
 
   /** True if the key was there. */
   boolean remove(Key key) {
-    if (find(key) == null) {
+    if (stored(key) == null) {
       return false;
     }
     SlotTable table = forChange(key.slot());
     Entry entry = table.remove(key);
+    boolean wasThere = entry.deadline > hiddenUntil;
+    counts.expired += wasThere ? 0 : 1;
     versions.remove(entry.hash);
     moveDeadline(entry, NEVER);
     size--;
+    keyBytes -= entry.key.length;
     bytes -= KEY_OVERHEAD + entry.key.length + entry.value.length;
     if (table.size() == 0) {
       slots[key.slot()] = null;
     }
-    return true;
+    return wasThere;
   }
 
   void clear() {
@@ -114,6 +172,7 @@ final class Store {
     Arrays.fill(slots, null);
     deadlines.clear();
     size = 0;
+    keyBytes = 0;
     bytes = 0;
   }
 
@@ -124,9 +183,13 @@ final class Store {
 
   /** Removes what expires at this time or before it: the earliest, if it is much; then the next. */
   void expireUntil(long time) {
+    long before = hiddenUntil;
+    hiddenUntil = time; // so they count as expired
+
     for (int left = MOST_EXPIRED; left > 0 && nextDeadline() <= time; left--) {
       remove(expired.set(deadlines.first().key()));
     }
+    hiddenUntil = before;
   }
 
   /** The table of a slot, for reading; null if the slot is empty. */

@@ -15,13 +15,15 @@ final class Transaction {
   private final KvReader all;
   private final KvReader one;
   private final long time;
+  private final Scripts scripts;
   private final Key key = new Key();
 
   /**
    * @param all the transaction
    * @param one to take its commands apart
    */
-  Transaction(Store store, KvReader all, KvReader one, long time) {
+  Transaction(Store store, KvReader all, KvReader one, long time, Scripts scripts) {
+    this.scripts = scripts;
     this.store = store;
     this.all = all;
     this.one = one;
@@ -47,6 +49,7 @@ final class Transaction {
     Versions versions = store.versions();
     all.key(key, condition);
     return versions.areKept()
+        && !store.isHidden(key)
         && KvWatch.is(all.copy(condition + 1), versions.of(key, store.find(key)));
   }
 
@@ -80,6 +83,9 @@ final class Transaction {
   private byte[] command(long room) {
     if (all.op() != KvOp.EXEC) {
       return KvErrors.MALFORMED;
+    }
+    if (Scripts.handles(one.op())) {
+      return scripts.apply(store, one, time, room);
     }
     if (one.count() > 0 && one.isBulky()) {
       Entry entry = store.find(one.key(key, 0));

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 

@@ -1,9 +1,15 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** CLIENT and its subcommands; each client sees only itself. */
+/** CLIENT and its subcommands. */
 final class ClientCommands {
 
   private static final int MAX_NAME_BYTES = 256;
@@ -26,7 +32,17 @@ final class ClientCommands {
       arguments(c, 4, "setinfo");
       setInfo(client, c);
       connection.reply(Resp.OK);
-    } else if (c.is(1, "info") || c.is(1, "list")) {
+    } else if (c.is(1, "list")) {
+      client.lastCommand = "client|list";
+      connection.reply(
+          Resp.bulk(
+              connection.front().connected.values().stream()
+                  .filter(filter(c))
+                  .map(ClientCommands::line)
+                  .collect(Collectors.joining())));
+    } else if (c.is(1, "info")) {
+      arguments(c, 2, "info");
+      client.lastCommand = "client|info";
       connection.reply(Resp.bulk(line(client)));
     } else if (c.is(1, "no-evict") || c.is(1, "no-touch")) {
       arguments(c, 3, c.is(1, "no-evict") ? "no-evict" : "no-touch");
@@ -63,19 +79,46 @@ final class ClientCommands {
     return name;
   }
 
+  private static Predicate<ClientState> filter(RespCommand c) throws CommandException {
+    if (c.count() == 2) {
+      return client -> true;
+    }
+    if (c.count() == 4 && c.is(2, "type")) {
+      return switch (c.excerpt(3).toLowerCase(Locale.ROOT)) {
+        case "normal" -> client -> client.channels.isEmpty();
+        case "pubsub" -> client -> !client.channels.isEmpty();
+        case "master", "replica", "slave" -> client -> false;
+        default -> throw new CommandException("ERR Unknown client type '" + c.excerpt(3) + "'");
+      };
+    }
+    if (c.count() < 4 || !c.is(2, "id")) {
+      throw CommandException.syntax();
+    }
+    Set<Long> ids = new HashSet<>();
+    try {
+      for (int i = 3; i < c.count(); i++) {
+        ids.add(c.integer(i));
+      }
+    } catch (CommandException e) {
+      throw new CommandException("ERR Invalid client ID");
+    }
+    return client -> ids.contains(client.id);
+  }
+
+  /** All fields of Redis 7, in its order, as libraries parse them; 0 for buffers that we lack. */
   private static String line(ClientState client) {
-    long age = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - client.openedNanos);
-    return "id="
-        + client.id
-        + (" addr=" + client.address)
-        + (" name=" + client.name)
-        + (" age=" + age)
-        + " idle=0 flags=N db=0"
-        + (" cmd=" + client.lastCommand)
-        + " user=default"
-        + (" lib-name=" + client.libraryName)
-        + (" lib-ver=" + client.libraryVersion)
-        + (" resp=" + client.protocol)
-        + "\n";
+    long now = System.nanoTime();
+    String flags = (client.channels.isEmpty() ? "" : "P") + (client.queued < 0 ? "" : "x");
+    return ("id=" + client.id + " addr=" + client.address + " laddr=" + client.localAddress)
+        + (" fd=-1 name=" + client.name)
+        + (" age=" + TimeUnit.NANOSECONDS.toSeconds(now - client.openedNanos))
+        + (" idle=" + TimeUnit.NANOSECONDS.toSeconds(now - client.activeNanos))
+        + (" flags=" + (flags.isEmpty() ? "N" : flags))
+        + (" db=0 sub=" + client.channels.size() + " psub=0 ssub=0 multi=" + client.queued)
+        + (" qbuf=" + client.inputBytes + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0")
+        + (" obl=0 oll=" + client.outstanding + " omem=" + client.outputBytes)
+        + (" tot-mem=" + (client.inputBytes + client.outputBytes))
+        + (" events=r cmd=" + client.lastCommand + " user=default redir=-1 resp=" + client.protocol)
+        + (" lib-name=" + client.libraryName + " lib-ver=" + client.libraryVersion + "\n");
   }
 }

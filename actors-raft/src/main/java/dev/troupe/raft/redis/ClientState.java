@@ -1,12 +1,20 @@
 package dev.troupe.raft.redis;
 
-/** What a connection knows of its client. Belongs to the connection's event loop. */
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * What a connection knows of its client. Belongs to the connection's event loop; CLIENT LIST reads
+ * it from other loops too, and may see values that are a moment old.
+ */
 final class ClientState {
 
   private static final int RESP2 = 2;
 
   final long id;
   final String address;
+  final String localAddress;
+  final Set<String> channels = new LinkedHashSet<>(0);
   final long openedNanos;
   int protocol = RESP2;
   boolean authenticated;
@@ -17,10 +25,18 @@ final class ClientState {
   long session;
   long lastSequence; // used in the session, as far as is known here
   int window = 1;
+  long activeNanos;
+  int queued = -1;
+  int inputBytes;
+  int outstanding;
+  long outputBytes;
 
-  ClientState(long id, String address, long openedNanos, boolean authenticated) {
+  ClientState(
+      long id, String address, String localAddress, long openedNanos, boolean authenticated) {
     this.id = id;
     this.address = address;
+    this.localAddress = localAddress;
+    this.activeNanos = openedNanos;
     this.openedNanos = openedNanos;
     this.authenticated = authenticated;
   }
@@ -30,6 +46,7 @@ final class ClientState {
     protocol = RESP2;
     authenticated = isAuthenticated;
     name = "";
+    channels.clear();
     session = 0;
     lastSequence = 0;
     window = 1;

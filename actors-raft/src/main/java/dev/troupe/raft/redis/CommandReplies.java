@@ -1,9 +1,11 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The forms in which COMMAND tells of commands. */
 final class CommandReplies {
@@ -11,7 +13,7 @@ final class CommandReplies {
   private static final String SINCE = "1.0.0";
 
   /** Flags that say what a command is about, and are no flags of Redis. */
-  private static final Set<String> GROUPS = Set.of("troupe", "transactions");
+  private static final Set<String> GROUPS = Set.of("troupe", "transactions", "scripting");
 
   private static final byte[] ALL =
       Resp.array(CommandTable.all().stream().map(CommandReplies::info).toList());
@@ -22,8 +24,28 @@ final class CommandReplies {
     return ALL;
   }
 
-  static byte[] names() {
-    return Resp.array(CommandTable.all().stream().map(spec -> Resp.bulk(spec.name())).toList());
+  static byte[] names(Predicate<CommandSpec> filter) {
+    return Resp.array(
+        CommandTable.all().stream().filter(filter).map(spec -> Resp.bulk(spec.name())).toList());
+  }
+
+  /** The keys among the arguments of a command. */
+  static byte[] keys(RespCommand c) throws CommandException {
+    CommandSpec spec = CommandTable.known(c);
+    int first = spec.firstKey();
+    long last = spec.lastKey() < 0 ? c.count() + spec.lastKey() : spec.lastKey();
+    if (spec.hasFlag("movablekeys")) { // a script says how many it has
+      first = 3;
+      last = 2 + c.integer(2);
+    }
+    if (first == 0 || last >= c.count()) {
+      throw new CommandException("ERR The command has no key arguments");
+    }
+    List<byte[]> keys = new ArrayList<>();
+    for (int i = first; i <= last; i += Math.max(1, spec.step())) {
+      keys.add(Resp.bulk(c.bytes(i)));
+    }
+    return Resp.array(keys);
   }
 
   /** Of those that the arguments from the third on name; null for each that is unknown. */

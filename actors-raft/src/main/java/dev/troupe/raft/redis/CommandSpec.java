@@ -1,7 +1,12 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvSettings;
+import dev.troupe.raft.kv.KvSyntax;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One command as clients may ask for it with COMMAND.
@@ -24,12 +29,14 @@ record CommandSpec(
     String summary,
     Body body) {
 
+  private static final Pattern ON_VALUES = Pattern.compile("get|set|str|incr|decr|append|lcs");
+
   /** What a command does. */
   sealed interface Body permits OnKeys, OnConnection, Immediate {}
 
   /** A command that the group answers: makes what is submitted of what was typed. */
   non-sealed interface OnKeys extends Body {
-    Request encode(RespCommand command, KvSettings limits) throws CommandException;
+    byte[] encode(RespCommand command, KvSettings limits) throws CommandException;
   }
 
   /** A command about the connection or the server. */
@@ -43,7 +50,7 @@ record CommandSpec(
   }
 
   boolean fits(int arguments) {
-    return arity >= 0 ? arguments == arity : arguments >= -arity;
+    return KvSyntax.fits(arity, arguments);
   }
 
   boolean hasFlag(String flag) {
@@ -58,12 +65,31 @@ record CommandSpec(
     return name.equals("keys");
   }
 
+  /** Its categories in Redis' access lists. */
+  List<String> categories() {
+    List<String> all = new ArrayList<>(List.of(hasFlag("fast") ? "fast" : "slow"));
+    Stream.of("write", "admin", "pubsub").filter(this::hasFlag).forEach(all::add);
+    if (hasFlag("readonly")) {
+      all.add("read");
+    }
+    all.add(
+        switch (group()) {
+          case "transactions" -> "transaction";
+          case "string", "generic" -> ON_VALUES.matcher(name).find() ? "string" : "keyspace";
+          default -> group();
+        });
+    return all;
+  }
+
   String group() {
     if (hasFlag("troupe")) {
       return "troupe";
     }
     if (hasFlag("transactions")) {
       return "transactions";
+    }
+    if (hasFlag("scripting")) {
+      return "scripting";
     }
     if (body instanceof OnKeys) {
       return firstKey > 0 ? "string" : "generic";

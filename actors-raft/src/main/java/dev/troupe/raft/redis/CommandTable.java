@@ -4,6 +4,10 @@ import static dev.troupe.raft.redis.CommandSpec.Immediate;
 import static dev.troupe.raft.redis.CommandSpec.OnConnection;
 import static dev.troupe.raft.redis.CommandSpec.OnKeys;
 
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.KvSyntax;
 import dev.troupe.raft.kv.Resp;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,11 +21,7 @@ final class CommandTable {
   private static final CommandSpec[] BY_HASH = new CommandSpec[SIZE];
 
   static {
-    readers();
-    writers();
-    counters();
-    expiry();
-    wholeStore();
+    KvSyntax.all().forEach(CommandTable::keys);
     transactions();
     sessions();
     connection();
@@ -29,60 +29,6 @@ final class CommandTable {
   }
 
   private CommandTable() {}
-
-  private static void readers() {
-    keys("get", 2, "readonly fast", 1, 1, 1, "The value of a key", StringCommands::get);
-    keys("mget", -2, "readonly fast", 1, -1, 1, "The values of keys", StringCommands::mget);
-    keys("strlen", 2, "readonly fast", 1, 1, 1, "The length of a value", StringCommands::strlen);
-    keys("getrange", 4, "readonly", 1, 1, 1, "A part of a value", StringCommands::getRange);
-    keys("exists", -2, "readonly fast", 1, -1, 1, "How many keys exist", KeyCommands::exists);
-    keys("type", 2, "readonly fast", 1, 1, 1, "The type of a key", KeyCommands::type);
-  }
-
-  private static void writers() {
-    keys("set", -3, "write denyoom", 1, 1, 1, "Sets a key", SetCommands::set);
-    keys("setnx", 3, "write denyoom fast", 1, 1, 1, "Sets a new key", SetCommands::setnx);
-    keys("setex", 4, "write denyoom", 1, 1, 1, "Sets with seconds", SetCommands::setex);
-    keys("psetex", 4, "write denyoom", 1, 1, 1, "Sets with milliseconds", SetCommands::psetex);
-    keys("getset", 3, "write denyoom fast", 1, 1, 1, "Sets, returns the old", SetCommands::getset);
-    keys("getdel", 2, "write fast", 1, 1, 1, "Returns and deletes", StringCommands::getdel);
-    keys("getex", -2, "write fast", 1, 1, 1, "Returns, moves deadline", SetCommands::getex);
-    keys("append", 3, "write denyoom fast", 1, 1, 1, "Appends", StringCommands::append);
-    keys("setrange", 4, "write denyoom", 1, 1, 1, "Overwrites", StringCommands::setRange);
-    keys("mset", -3, "write denyoom", 1, -1, 2, "Sets keys at once", StringCommands::mset);
-    keys("msetnx", -3, "write denyoom", 1, -1, 2, "Sets new keys", StringCommands::msetnx);
-    keys("del", -2, "write", 1, -1, 1, "Deletes keys", KeyCommands::del);
-    keys("unlink", -2, "write fast", 1, -1, 1, "Deletes keys", KeyCommands::del);
-    keys("troupe.cas", 4, "write denyoom fast troupe", 1, 1, 1, "Sets if equal", SetCommands::cas);
-  }
-
-  private static void counters() {
-    keys("incr", 2, "write denyoom fast", 1, 1, 1, "Adds one", StringCommands::incr);
-    keys("incrby", 3, "write denyoom fast", 1, 1, 1, "Adds", StringCommands::incrBy);
-    keys("decr", 2, "write denyoom fast", 1, 1, 1, "Subtracts one", StringCommands::decr);
-    keys("decrby", 3, "write denyoom fast", 1, 1, 1, "Subtracts", StringCommands::decrBy);
-  }
-
-  private static void expiry() {
-    keys("expire", -3, "write fast", 1, 1, 1, "Expires after seconds", KeyCommands::expire);
-    keys("pexpire", -3, "write fast", 1, 1, 1, "... milliseconds", KeyCommands::pexpire);
-    keys("expireat", -3, "write fast", 1, 1, 1, "Expires at a second", KeyCommands::expireAt);
-    keys("pexpireat", -3, "write fast", 1, 1, 1, "... a millisecond", KeyCommands::pexpireAt);
-    keys("persist", 2, "write fast", 1, 1, 1, "Removes the deadline", KeyCommands::persist);
-    keys("ttl", 2, "readonly fast", 1, 1, 1, "Seconds left", KeyCommands::ttl);
-    keys("pttl", 2, "readonly fast", 1, 1, 1, "Milliseconds left", KeyCommands::pttl);
-    keys("expiretime", 2, "readonly fast", 1, 1, 1, "Deadline, s", KeyCommands::expireTime);
-    keys("pexpiretime", 2, "readonly fast", 1, 1, 1, "Deadline, ms", KeyCommands::pexpireTime);
-  }
-
-  private static void wholeStore() {
-    local("troupe.backup", 3, "noscript troupe", "A page of a backup", BackupCommands::page);
-    keys("scan", -2, "readonly", 0, 0, 0, "A page of the keys", KeyCommands::scan);
-    keys("keys", 2, "readonly", 0, 0, 0, "The keys that match", KeyCommands::keys);
-    keys("dbsize", 1, "readonly fast", 0, 0, 0, "How many keys", KeyCommands::dbsize);
-    keys("flushall", -1, "write", 0, 0, 0, "Deletes all", KeyCommands::flush);
-    keys("flushdb", -1, "write", 0, 0, 0, "Deletes all", KeyCommands::flush);
-  }
 
   private static void transactions() {
     String flags = "noscript loading stale fast allow_busy transactions";
@@ -109,24 +55,31 @@ final class CommandTable {
     local("auth", -2, "no_auth fast", "Says the password", ConnectionCommands::auth);
     local("hello", -1, "no_auth fast", "Chooses the protocol", ConnectionCommands::hello);
     local("client", -2, "fast", "About this connection", ClientCommands::client);
+    local("subscribe", -2, "pubsub", "Listens to channels", Subscriptions::subscribe);
+    local("unsubscribe", -1, "pubsub", "Listens no more", Subscriptions::unsubscribe);
   }
 
   private static void server() {
     local("command", -1, "loading stale admin", "All commands", ServerCommands::command);
     local("info", -1, "loading stale admin", "About this node", ServerCommands::info);
-    local("config", -2, "admin", "CONFIG GET", ServerCommands::config);
+    local("config", -2, "admin", "GET, RESETSTAT", ServerCommands::config);
+    local("troupe.backup", 3, "noscript troupe", "A page of a backup", BackupCommands::page);
+    immediate("cluster", -2, "This is no Redis Cluster", ServerCommands::cluster);
+    immediate("wait", 3, "Each write has waited for a majority", ServerCommands::waitForReplicas);
   }
 
-  private static void keys(
-      String name,
-      int arity,
-      String flags,
-      int first,
-      int last,
-      int step,
-      String summary,
-      OnKeys body) {
-    add(new CommandSpec(name, arity, words(flags), first, last, step, summary, body));
+  private static void keys(KvSyntax.Form form) {
+    OnKeys body = form.parser()::encode;
+    add(
+        new CommandSpec(
+            form.name(),
+            form.arity(),
+            form.flags(),
+            form.firstKey(),
+            form.lastKey(),
+            form.step(),
+            form.summary(),
+            body));
   }
 
   private static void local(
@@ -170,24 +123,57 @@ final class CommandTable {
   /** Executes or queues a command, or adds the error why not. */
   static void execute(RedisConnection connection, RespCommand command) {
     Transaction transaction = connection.transaction();
+    CommandSpec spec;
     try {
-      if (command.refusal() != null) {
-        transaction.refuseWatch(command.isRefusedWatch());
-        throw new CommandException(command.refusal());
-      }
-      CommandSpec spec = known(command);
-      if (!connection.client().authenticated && !spec.hasFlag("no_auth")) {
-        throw new CommandException("NOAUTH Authentication required.");
-      }
-      connection.client().lastCommand = spec.name();
-      if (transaction.isOpen() && !TransactionCommands.isNotQueued(spec, command)) {
+      spec = admitted(connection, command);
+    } catch (CommandException e) {
+      reject(connection, command, e.getMessage());
+      return;
+    }
+    connection.begin(spec);
+    try {
+      if (Subscriptions.isOnlyListening(connection.client()) && spec.name().equals("ping")) {
+        Subscriptions.ping(connection, command);
+      } else if (transaction.isOpen() && !TransactionCommands.isNotQueued(spec, command)) {
         TransactionCommands.queue(connection, spec, command);
       } else {
         execute(connection, spec, command);
       }
     } catch (CommandException e) {
+      connection.front().stats.of(spec).failed.increment();
       transaction.spoil();
       connection.reply(Resp.error(e.getMessage()));
+    }
+  }
+
+  private static CommandSpec admitted(RedisConnection connection, RespCommand command)
+      throws CommandException {
+    if (command.refusal() != null) {
+      connection.transaction().refuseWatch(command.isRefusedWatch());
+      throw new CommandException(command.refusal());
+    }
+    CommandSpec spec = known(command);
+    if (!connection.client().authenticated && !spec.hasFlag("no_auth")) {
+      throw new CommandException("NOAUTH Authentication required.");
+    }
+    Subscriptions.admit(connection.client(), spec);
+    return spec;
+  }
+
+  /** A rejected EXEC ends its transaction; any other rejected command spoils it. */
+  private static void reject(RedisConnection connection, RespCommand command, String error) {
+    CommandSpec spec = command.count() == 0 ? null : find(command, 0);
+    if (spec != null) {
+      connection.front().stats.of(spec).rejected.increment();
+    }
+    Transaction transaction = connection.transaction();
+    if (spec != null && spec.name().equals("exec") && transaction.isOpen()) {
+      transaction.clear();
+      connection.reply(
+          Resp.error(Transaction.aborted("of: " + error.replaceFirst("^ERR ", "")).getMessage()));
+    } else {
+      transaction.spoil();
+      connection.reply(Resp.error(error));
     }
   }
 
@@ -208,7 +194,18 @@ final class CommandTable {
     if (front.isFull() && spec.hasFlag("denyoom")) {
       throw CommandException.outOfMemory();
     }
-    return body.encode(command, front.limits);
+    byte[] payload = body.encode(command, front.limits);
+    KvOp op = KvCommand.op(payload);
+    if (op.revision() > front.revision()) {
+      throw CommandException.refusal(
+          "ERR '"
+              + spec.name()
+              + "' is served once all members of the group are known to run a version that has it; not executed");
+    }
+    if (op == KvOp.EVAL && front.isFull()) {
+      KvCommand.addFlag(payload, KvCommand.STORE_FULL);
+    }
+    return Request.of(op, front.revised(payload));
   }
 
   /** The command that argument 0 names, with as many arguments as it takes. */

@@ -1,5 +1,7 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Resp;
 import java.util.List;
 
@@ -22,9 +24,7 @@ final class ConnectionCommands {
   }
 
   static byte[] select(RespCommand c) throws CommandException {
-    if (c.integer(1) != 0) {
-      throw new CommandException("ERR DB index is out of range");
-    }
+    Limits.database(c, 1);
     return Resp.OK;
   }
 

@@ -32,11 +32,11 @@ final class Connections extends ChannelInitializer<Channel> {
   protected void initChannel(Channel channel) {
     if (front.connections.incrementAndGet() > front.settings.maxConnections()) {
       front.connections.decrementAndGet();
-      front.refused.increment();
+      front.stats.refused.increment();
       channel.pipeline().addLast(new Refusal());
       return;
     }
-    front.accepted.increment();
+    front.stats.accepted.increment();
     channel.closeFuture().addListener(closed -> front.connections.decrementAndGet());
     between.accept(channel.pipeline());
     channel.pipeline().addLast(new RedisConnection(front));

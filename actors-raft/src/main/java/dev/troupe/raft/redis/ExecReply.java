@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.troupe.raft.kv.ReplyWalk;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.redis.RedisSettings.UnknownOutcome;
@@ -48,9 +49,11 @@ final class Failures {
   }
 
   /** Null if the connection must be closed instead. */
-  static byte[] reply(CallFailure failure, Request request, UnknownOutcome policy) {
+  static byte[] reply(CallFailure failure, RedisCall call, UnknownOutcome policy) {
     if (failure == CallFailure.UNKNOWN_OUTCOME) {
-      if (request.isRepeatable()) {
+      // A query in the log stands among writes, and TRYAGAIN can make a library repeat them all.
+      boolean amongWrites = call.kind() == Call.Kind.WRITE && !call.request().comesFirst;
+      if (call.request().isRepeatable() && !(amongWrites && policy == UnknownOutcome.ERROR)) {
         return TRY_AGAIN;
       }
       return policy == UnknownOutcome.ERROR ? ERRORS.get(failure) : null;

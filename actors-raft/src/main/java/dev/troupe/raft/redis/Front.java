@@ -2,19 +2,23 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import io.netty.util.concurrent.EventExecutor;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** What all connections of one server share. */
@@ -27,11 +31,11 @@ final class Front {
   final Budget budget;
   final AtomicInteger connections = new AtomicInteger();
   final AtomicLong lastClientId = new AtomicLong();
-  final LongAdder accepted = new LongAdder();
-  final LongAdder refused = new LongAdder();
-  final LongAdder commands = new LongAdder();
+  final Map<Long, ClientState> connected = new ConcurrentSkipListMap<>();
+  final String runId = newRunId();
   final long startedNanos = System.nanoTime();
   volatile int port;
+  volatile Stats stats; // replaced by CONFIG RESETSTAT
 
   /** True once a WATCH of this node has been answered: from the first one on the store knows. */
   volatile boolean versionsAreKept;
@@ -40,6 +44,7 @@ final class Front {
   private final Map<EventExecutor, LoopWaker> wakers = new ConcurrentHashMap<>();
   private final Supplier<Optional<RaftStatus>> status;
   private final BooleanSupplier removed;
+  private final IntSupplier revision;
   private final byte[] passwordDigest;
 
   Front(
@@ -48,7 +53,7 @@ final class Front {
       KvSettings limits,
       KvUsage usage,
       Supplier<Optional<RaftStatus>> status) {
-    this(group, settings, limits, usage, status, () -> false);
+    this(group, settings, limits, usage, status, () -> false, () -> KvCommand.REVISION);
   }
 
   Front(
@@ -57,11 +62,14 @@ final class Front {
       KvSettings limits,
       KvUsage usage,
       Supplier<Optional<RaftStatus>> status,
-      BooleanSupplier removed) {
+      BooleanSupplier removed,
+      IntSupplier revision) {
+    this.revision = revision;
     this.group = group;
     this.settings = settings;
     this.limits = limits;
     this.usage = usage;
+    this.stats = new Stats(usage);
     this.status = status;
     this.removed = removed;
     this.budget = Budget.withinHeap(settings.maxBytesInFlight());
@@ -83,6 +91,19 @@ final class Front {
     return usage.bytes() > limits.maxBytes();
   }
 
+  /** The revision of commands that all members are known to apply. */
+  int revision() {
+    return revision.getAsInt();
+  }
+
+  /** Marks a command as {@link KvCommand#REVISED} if all members know what that means. */
+  byte[] revised(byte[] command) {
+    if (revision() > 1) {
+      KvCommand.addFlag(command, KvCommand.REVISED);
+    }
+    return command;
+  }
+
   boolean needsPassword() {
     return !settings.password().isEmpty();
   }
@@ -94,6 +115,12 @@ final class Front {
 
   Optional<RaftStatus> status() {
     return status.get();
+  }
+
+  private static String newRunId() {
+    byte[] id = new byte[20];
+    ThreadLocalRandom.current().nextBytes(id);
+    return HexFormat.of().formatHex(id);
   }
 
   private static byte[] digest(String password) {

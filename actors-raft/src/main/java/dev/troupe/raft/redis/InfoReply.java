@@ -2,12 +2,10 @@ package dev.troupe.raft.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.Resp;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /** What INFO tells, by sections; the keyspace section needs the group's answer to DBSIZE. */
 final class InfoReply implements Request.Rendering {
@@ -15,23 +13,27 @@ final class InfoReply implements Request.Rendering {
   /** The version of Redis whose commands and replies were the model. */
   static final String COMPATIBLE_VERSION = "7.0.0";
 
-  private static final Set<String> ALL =
-      Set.of("server", "clients", "memory", "stats", "replication", "troupe", "keyspace");
-
   private final Front front;
   private final Set<String> wanted = new TreeSet<>();
 
   InfoReply(Front front, RespCommand c) {
     this.front = front;
-    for (int i = 1; i < c.count(); i++) {
-      int argument = i;
-      ALL.stream().filter(section -> c.is(argument, section)).forEach(wanted::add);
-      if (c.is(i, "all") || c.is(i, "everything") || c.is(i, "default")) {
-        wanted.addAll(ALL);
-      }
-    }
     if (c.count() == 1) {
-      wanted.addAll(ALL);
+      want("default");
+    }
+    for (int i = 1; i < c.count(); i++) {
+      want(c.excerpt(i).toLowerCase(Locale.ROOT));
+    }
+  }
+
+  private void want(String name) {
+    for (String section : InfoSections.NAMES) {
+      if (name.equals(section)
+          || name.equals("all")
+          || name.equals("everything")
+          || name.equals("default") && !section.equals("commandstats")) {
+        wanted.add(section);
+      }
     }
   }
 
@@ -42,7 +44,8 @@ final class InfoReply implements Request.Rendering {
   @Override
   public byte[] render(byte[] dbsize) {
     String keys = new String(dbsize, 1, dbsize.length - 3, ISO_8859_1);
-    return Resp.bulk(sections() + "# Keyspace\r\n" + database(keys));
+    String before = sections();
+    return Resp.bulk(before + (before.isEmpty() ? "" : "\r\n") + "# Keyspace\r\n" + database(keys));
   }
 
   /**
@@ -61,65 +64,6 @@ final class InfoReply implements Request.Rendering {
   }
 
   private String sections() {
-    StringBuilder text = new StringBuilder();
-    if (wants("server")) {
-      section(text, "Server");
-      line(text, "redis_version", COMPATIBLE_VERSION);
-      line(text, "redis_mode", "standalone");
-      line(text, "tcp_port", front.port);
-      long nanos = System.nanoTime() - front.startedNanos;
-      line(text, "uptime_in_seconds", TimeUnit.NANOSECONDS.toSeconds(nanos));
-    }
-    if (wants("clients")) {
-      section(text, "Clients");
-      line(text, "connected_clients", front.connections.get());
-      line(text, "maxclients", front.settings.maxConnections());
-    }
-    if (wants("memory")) {
-      section(text, "Memory");
-      line(text, "used_memory", front.usage.bytes());
-      line(text, "maxmemory", front.limits.maxBytes());
-      line(text, "maxmemory_policy", "noeviction");
-    }
-    if (wants("stats")) {
-      section(text, "Stats");
-      line(text, "total_connections_received", front.accepted.sum());
-      line(text, "rejected_connections", front.refused.sum());
-      line(text, "total_commands_processed", front.commands.sum());
-      line(text, "troupe_bytes_in_flight", front.budget.used());
-    }
-    if (wants("replication")) {
-      section(text, "Replication");
-      line(text, "role", "master"); // each node takes each command
-      line(text, "connected_slaves", 0);
-    }
-    if (wants("troupe")) {
-      troupe(text, front.status());
-    }
-    return text.toString();
-  }
-
-  private void troupe(StringBuilder text, Optional<RaftStatus> status) {
-    section(text, "Troupe");
-    line(text, "group", front.group.group());
-    if (status.isPresent()) {
-      RaftStatus raft = status.get();
-      line(text, "member", raft.member());
-      line(text, "role", raft.role().name().toLowerCase(java.util.Locale.ROOT));
-      line(text, "leader", raft.leader().orElse(""));
-      line(text, "term", raft.term());
-      line(text, "commit", raft.commit());
-      line(text, "applied", raft.applied());
-      line(text, "last_index", raft.lastIndex());
-      line(text, "snapshot_index", raft.snapshotIndex());
-    }
-  }
-
-  private static void section(StringBuilder text, String name) {
-    text.append(text.length() == 0 ? "" : "\r\n").append("# ").append(name).append("\r\n");
-  }
-
-  private static void line(StringBuilder text, String key, Object value) {
-    text.append(key).append(':').append(value).append("\r\n");
+    return new InfoSections(front).text(wanted);
   }
 }

@@ -18,8 +18,6 @@ final class InlineCommand {
       byte b = in.getByte(i);
       if (isSpace(b)) {
         i++;
-      } else if (b == '"' || b == '\'') {
-        i = quoted(in, i, from, stop, command);
       } else {
         i = word(in, i, from, stop, command);
       }
@@ -27,16 +25,21 @@ final class InlineCommand {
     refuseHttp(command);
   }
 
-  private static int word(ByteBuf in, int at, int from, int stop, RespCommand command) {
+  private static int word(ByteBuf in, int at, int from, int stop, RespCommand command)
+      throws ProtocolException {
     int i = at;
     while (i < stop && !isSpace(in.getByte(i))) {
+      if (in.getByte(i) == '"' || in.getByte(i) == '\'') {
+        return quoted(in, at, i, from, stop, command);
+      }
       i++;
     }
     command.add(at - from, i - at);
     return i;
   }
 
-  private static int quoted(ByteBuf in, int at, int from, int stop, RespCommand command)
+  /** As in Redis, a quote may open inside a word, and closes at its end. */
+  private static int quoted(ByteBuf in, int word, int at, int from, int stop, RespCommand command)
       throws ProtocolException {
     byte quote = in.getByte(at);
     int i = at + 1;
@@ -53,7 +56,7 @@ final class InlineCommand {
     if (i >= stop || i + 1 < stop && !isSpace(in.getByte(i + 1))) {
       throw new ProtocolException("unbalanced quotes in request");
     }
-    command.add(at - from, written - at);
+    command.add(word - from, written - word);
     return i + 1;
   }
 

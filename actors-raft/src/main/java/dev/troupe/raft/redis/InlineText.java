@@ -49,7 +49,7 @@ final class InlineText {
 
   private static void checkHead(int head) throws ProtocolException {
     boolean isLetter = head >= 'a' && head <= 'z' || head >= 'A' && head <= 'Z';
-    if (!isLetter && head != ' ' && head != '\r' && head != '\n') {
+    if (!isLetter && " \t\r\n\"'".indexOf(head) < 0) {
       throw new ProtocolException(
           "expected '*' or a command, got '" + RespDecoder.printable((byte) head) + "'");
     }

@@ -223,6 +223,7 @@ final class Pipeline {
     for (Item item : batch) {
       if (item instanceof Request request) {
         forget(request);
+        request.answered(error, 0);
         commandBytes += error.length;
         owed.add(new Ready(error));
       } else {
@@ -263,6 +264,7 @@ final class Pipeline {
       return null;
     }
     owed.remove();
+    call.request().answered(reply, settings.requestTimeout().toNanos() - call.timeLeft(0));
     return reply;
   }
 
@@ -284,7 +286,7 @@ final class Pipeline {
 
   private byte[] takeFailure(RedisCall call) {
     CallFailure failure = call.failure();
-    byte[] error = Failures.reply(failure, call.request(), settings.unknownOutcome());
+    byte[] error = Failures.reply(failure, call, settings.unknownOutcome());
     if (error == null) {
       return null; // stays where it is; the connection is about to be closed
     }

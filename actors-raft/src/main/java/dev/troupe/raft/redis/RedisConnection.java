@@ -2,9 +2,11 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.Resp2;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -32,8 +34,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   private ReplyWriter writer;
   private OutputWatch watch;
   private LineWatch lines;
+  private Stats.OfCommand executing;
   private int accountedInput;
   private boolean ending; // no more commands are taken; closed after the replies
+  private boolean inputClosed; // the client sends no more, but may still read
   private boolean closing;
   private boolean inTurn;
   private boolean waiting; // for what others have asked for
@@ -49,8 +53,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
         new ClientState(
             front.lastClientId.incrementAndGet(),
             Addresses.text(ctx.channel().remoteAddress()),
+            Addresses.text(ctx.channel().localAddress()),
             System.nanoTime(),
             !front.needsPassword());
+    front.connected.put(client.id, client);
     transaction = new Transaction(front);
     decoder = new RespDecoder(front.limits, front.settings.maxInlineBytes(), ctx.alloc());
     int largest = front.limits.maxValueBytes();
@@ -84,7 +90,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     if (client.isResp2()) {
       request.answerInResp2();
     }
+    request.countIn(executing);
     pipeline.add(request);
+  }
+
+  /** Counts the command that is about to be executed. */
+  void begin(CommandSpec spec) {
+    client.lastCommand = spec.name();
+    executing = front.stats.of(spec);
+    executing.calls.increment();
   }
 
   /** Takes no further command, and closes when all replies have left. */
@@ -98,6 +112,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
       ((ByteBuf) message).release();
       return;
     }
+    client.activeNanos = System.nanoTime();
+    front.stats.bytesIn.add(((ByteBuf) message).readableBytes());
     decoder.feed((ByteBuf) message);
     decode();
   }
@@ -105,6 +121,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
     turn();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      inputClosed = true;
+      turn();
+    }
+    ctx.fireUserEventTriggered(event);
   }
 
   @Override
@@ -161,6 +186,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   private void writeReplies() {
     byte[] reply = null;
     while (context.channel().isWritable() && (reply = pipeline.poll()) != null) {
+      front.stats.written(reply);
       writer.write(reply);
     }
     writer.end();
@@ -187,11 +213,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
       waiting = true;
       context.executor().schedule(this::waited, WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
-    boolean read = pipeline.hasRoom() && context.channel().isWritable() && !ending;
+    boolean read = pipeline.hasRoom() && context.channel().isWritable() && !ending && !inputClosed;
     if (context.channel().config().isAutoRead() != read) {
       context.channel().config().setAutoRead(read);
     }
     accountInput();
+    client.queued = transaction.queued();
+    client.inputBytes = accountedInput;
+    client.outstanding = pipeline.outstanding();
+    client.outputBytes = watch.unsent();
   }
 
   private void waited() {
@@ -220,11 +250,12 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
         RespCommand command = decoder.next(client.authenticated);
         if (command == null) {
           inputEnds = !any;
+          ending = inputClosed;
           lines.looked(any, decoder.isLineUnfinished());
           break;
         }
         any = true;
-        front.commands.increment();
+        front.stats.commands.increment();
         CommandTable.execute(this, command);
       }
     } catch (ProtocolException e) {
@@ -282,6 +313,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   public void channelInactive(ChannelHandlerContext ctx) {
     closing = true;
     ending = true;
+    front.connected.remove(client.id);
     watch.close();
     lines.close();
     pipeline.discard();

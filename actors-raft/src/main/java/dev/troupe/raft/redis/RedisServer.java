@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -51,7 +52,8 @@ public final class RedisServer {
   private RedisServer() {}
 
   /**
-   * Starts to listen.
+   * Starts to listen. Other members may run an older version, so only commands of the first {@link
+   * KvCommand#REVISION} are served.
    *
    * @param system where the group's member of this node runs
    * @param group where commands go
@@ -86,7 +88,26 @@ public final class RedisServer {
       Supplier<Optional<RaftStatus>> status,
       BooleanSupplier removed,
       Consumer<ChannelPipeline> between) {
-    Front front = new Front(group, settings, limits, usage, status, removed);
+    return bind(system, group, settings, limits, usage, status, removed, between, () -> 1);
+  }
+
+  /**
+   * The same with scripts and the other commands of later revisions.
+   *
+   * @param revision the {@link KvCommand#REVISION} that all members of the group are known to have;
+   *     must be quick and must not block
+   */
+  public static CompletionStage<Bound> bind(
+      ActorSystem<?> system,
+      GroupClient group,
+      RedisSettings settings,
+      KvSettings limits,
+      KvUsage usage,
+      Supplier<Optional<RaftStatus>> status,
+      BooleanSupplier removed,
+      Consumer<ChannelPipeline> between,
+      IntSupplier revision) {
+    Front front = new Front(group, settings, limits, usage, status, removed, revision);
     return bind(front, () -> loops(system, settings), between);
   }
 
@@ -134,7 +155,7 @@ public final class RedisServer {
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
         .childOption(ChannelOption.TCP_NODELAY, true)
-        .childOption(ChannelOption.SO_KEEPALIVE, true)
+        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(
             ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(high / 2, high))
         .childHandler(connections);
@@ -153,6 +174,11 @@ public final class RedisServer {
       this.loops = loops;
       this.open = open;
       front.port = port();
+      var sampling =
+          server
+              .eventLoop()
+              .scheduleWithFixedDelay(() -> front.stats.sample(), 1, 1, TimeUnit.SECONDS);
+      server.closeFuture().addListener(done -> sampling.cancel(false));
       LOG.info("Redis protocol at {}", Addresses.text(server.localAddress()));
     }
 

@@ -56,7 +56,7 @@ public record RedisSettings(
 
   /** What to do when a write was proposed and not answered in time. */
   public enum UnknownOutcome {
-    /** Close the connection: clients take that for what it is. */
+    /** Close the connection: some client libraries then send the write again. */
     CLOSE,
     /** Answer with an error that starts with UNKNOWN. */
     ERROR

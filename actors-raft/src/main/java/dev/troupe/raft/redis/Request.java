@@ -3,6 +3,7 @@ package dev.troupe.raft.redis;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.Resp2;
 
 /** A command of a client that the group must answer. */
 final class Request implements Pipeline.Item {
@@ -35,6 +36,7 @@ final class Request implements Pipeline.Item {
   final long acknowledged;
   private final Rendering rendering;
   private boolean resp2;
+  private Stats.OfCommand stats;
 
   private Request(
       byte[] payload,
@@ -124,6 +126,17 @@ final class Request implements Pipeline.Item {
   /** What it holds in memory, in bytes. */
   int bytes() {
     return payload.length + held;
+  }
+
+  void countIn(Stats.OfCommand ofCommand) {
+    stats = ofCommand;
+  }
+
+  /** The client gets this reply, so long after the command was decoded. */
+  void answered(byte[] reply, long nanos) {
+    if (stats != null) {
+      stats.answered(reply, nanos);
+    }
   }
 
   /** Has its reply in version 2 of the protocol; to be said before it is submitted. */

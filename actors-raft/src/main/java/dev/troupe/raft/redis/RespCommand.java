@@ -3,19 +3,19 @@ package dev.troupe.raft.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.Words;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * One decoded command: its arguments as parts of the receive buffer. Argument 0 is its name. Valid
  * until the next one is decoded; one object serves all commands of a connection.
  */
-final class RespCommand implements KvCommand.Arguments {
-
-  private static final int LONGEST_INTEGER = 20;
+final class RespCommand implements Words {
 
   private ByteBuf buffer;
   private int base;
@@ -75,7 +75,8 @@ final class RespCommand implements KvCommand.Arguments {
     first += arguments;
   }
 
-  int count() {
+  @Override
+  public int count() {
     return count - first;
   }
 
@@ -87,12 +88,6 @@ final class RespCommand implements KvCommand.Arguments {
   @Override
   public void copyTo(int argument, byte[] target, int at) {
     buffer.getBytes(base + offsets[first + argument], target, at, length(argument));
-  }
-
-  byte[] bytes(int argument) {
-    byte[] copy = new byte[length(argument)];
-    copyTo(argument, copy, 0);
-    return copy;
   }
 
   String text(int argument) {
@@ -111,14 +106,14 @@ final class RespCommand implements KvCommand.Arguments {
     }
   }
 
-  /** The first characters of an argument, for an error message. */
-  String excerpt(int argument) {
+  @Override
+  public String excerpt(int argument) {
     int shown = Math.min(length(argument), 128);
     return buffer.toString(base + offsets[first + argument], shown, ISO_8859_1);
   }
 
-  /** True if the argument is this word, whatever its case; the word is in lower case. */
-  boolean is(int argument, String word) {
+  @Override
+  public boolean is(int argument, String word) {
     if (length(argument) != word.length()) {
       return false;
     }
@@ -141,20 +136,14 @@ final class RespCommand implements KvCommand.Arguments {
     return hash;
   }
 
-  /** A decimal integer. */
-  long integer(int argument) throws CommandException {
-    if (length(argument) == 0 || length(argument) > LONGEST_INTEGER) {
-      throw CommandException.notAnInteger();
-    }
-    try {
-      String digits = excerpt(argument);
-      if (digits.charAt(0) == '+') {
-        throw CommandException.notAnInteger();
-      }
-      return Long.parseLong(digits);
-    } catch (NumberFormatException e) {
-      throw CommandException.notAnInteger();
-    }
+  @Override
+  public long nowMillis() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
+  public long random() {
+    return ThreadLocalRandom.current().nextLong();
   }
 
   private static int lower(byte b) {

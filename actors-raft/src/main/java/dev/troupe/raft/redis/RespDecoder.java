@@ -160,7 +160,8 @@ final class RespDecoder {
     if (end == NONE) {
       return false;
     }
-    long count = number(at + 1, end);
+    boolean negative = in.getByte(at + 1) == '-' && number(at + 2, end) > 0;
+    long count = negative ? 0 : number(at + 1, end); // Redis passes over both
     if (count > MAX_MULTIBULK || count < 0) {
       throw new ProtocolException("invalid multibulk length");
     }
@@ -297,7 +298,8 @@ final class RespDecoder {
     if (limit == at + MAX_HEADER) {
       throw new ProtocolException(tooLong);
     }
-    checkDigits(at + 1, limit);
+    boolean signed = in.getByte(at) == '*' && at + 1 < limit && in.getByte(at + 1) == '-';
+    checkDigits(at + (signed ? 2 : 1), limit);
     return NONE;
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.SessionOpened;
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.redis.CommandSpec.OnKeys;
 import java.util.List;

@@ -1,8 +1,10 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvWatch;
+import dev.troupe.raft.kv.Limits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +41,11 @@ final class Transaction {
   /** True between MULTI and EXEC or DISCARD. */
   boolean isOpen() {
     return open;
+  }
+
+  /** How many commands are queued; -1 outside of a transaction. */
+  int queued() {
+    return open ? known.size() : -1;
   }
 
   void begin() {
@@ -169,7 +176,8 @@ final class Transaction {
       byte[] payload =
           KvCommand.encode(op, 0, front.limits.maxReplyBytes(), watched.size(), arguments);
       int held = known.stream().mapToInt(reply -> reply == null ? 0 : reply.length).sum();
-      return Request.transaction(op, payload, held, bulky, ExecReply.of(known, inResp2));
+      return Request.transaction(
+          op, front.revised(payload), held, bulky, ExecReply.of(known, inResp2));
     } finally {
       clear();
     }
@@ -187,7 +195,7 @@ final class Transaction {
     }
   }
 
-  private static CommandException aborted(String why) {
+  static CommandException aborted(String why) {
     return new CommandException("EXECABORT Transaction discarded because " + why);
   }
 

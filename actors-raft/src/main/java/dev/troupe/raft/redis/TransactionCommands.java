@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp;
@@ -56,7 +57,7 @@ final class TransactionCommands {
     byte[] payload = KvCommand.encode(KvOp.WATCH, keys.toArray(new byte[0][]));
     connection.request(
         Request.watch(
-            payload,
+            front.revised(payload),
             front.versionsAreKept,
             reply -> {
               if (!transaction.watched(keys, reply)) {

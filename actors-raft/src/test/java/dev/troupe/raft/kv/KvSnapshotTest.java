@@ -127,10 +127,10 @@ class KvSnapshotTest {
     ChunkOutput chunks = new ChunkOutput(bytes);
     java.io.DataOutputStream data = new java.io.DataOutputStream(chunks);
     data.writeInt(0x54524b56);
-    data.writeInt(3);
+    data.writeInt(5);
     chunks.finish();
     assertThatThrownBy(() -> Kv.restored(bytes.toByteArray()))
-        .hasMessageContaining("version 3, this node reads up to 2");
+        .hasMessageContaining("version 5, this node reads up to 4");
   }
 
   /** Written when there was no WATCH; what was never watched is written so to this day. */

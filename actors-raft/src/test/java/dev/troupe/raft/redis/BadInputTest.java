@@ -91,7 +91,7 @@ class BadInputTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "*-1\r\n",
+        "*-x\r\n",
         "*2147483648\r\n",
         "*1\r\n$-1\r\n",
         "*1\r\n$2147483648\r\n",
@@ -211,9 +211,10 @@ class BadInputTest {
   }
 
   @Test
-  void aWriteOfUnknownOutcomeClosesTheConnection() {
-    try (RawClient client = redis.connect()) {
-      redis.group.fail(
+  void aWriteOfUnknownOutcomeMayCloseTheConnection() {
+    try (Redis other = Redis.start("troupe.redis.unknown-outcome = close");
+        RawClient client = other.connect()) {
+      other.group.fail(
           call ->
               new String(call.payload()).contains("strange") ? CallFailure.UNKNOWN_OUTCOME : null);
       client.commands("SET b 1", "SET strange 1", "SET c 1");
@@ -223,11 +224,13 @@ class BadInputTest {
   }
 
   @Test
-  void aWriteOfUnknownOutcomeMayBeAnErrorInstead() {
-    try (Redis other = Redis.start("troupe.redis.unknown-outcome = error");
+  void aWriteOfUnknownOutcomeIsAnErrorThatLibrariesDoNotRetry() {
+    try (Redis other = Redis.start();
         RawClient client = other.connect()) {
       other.group.fail(call -> CallFailure.UNKNOWN_OUTCOME);
       assertThat(client.ask("SET b 1")).startsWith("-UNKNOWN outcome");
+      assertThat(client.commands("GET b", "INCR b").replies(2))
+          .allMatch(reply -> reply.startsWith("-UNKNOWN outcome"));
       assertThat(client.ask("PING")).isEqualTo("+PONG");
     }
   }

@@ -79,7 +79,9 @@ class FullStoreTest {
   @Test
   void tellsHowFullItIs() {
     assertThat(client.ask("INFO memory"))
-        .isEqualTo(
-            "# Memory\r\nused_memory:1500\r\nmaxmemory:1000\r\nmaxmemory_policy:noeviction\r\n");
+        .contains(
+            "used_memory:1500\r\nused_memory_human:1.46K\r\n",
+            "maxmemory:1000\r\n",
+            "maxmemory_policy:noeviction\r\n");
   }
 }

@@ -24,7 +24,8 @@ class PipelineTest {
 
   private static final long LIMIT_OF_A_COMMAND = TimeUnit.SECONDS.toNanos(5);
 
-  private static final RedisSettings SETTINGS = RedisSettings.of(Redis.config());
+  private static final RedisSettings SETTINGS =
+      RedisSettings.of(Redis.config("troupe.redis.request-timeout = 5 s"));
 
   private final List<Call> submitted = new ArrayList<>();
   private final Set<Call> answered = new HashSet<>();
@@ -209,22 +210,22 @@ class PipelineTest {
   }
 
   @Test
-  void aWriteOfUnknownOutcomeBreaksTheConnection() {
+  void aWriteOfUnknownOutcomeIsAnErrorInItsPlace() {
     batch(set(), set(), set());
     answer(0);
     fail(1, CallFailure.UNKNOWN_OUTCOME);
     answer(2);
     assertThat(poll()).isEqualTo("+OK");
-    assertThat(poll()).isNull();
-    assertThat(pipeline.isBroken()).isTrue();
+    assertThat(List.of(poll(), poll())).containsExactly("-UNKNOWN", "+OK");
+    assertThat(pipeline.isBroken()).isFalse();
   }
 
   @Test
-  void aReadOfUnknownOutcomeMayBeRepeated() {
+  void aReadAmongWritesInvitesNoRepeatOfThemAll() {
     batch(get(), set());
     fail(0, CallFailure.UNKNOWN_OUTCOME);
     answer(1);
-    assertThat(List.of(poll(), poll())).containsExactly("-TRYAGAIN", "+OK");
+    assertThat(List.of(poll(), poll())).containsExactly("-UNKNOWN", "+OK");
     assertThat(pipeline.isBroken()).isFalse();
   }
 

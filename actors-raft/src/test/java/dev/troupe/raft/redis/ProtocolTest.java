@@ -76,7 +76,7 @@ class ProtocolTest {
         "HELLO 4 > -NOPROTO unsupported protocol version",
         "HELLO x > -ERR Protocol version is not an integer or out of range",
         "HELLO 2 WHAT > -ERR Syntax error in HELLO option 'WHAT'",
-        "CLUSTER INFO > \"-ERR unknown command 'CLUSTER', with args beginning with: 'INFO' \"",
+        "SENTINEL INFO > \"-ERR unknown command 'SENTINEL', with args beginning with: 'INFO' \"",
         "GET > -ERR wrong number of arguments for 'get' command",
         "GET a b > -ERR wrong number of arguments for 'get' command",
         "MSET a > -ERR wrong number of arguments for 'mset' command",

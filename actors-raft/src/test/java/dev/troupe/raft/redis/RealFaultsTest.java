@@ -32,6 +32,7 @@ class RealFaultsTest {
   private static final Duration LIMIT = Duration.ofSeconds(1);
   private static final String REQUEST_TIMEOUT = "troupe.redis.request-timeout = 1 s";
 
+  private static final String CLOSES = "troupe.redis.unknown-outcome = close";
   private static final String TELLS = "troupe.redis.unknown-outcome = error";
 
   /** What a busy machine may add. */
@@ -107,7 +108,7 @@ class RealFaultsTest {
     try (RealGroup group = three()) {
       String cut = group.leader();
       String other = cut.equals("n1") ? "n2" : "n1";
-      int port = group.listen(cut, REQUEST_TIMEOUT);
+      int port = group.listen(cut, REQUEST_TIMEOUT, CLOSES);
       try (RawClient closes = new RawClient(port);
           RawClient transacts = new RawClient(port);
           RawClient reads = new RawClient(port);
@@ -145,7 +146,7 @@ class RealFaultsTest {
   void aLeaderWithoutRoomIsBusy() {
     try (RealGroup group = three("troupe.raft.max-uncommitted-bytes = 64 KiB")) {
       String cut = group.leader();
-      int port = group.listen(cut, "troupe.redis.request-timeout = 500 ms");
+      int port = group.listen(cut, "troupe.redis.request-timeout = 500 ms", CLOSES);
       try (RawClient first = group.connect(cut, REQUEST_TIMEOUT, TELLS)) {
         assertThat(first.ask("SET a 1")).isEqualTo("+OK");
         group.cluster.isolate(cut);

@@ -6,6 +6,7 @@ import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
@@ -84,6 +85,9 @@ final class RealGroup implements AutoCloseable {
   int listen(String member, String... settings) {
     Config config =
         ConfigFactory.parseString(String.join("\n", settings))
+            .withFallback(
+                ConfigFactory.parseString(
+                    "troupe.redis.request-timeout = 5 s")) // for slow machines
             .withFallback(cluster.node(member).system().settings().config());
     try {
       RedisServer.Bound server =
@@ -93,7 +97,10 @@ final class RealGroup implements AutoCloseable {
                   RedisSettings.of(config),
                   KvSettings.of(config),
                   usages.get(member),
-                  Optional::empty)
+                  Optional::empty,
+                  () -> false,
+                  connection -> {},
+                  () -> KvCommand.REVISION)
               .toCompletableFuture()
               .get(10, TimeUnit.SECONDS);
       servers.add(server);

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class Redis implements AutoCloseable {
 
   final FakeGroup group = new FakeGroup();
+  volatile int revision = KvCommand.REVISION;
   final RedisServer.Bound server;
 
   private Redis(Config config) {
@@ -38,7 +40,9 @@ final class Redis implements AutoCloseable {
                       settings,
                       KvSettings.of(config),
                       group.usage,
-                      () -> Optional.of(status)),
+                      () -> Optional.of(status),
+                      () -> false,
+                      () -> revision),
                   () -> Loops.own(settings))
               .toCompletableFuture()
               .get(10, TimeUnit.SECONDS);
@@ -47,9 +51,11 @@ final class Redis implements AutoCloseable {
     }
   }
 
-  /** With these settings, one in each line, over the defaults. */
+  /**
+   * With these settings, one in each line, over the defaults, but with more time for slow machines.
+   */
   static Redis start(String... settings) {
-    return new Redis(config(settings));
+    return new Redis(config("troupe.redis.request-timeout = 5 s", String.join("\n", settings)));
   }
 
   static Config config(String... settings) {

@@ -21,8 +21,8 @@ class RedisSettingsTest {
     RedisSettings redis = RedisSettings.of(ConfigFactory.load());
     assertThat(redis.port()).isEqualTo(6379);
     assertThat(redis.host()).isEqualTo("127.0.0.1");
-    assertThat(redis.requestTimeout()).isEqualTo(Duration.ofSeconds(5));
-    assertThat(redis.unknownOutcome()).isEqualTo(RedisSettings.UnknownOutcome.CLOSE);
+    assertThat(redis.unknownOutcome()).isEqualTo(RedisSettings.UnknownOutcome.ERROR);
+    assertThat(redis.requestTimeout()).as("Jedis waits for 2 s").isLessThan(Duration.ofSeconds(2));
     assertThat(KvSettings.of(ConfigFactory.load()).maxValueBytes()).isEqualTo(1 << 20);
   }
 

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvSettings;
+import dev.troupe.raft.kv.Resp2;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -148,7 +150,7 @@ class RespDecoderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "*-1\\r\\n | invalid multibulk length",
+        "*-x\\r\\n | invalid multibulk length",
         "*2147483648\\r\\n | invalid multibulk length",
         "*99999999999999999999\\r\\n | invalid multibulk length",
         "*1048577\\r\\n | invalid multibulk length",
@@ -228,8 +230,8 @@ class RespDecoderTest {
 
   @Test
   void understandsQuotesAndEscapes() throws ProtocolException {
-    assertThat(decode("set \"a\\x41\\n\\\"\\\\\" 'it\\'s \\n'  \t x\"y\r\n"))
-        .containsExactly(List.of("set", "aA\n\"\\", "it's \\n", "x\"y"));
+    assertThat(decode("set \"a\\x41\\n\\\"\\\\\" 'it\\'s \\n'  \t x\"y\"\r\n"))
+        .containsExactly(List.of("set", "aA\n\"\\", "it's \\n", "xy"));
   }
 
   @ParameterizedTest

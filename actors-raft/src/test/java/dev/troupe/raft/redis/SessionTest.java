@@ -42,7 +42,8 @@ class SessionTest {
     client.ask("TROUPE.SESSION mine");
     redis.group.fail(call -> CallFailure.UNKNOWN_OUTCOME);
     client.commands("TROUPE.DO 1 INCR n");
-    assertThat(client.isClosed()).isTrue();
+    assertThat(client.reply()).startsWith("-UNKNOWN");
+    client.close();
     redis.group.fail(call -> null);
     try (RawClient again = redis.connect()) {
       assertThat(again.ask("TROUPE.SESSION mine")).isEqualTo("[:1, resumed, :1]");

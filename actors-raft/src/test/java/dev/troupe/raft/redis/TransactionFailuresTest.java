@@ -83,11 +83,11 @@ class TransactionFailuresTest {
   }
 
   @Test
-  void anUnknownOutcomeClosesTheConnection() {
+  void anUnknownOutcomeIsAnError() {
     fail(EXEC, CallFailure.UNKNOWN_OUTCOME);
     client.commands("MULTI", "SET a 1", "EXEC");
     assertThat(client.replies(2)).containsExactly("+OK", "+QUEUED");
-    assertThat(client.isClosed()).isTrue();
+    assertThat(client.reply()).startsWith("-UNKNOWN outcome");
   }
 
   @Test
@@ -104,7 +104,7 @@ class TransactionFailuresTest {
     client.ask("TROUPE.SESSION mine");
     fail(EXEC, CallFailure.UNKNOWN_OUTCOME);
     client.commands("WATCH n", "MULTI", "INCR n", "PING", "TROUPE.DO 1 EXEC");
-    assertThat(client.isClosed()).isTrue();
+    assertThat(client.replies(5).get(4)).startsWith("-UNKNOWN");
     redis.group.fail(call -> null);
     for (int i = 0; i < 2; i++) {
       try (RawClient again = redis.connect()) {

@@ -53,9 +53,9 @@ public final class TroupeNodes {
   /** Starts them on an empty folder; returns when they serve. */
   public void start() throws IOException, InterruptedException {
     Folders.empty(folder);
-    if (!settings.isEmpty()) {
-      Files.writeString(folder.resolve("troupe.conf"), settings);
-    }
+    // redis-benchmark ends at the first error, and a stall belongs among the latencies.
+    Files.writeString(
+        folder.resolve("troupe.conf"), "troupe.redis.request-timeout = 5 s\n" + settings);
     String port = Integer.toString(PortRow.free(PORTS));
     started = true;
     troupe("up", "--detach", "--base-port", port);

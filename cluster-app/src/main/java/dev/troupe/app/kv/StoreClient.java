@@ -27,7 +27,7 @@ public final class StoreClient implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
-  /** A little more than the time after which a node answers whatever has become of a command. */
+  /** Well above the time after which a node answers whatever has become of a command. */
   private static final Duration REPLY_LIMIT = Duration.ofSeconds(6);
 
   private static final int WINDOW = 1;

@@ -24,6 +24,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -93,14 +94,15 @@ final class StatusExchange {
 
   private CompletableFuture<Optional<JsonNode>> ask(Named other) {
     Duration limit = node.settings().statusLimit();
-    ActorRef<Ask> there =
-        ActorRefResolver.get(node.system()).resolveActorRef(other.address() + "/system/" + NAME);
-    CompletionStage<Told> answer =
-        AskPattern.ask(
-            there,
-            Ask::new,
-            other.seemsLost() ? limit.dividedBy(LESS_FOR_LOST) : limit,
-            node.system().scheduler());
+    return ask(
+        node.system(), other.address(), other.seemsLost() ? limit.dividedBy(LESS_FOR_LOST) : limit);
+  }
+
+  /** The status of the node at an address; empty if it does not answer within the limit. */
+  static CompletableFuture<Optional<JsonNode>> ask(
+      ActorSystem<?> system, String address, Duration limit) {
+    ActorRef<Ask> there = ActorRefResolver.get(system).resolveActorRef(address + "/system/" + NAME);
+    CompletionStage<Told> answer = AskPattern.ask(there, Ask::new, limit, system.scheduler());
     return answer
         .thenApply(told -> Optional.of(read(told.status())))
         .exceptionally(silent -> Optional.empty())

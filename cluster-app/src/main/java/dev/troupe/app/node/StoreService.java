@@ -43,10 +43,14 @@ final class StoreService implements NodeService {
   static final String NAME = "store";
 
   private static final Duration BIND_LIMIT = Duration.ofSeconds(10);
+  private static final Duration ASK_LIMIT = Duration.ofSeconds(5);
   private static final Duration STATUS_INTERVAL = Duration.ofMillis(500);
 
-  /** For answers that are under way when the node is told to stop. */
-  private static final Duration GRACE = Duration.ofSeconds(1);
+  /**
+   * For answers that are under way when the node is told to stop. Above the default request
+   * timeout: client libraries send again what a closed connection left unanswered.
+   */
+  private static final Duration GRACE = Duration.ofSeconds(2);
 
   @Override
   public String name() {
@@ -117,7 +121,15 @@ final class StoreService implements NodeService {
     try {
       Consumer<ChannelPipeline> tls = tls(part.system.settings().config());
       return RedisServer.bind(
-              part.system, group, redis, limits, usage, part.last::get, part::isRemoved, tls)
+              part.system,
+              group,
+              redis,
+              limits,
+              usage,
+              part.last::get,
+              part::isRemoved,
+              tls,
+              part.revision::get)
           .toCompletableFuture()
           .get(BIND_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
@@ -151,6 +163,7 @@ final class StoreService implements NodeService {
     private final StoredMembership membership;
     private final NodeSettings settings;
     private final Relocation relocation;
+    private final StoreRevision revision;
     private RedisServer.Bound door;
 
     Part(ActorSystem<?> system, NodeSettings settings) {
@@ -159,14 +172,27 @@ final class StoreService implements NodeService {
       this.settings = settings;
       this.relocation = new Relocation(system, settings);
       this.membership = new StoredMembership(self, settings.data(), settings.joins());
+      this.revision = new StoreRevision(self, settings.data());
+      // At once: a log that is still empty shows that the group may be new.
+      Raft.get(system).status(ASK_LIMIT).thenAccept(this::remember);
       this.refresh =
           system
               .scheduler()
               .scheduleWithFixedDelay(
-                  STATUS_INTERVAL,
-                  STATUS_INTERVAL,
-                  () -> Raft.get(system).status(STATUS_INTERVAL).thenAccept(this::remember),
-                  system.executionContext());
+                  STATUS_INTERVAL, STATUS_INTERVAL, this::poll, system.executionContext());
+    }
+
+    private void poll() {
+      Raft.get(system).status(STATUS_INTERVAL).thenAccept(this::remember);
+      revision.toAsk().forEach(this::askRevision);
+    }
+
+    private void askRevision(String member, String address) {
+      StatusExchange.ask(system, address, ASK_LIMIT)
+          .thenAccept(
+              answer ->
+                  answer.ifPresent(
+                      status -> revision.heard(member, status.path("services").path(NAME))));
     }
 
     private void remember(List<RaftStatus> members) {
@@ -174,6 +200,7 @@ final class StoreService implements NodeService {
       last.set(store);
       store.ifPresent(membership::update);
       store.ifPresent(relocation::step);
+      store.ifPresent(status -> revision.update(status.configuration(), status.lastIndex()));
     }
 
     private boolean isRemoved() {
@@ -188,11 +215,13 @@ final class StoreService implements NodeService {
           store
               .flatMap(this::whyWithoutVote)
               .or(() -> membership.get().problem(hasLeader(groups)))
+              .or(revision::problem)
               .map(ServiceStatus::unready)
               .orElseGet(ServiceStatus::ready);
       status
           .details()
           .put("unknownStorage", store.filter(RaftStatus::hasUnknownStorage).isPresent());
+      revision.tell(status.details());
       return CompletableFuture.completedFuture(status);
     }
 

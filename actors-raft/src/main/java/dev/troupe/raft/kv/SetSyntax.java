@@ -1,19 +1,15 @@
-package dev.troupe.raft.redis;
+package dev.troupe.raft.kv;
 
-import static dev.troupe.raft.redis.StringCommands.encode;
-
-import dev.troupe.raft.kv.KvCommand;
-import dev.troupe.raft.kv.KvOp;
-import dev.troupe.raft.kv.KvSettings;
+import static dev.troupe.raft.kv.KvCommand.encode;
 
 /** SET and its relatives, with their options. */
-final class SetCommands {
+final class SetSyntax {
 
   private static final int EXPIRY = KvCommand.RELATIVE | KvCommand.ABSOLUTE | KvCommand.KEEP_TTL;
 
-  private SetCommands() {}
+  private SetSyntax() {}
 
-  static Request set(RespCommand c, KvSettings limits) throws CommandException {
+  static byte[] set(Words c, KvSettings limits) throws CommandException {
     check(c, 1, 2, limits);
     int flags = 0;
     long number = 0;
@@ -34,7 +30,7 @@ final class SetCommands {
     return encode(KvOp.SET, flags, number, 0, c, 1, 3);
   }
 
-  private static int setFlag(RespCommand c, int i) {
+  private static int setFlag(Words c, int i) {
     if (c.is(i, "nx")) {
       return KvCommand.NX;
     }
@@ -47,33 +43,33 @@ final class SetCommands {
     return c.is(i, "keepttl") ? KvCommand.KEEP_TTL : 0;
   }
 
-  static Request setnx(RespCommand c, KvSettings limits) throws CommandException {
+  static byte[] setnx(Words c, KvSettings limits) throws CommandException {
     check(c, 1, 2, limits);
     return encode(KvOp.SET, KvCommand.NX | KvCommand.AS_INTEGER, 0, 0, c, 1, 3);
   }
 
-  static Request getset(RespCommand c, KvSettings limits) throws CommandException {
+  static byte[] getset(Words c, KvSettings limits) throws CommandException {
     check(c, 1, 2, limits);
     return encode(KvOp.SET, KvCommand.GET, 0, 0, c, 1, 3);
   }
 
-  static Request setex(RespCommand c, KvSettings limits) throws CommandException {
-    return setUntil(c, limits, Expiry.positive(c.integer(2), true, "setex"));
+  static byte[] setex(Words c, KvSettings limits) throws CommandException {
+    return setUntil(c, limits, true, "setex");
   }
 
-  static Request psetex(RespCommand c, KvSettings limits) throws CommandException {
-    return setUntil(c, limits, Expiry.positive(c.integer(2), false, "psetex"));
+  static byte[] psetex(Words c, KvSettings limits) throws CommandException {
+    return setUntil(c, limits, false, "psetex");
   }
 
-  private static Request setUntil(RespCommand c, KvSettings limits, long millis)
+  private static byte[] setUntil(Words c, KvSettings limits, boolean seconds, String name)
       throws CommandException {
+    long millis =
+        Expiry.inRange(c, KvCommand.RELATIVE, Expiry.positive(c.integer(2), seconds, name), name);
     check(c, 1, 3, limits);
-    byte[] payload =
-        KvCommand.encode(KvOp.SET, KvCommand.RELATIVE, millis, 0, c.bytes(1), c.bytes(3));
-    return Request.of(KvOp.SET, payload);
+    return KvCommand.encode(KvOp.SET, KvCommand.RELATIVE, millis, 0, c.bytes(1), c.bytes(3));
   }
 
-  static Request getex(RespCommand c, KvSettings limits) throws CommandException {
+  static byte[] getex(Words c, KvSettings limits) throws CommandException {
     Limits.key(c, 1, limits);
     if (c.count() == 2) {
       return encode(KvOp.GETEX, 0, 0, 0, c, 1, 2);
@@ -88,13 +84,13 @@ final class SetCommands {
     return encode(KvOp.GETEX, flag, Expiry.positive(c, 2, "getex"), 0, c, 1, 2);
   }
 
-  static Request cas(RespCommand c, KvSettings limits) throws CommandException {
+  static byte[] cas(Words c, KvSettings limits) throws CommandException {
     check(c, 1, 2, limits);
     Limits.value(c, 3, limits);
     return encode(KvOp.CAS, 0, 0, 0, c, 1, 4);
   }
 
-  private static void check(RespCommand c, int key, int value, KvSettings limits)
+  private static void check(Words c, int key, int value, KvSettings limits)
       throws CommandException {
     Limits.key(c, key, limits);
     Limits.value(c, value, limits);

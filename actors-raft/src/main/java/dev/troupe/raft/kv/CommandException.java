@@ -1,13 +1,13 @@
-package dev.troupe.raft.redis;
+package dev.troupe.raft.kv;
 
 /** A command is refused with an error; the connection lives on. */
-final class CommandException extends Exception {
+public final class CommandException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
   private final boolean refusal;
 
-  CommandException(String message) {
+  public CommandException(String message) {
     this(message, false);
   }
 
@@ -17,28 +17,32 @@ final class CommandException extends Exception {
   }
 
   /** The command is not taken, whatever it says: so a transaction with it is not executed. */
-  static CommandException refusal(String message) {
+  public static CommandException refusal(String message) {
     return new CommandException(message, true);
   }
 
-  boolean isRefusal() {
+  public boolean isRefusal() {
     return refusal;
   }
 
-  static CommandException notAnInteger() {
+  public static CommandException notAnInteger() {
     return new CommandException("ERR value is not an integer or out of range");
   }
 
-  static CommandException syntax() {
+  public static CommandException syntax() {
     return new CommandException("ERR syntax error");
   }
 
-  static CommandException outOfMemory() {
+  public static CommandException outOfMemory() {
     return refusal(
         "OOM command not allowed when used memory > 'troupe.kv.max-bytes'; not executed");
   }
 
-  static CommandException arity(String command) {
+  public static CommandException arity(String command) {
     return new CommandException("ERR wrong number of arguments for '" + command + "' command");
+  }
+
+  public static CommandException subcommand(Words c, String command) {
+    return new CommandException("ERR unknown subcommand '" + c.excerpt(1) + "' of " + command);
   }
 }

@@ -1,33 +1,38 @@
-package dev.troupe.raft.redis;
-
-import dev.troupe.raft.kv.KvSettings;
+package dev.troupe.raft.kv;
 
 /** Refuses what is too large for the store, and names the limit. */
-final class Limits {
+public final class Limits {
 
   private Limits() {}
 
-  static void key(RespCommand c, int argument, KvSettings limits) throws CommandException {
+  static void key(Words c, int argument, KvSettings limits) throws CommandException {
     if (c.length(argument) > limits.maxKeyBytes()) {
       throw over("key", "max-key-bytes", limits.maxKeyBytes());
     }
   }
 
   /** All arguments but the name are keys. */
-  static void keys(RespCommand c, KvSettings limits) throws CommandException {
+  public static void keys(Words c, KvSettings limits) throws CommandException {
     for (int i = 1; i < c.count(); i++) {
       key(c, i, limits);
     }
   }
 
-  static void value(RespCommand c, int argument, KvSettings limits) throws CommandException {
+  static void value(Words c, int argument, KvSettings limits) throws CommandException {
     if (c.length(argument) > limits.maxValueBytes()) {
       throw over("value", "max-value-bytes", limits.maxValueBytes());
     }
   }
 
-  private static CommandException over(String what, String key, int limit) {
+  static CommandException over(String what, String key, int limit) {
     return CommandException.refusal(
         "ERR the " + what + " is over the limit troupe.kv." + key + " = " + limit);
+  }
+
+  /** Only database 0 exists. */
+  public static void database(Words c, int argument) throws CommandException {
+    if (c.integer(argument) != 0) {
+      throw new CommandException("ERR DB index is out of range");
+    }
   }
 }

@@ -1,16 +1,16 @@
-package dev.troupe.raft.redis;
+package dev.troupe.raft.kv;
 
 /** Steps through a reply in version 3 of the protocol, from one element to the next. */
-final class ReplyWalk {
+public final class ReplyWalk {
 
   private final byte[] reply;
   private int at;
 
-  ReplyWalk(byte[] reply) {
+  public ReplyWalk(byte[] reply) {
     this.reply = reply;
   }
 
-  int position() {
+  public int position() {
     return at;
   }
 
@@ -24,25 +24,25 @@ final class ReplyWalk {
   }
 
   /** Goes past one element, of an aggregate only past its head; returns the number in its head. */
-  long step() {
+  public long step() {
     byte type = reply[at++];
     long number = 0;
     while (reply[at] != '\r') {
       number = number * 10 + reply[at++] - '0';
     }
     at += 2;
-    if (type == '$') {
+    if (type == '$' || type == '=') {
       at += (int) number + 2;
     }
     return number;
   }
 
   /** Goes past one element with all that is in it. */
-  void skip() {
+  public void skip() {
     for (long left = 1; left > 0; left--) {
       byte type = type();
       long number = step();
-      if (type == '*') {
+      if (type == '*' || type == '~') {
         left += number;
       } else if (type == '%') {
         left += 2 * number;

@@ -1,6 +1,4 @@
-package dev.troupe.raft.redis;
-
-import dev.troupe.raft.kv.KvCommand;
+package dev.troupe.raft.kv;
 
 /** Times as clients give them: EX, PX, EXAT and PXAT. */
 final class Expiry {
@@ -8,7 +6,7 @@ final class Expiry {
   private Expiry() {}
 
   /** What the option at this position says of the number behind it. */
-  static int flag(RespCommand c, int option) throws CommandException {
+  static int flag(Words c, int option) throws CommandException {
     if (c.is(option, "ex") || c.is(option, "px")) {
       return KvCommand.RELATIVE;
     }
@@ -19,12 +17,12 @@ final class Expiry {
   }
 
   /** The number behind the option, in milliseconds. */
-  static long positive(RespCommand c, int option, String command) throws CommandException {
+  static long positive(Words c, int option, String command) throws CommandException {
     if (option + 1 >= c.count()) {
       throw CommandException.syntax();
     }
     boolean seconds = c.is(option, "ex") || c.is(option, "exat");
-    return positive(c.integer(option + 1), seconds, command);
+    return inRange(c, flag(c, option), positive(c.integer(option + 1), seconds, command), command);
   }
 
   static long positive(long number, boolean seconds, String command) throws CommandException {
@@ -42,6 +40,14 @@ final class Expiry {
       throw invalid(command);
     }
     return number * 1000;
+  }
+
+  /** Refuses a time to live whose deadline would overflow. The greatest long means no deadline. */
+  static long inRange(Words c, int kind, long millis, String command) throws CommandException {
+    if (kind == KvCommand.RELATIVE && millis >= Store.NEVER - c.nowMillis()) {
+      throw invalid(command);
+    }
+    return Math.min(millis, Store.NEVER - 1);
   }
 
   private static CommandException invalid(String command) {

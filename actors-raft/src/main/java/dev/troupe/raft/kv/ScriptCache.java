@@ -1,0 +1,64 @@
+package dev.troupe.raft.kv;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.troupe.raft.script.ScriptEngine;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The sources of scripts by their SHA-1: replicated state. The least recently used go when it is
+ * full. Its bounds are no settings, as all members must forget the same scripts.
+ */
+final class ScriptCache {
+
+  static final int MOST_SCRIPTS = 4096;
+  static final int MOST_BYTES = 8 << 20;
+
+  private final Map<String, byte[]> sources = new LinkedHashMap<>(16, 0.75f, true);
+  private long bytes;
+
+  /** Returns the digest. */
+  String add(byte[] source) {
+    String digest = ScriptEngine.sha1(source);
+    if (sources.put(digest, source) == null) {
+      bytes += source.length;
+    }
+    Iterator<byte[]> oldest = sources.values().iterator();
+    while (sources.size() > MOST_SCRIPTS || bytes > MOST_BYTES && sources.size() > 1) {
+      bytes -= oldest.next().length;
+      oldest.remove();
+    }
+    return digest;
+  }
+
+  /** Null if it is not there. Changes the order, so it is not for queries. */
+  byte[] use(byte[] digest) {
+    return sources.get(name(digest));
+  }
+
+  boolean has(byte[] digest) {
+    return sources.containsKey(name(digest));
+  }
+
+  int size() {
+    return sources.size();
+  }
+
+  void clear() {
+    sources.clear();
+    bytes = 0;
+  }
+
+  /** The least recently used first. */
+  List<byte[]> sources() {
+    return List.copyOf(sources.values());
+  }
+
+  private static String name(byte[] digest) {
+    return new String(digest, ISO_8859_1).toLowerCase(Locale.ROOT);
+  }
+}

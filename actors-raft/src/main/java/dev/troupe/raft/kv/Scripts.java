@@ -1,0 +1,111 @@
+package dev.troupe.raft.kv;
+
+import dev.troupe.raft.script.ScriptEngine;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Applies EVAL, SCRIPT LOAD and SCRIPT FLUSH. The scripts of one entry share their limits. */
+final class Scripts {
+
+  private static final int RESP3 = 3;
+  private static final int FIRST_KEY = 2;
+
+  private final ScriptEngine engine = new ScriptEngine();
+  private long index;
+  private ScriptShare share; // null until the entry runs a script
+
+  static boolean handles(KvOp op) {
+    return op == KvOp.EVAL || op == KvOp.SCRIPT_LOAD || op == KvOp.SCRIPT_FLUSH;
+  }
+
+  void beginEntry(long entryIndex) {
+    index = entryIndex;
+    share = null;
+  }
+
+  /**
+   * @param room the largest reply, in bytes
+   */
+  byte[] apply(Store store, KvReader ask, long time, long room) {
+    if (ask.op() == KvOp.SCRIPT_FLUSH) {
+      store.scripts().clear();
+      return Resp.OK;
+    }
+    try {
+      if (ask.op() == KvOp.EVAL) {
+        return eval(store, ask, time, room);
+      }
+      if (ask.count() != 1) {
+        return KvErrors.MALFORMED;
+      }
+      byte[] source = ask.copy(0);
+      check(source);
+      return Resp.bulk(store.scripts().add(source));
+    } catch (CommandException e) {
+      return Resp.error(e.getMessage());
+    }
+  }
+
+  private byte[] eval(Store store, KvReader ask, long time, long room) throws CommandException {
+    KvSettings limits = ask.count() < FIRST_KEY ? null : ScriptSyntax.limits(ask.copy(0));
+    if (limits == null || ask.number() < 0 || ask.number() > ask.count() - FIRST_KEY) {
+      return KvErrors.MALFORMED;
+    }
+    byte[] source = ask.has(KvCommand.BY_DIGEST) ? store.scripts().use(ask.copy(1)) : ask.copy(1);
+    if (source == null) {
+      return KvErrors.NO_SCRIPT;
+    }
+    if (share == null) {
+      share = new ScriptShare(store, 31 * index + time);
+    }
+    share.compile(source);
+    ScriptEngine.Checked script = check(source);
+    if (!ask.has(KvCommand.BY_DIGEST)) {
+      store.scripts().add(source);
+    }
+    ScriptCalls calls = new ScriptCalls(store, access(ask, script), limits, time, share);
+    int args = FIRST_KEY + (int) ask.number();
+    byte[] reply =
+        engine.run(
+            source,
+            copies(ask, FIRST_KEY, args),
+            copies(ask, args, ask.count()),
+            share.random.nextLong(),
+            RESP3,
+            (words, protocol) ->
+                protocol == RESP3 ? calls.call(words) : Resp2.of(calls.call(words)),
+            share.interpreter);
+    return reply.length > Math.min(room, limits.maxReplyBytes())
+        ? KvErrors.SCRIPT_REPLY_TOO_LARGE
+        : reply;
+  }
+
+  private ScriptEngine.Checked check(byte[] source) throws CommandException {
+    ScriptEngine.Checked script = engine.check(source);
+    if (script.error() != null) {
+      throw new CommandException(script.error());
+    }
+    return script;
+  }
+
+  /** A script with a shebang has declared what it does, and is refused before it runs. */
+  private static ScriptCalls.Access access(KvReader ask, ScriptEngine.Checked script)
+      throws CommandException {
+    if (script.noWrites() || ask.has(KvCommand.READ_ONLY) && !script.shebang()) {
+      return ScriptCalls.Access.READ;
+    }
+    if (ask.has(KvCommand.READ_ONLY)) {
+      throw new CommandException(
+          "ERR Can not execute a script with write flag using *_ro command.");
+    }
+    boolean full = ask.has(KvCommand.STORE_FULL);
+    if (full && script.shebang() && !script.flags().contains("allow-oom")) {
+      throw CommandException.outOfMemory();
+    }
+    return full && !script.shebang() ? ScriptCalls.Access.SHRINK : ScriptCalls.Access.WRITE;
+  }
+
+  private static List<byte[]> copies(KvReader ask, int from, int to) {
+    return IntStream.range(from, to).mapToObj(ask::copy).toList();
+  }
+}

@@ -1,0 +1,36 @@
+package dev.troupe.raft.kv;
+
+/** A command as a client or a script says it. Argument 0 is its name. */
+public interface Words extends KvCommand.Arguments {
+
+  /** The number of arguments, with the name. */
+  int count();
+
+  /** The first characters of an argument, one for each byte. */
+  String excerpt(int argument);
+
+  /** True if the argument is this word, whatever its case; the word is in lower case. */
+  boolean is(int argument, String word);
+
+  /** Milliseconds since the epoch; log time in a script. */
+  long nowMillis();
+
+  /** A random number; in a script the same on each member. */
+  long random();
+
+  /** A copy of an argument. */
+  default byte[] bytes(int argument) {
+    byte[] copy = new byte[length(argument)];
+    copyTo(argument, copy, 0);
+    return copy;
+  }
+
+  /** A decimal integer as Redis takes one: no sign but '-', no leading zero, no space. */
+  default long integer(int argument) throws CommandException {
+    Long number = Queries.integer(bytes(argument));
+    if (number == null) {
+      throw CommandException.notAnInteger();
+    }
+    return number;
+  }
+}

@@ -1,0 +1,64 @@
+package dev.troupe.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.raft.Configuration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreRevisionTest {
+
+  private static final Configuration THREE =
+      Configuration.of(Map.of("n1", "a", "n2", "b", "n3", "c"));
+
+  @TempDir Path folder;
+
+  private StoreRevision node(String name, long lastIndex) throws IOException {
+    StoreRevision node = new StoreRevision(name, Files.createDirectories(folder.resolve(name)));
+    node.update(Configuration.NONE, 0); // the status of a member that is still starting
+    node.update(THREE, lastIndex);
+    return node;
+  }
+
+  private static ObjectNode status(StoreRevision node) {
+    ObjectNode status = ServiceStatus.ready().json();
+    node.tell(status);
+    return status;
+  }
+
+  @Test
+  void anUpgradeWaitsForTheLastMemberAndIsRemembered() throws IOException {
+    StoreRevision n1 = node("n1", 9);
+    n1.heard("n2", status(node("n2", 9)));
+    assertThat(n1.get()).isEqualTo(1);
+    n1.heard("n3", ServiceStatus.ready().json());
+    assertThat(n1.get()).isEqualTo(1);
+    n1.heard("n3", status(node("n3", 9)));
+    assertThat(node("n1", 9).get()).isEqualTo(2);
+  }
+
+  @Test
+  void aNewGroupNeedsAMajorityOnlyAndTellsTheLateMember() throws IOException {
+    StoreRevision n1 = node("n1", 0);
+    assertThat(n1.get()).isEqualTo(1);
+    n1.heard("n2", status(node("n2", 0)));
+    StoreRevision late = node("n3", 0);
+    late.heard("n1", status(n1));
+    assertThat(List.of(n1.get(), late.get())).containsOnly(2);
+  }
+
+  @Test
+  void replacedDisksMakeNoNewGroup() throws IOException {
+    StoreRevision n1 = node("n1", 0);
+    n1.heard("n3", ServiceStatus.ready().json());
+    n1.heard("n2", status(node("n2", 0)));
+    assertThat(n1.get()).isEqualTo(1);
+    assertThat(n1.isFounding()).isFalse();
+  }
+}
