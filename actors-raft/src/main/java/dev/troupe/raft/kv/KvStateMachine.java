@@ -63,7 +63,7 @@ public final class KvStateMachine implements StateMachine {
 
   private byte[] apply() {
     if (reader.op() == KvOp.BACKUP) { // a reply from the log must be the same on all members
-      return BackupViews.AMONG_WRITES;
+      return reader.has(KvCommand.REVISED) ? BackupViews.AMONG_WRITES : KvErrors.MALFORMED;
     }
     if (reader.op() == KvOp.WATCH) {
       prepareWatch();

@@ -11,6 +11,6 @@ final class BackupCommands {
 
   static void page(RedisConnection connection, RespCommand c) throws CommandException {
     byte[] query = KvCommand.encode(KvOp.BACKUP, 0, c.integer(1), c.integer(2));
-    connection.request(Request.of(KvOp.BACKUP, query));
+    connection.request(Request.of(KvOp.BACKUP, connection.front().revised(query)));
   }
 }

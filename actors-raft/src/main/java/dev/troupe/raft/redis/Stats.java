@@ -63,7 +63,8 @@ final class Stats {
     if (reply[0] == '-') {
       errors.increment();
       int length = 0;
-      while (length < LONGEST_CODE && Character.isLetterOrDigit(reply[1 + length])) {
+      while (length < LONGEST_CODE
+          && (Character.isLetterOrDigit(reply[1 + length]) || reply[1 + length] == '_')) {
         length++;
       }
       String code = length == 0 ? "ERR" : new String(reply, 1, length, ISO_8859_1);
