@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class DeadlinesTest {
 
-  /** What log time may lose or gain when leaders change, beside its slew. */
-  private static final long HANDOVER_MILLIS = 50;
+  /** By so much {@link ClockSync} lets a follower differ from the leader that it succeeds. */
+  private static final long HANDOVER_MILLIS = 100;
 
   private static final long ROUNDING_MILLIS = 2;
 
