@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with all roles that an operator starts by hand. */
+@Tag("soak")
 class OperatorSoak {
   @TempDir Path folder;
   private final List<Process> byHand = new ArrayList<>();

@@ -33,9 +33,7 @@ final class ChunkServerRegistering extends ChunkServerState {
   @Override
   Behavior<Command> registered() {
     ChunkServerState next =
-        world.draining
-            ? new ChunkServerDraining(this, getContext().getSystem().ignoreRef())
-            : new ChunkServerServing(this);
+        world.draining ? new ChunkServerDraining(this) : new ChunkServerServing(this);
     return next.begin();
   }
 }

@@ -117,6 +117,7 @@ abstract class ChunkServerState extends AbstractBehavior<Command> {
   }
 
   Behavior<Command> drain(Drain drain) {
-    return new ChunkServerDraining(this, drain.replyTo()).begin();
+    world.awaitingDrain.add(drain.replyTo());
+    return new ChunkServerDraining(this).begin();
   }
 }

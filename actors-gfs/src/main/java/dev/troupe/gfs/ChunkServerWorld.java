@@ -6,13 +6,17 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** What the parts of one chunkserver have in common. Used by its actor alone. */
 final class ChunkServerWorld {
@@ -74,6 +78,9 @@ final class ChunkServerWorld {
 
   /** Whether it is about to go. */
   boolean draining;
+
+  /** Kept here, as a draining chunkserver may have to register again meanwhile. */
+  final List<ActorRef<Done>> awaitingDrain = new ArrayList<>();
 
   private boolean answeredOnce;
   private long servesUntil;
