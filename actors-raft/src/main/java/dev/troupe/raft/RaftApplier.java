@@ -5,6 +5,7 @@ import dev.troupe.raft.Proposals.Waiter;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +74,11 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   record SlowAnswered(QueryRunner.Asked query, Optional<byte[]> reply, Optional<Throwable> failure)
       implements Command {}
 
+  /** Told to itself at the end of a pause. */
+  private enum Resume implements Command {
+    INSTANCE
+  }
+
   private record Receiver(String client, long incarnation) {}
 
   private final RaftSetup setup;
@@ -81,22 +87,21 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private final Prefetch prefetch;
   private final SessionTable sessions;
   private final Executor blocking;
-  private final StashBuffer<Command> untilRestored;
+  private final StashBuffer<Command> later;
   private final QueryRunner queries;
+  private final TimeSlice slice;
   private long appliedIndex;
   private long restoredIndex;
   private long appliedTerm;
   private long appliedTime;
 
   private RaftApplier(
-      ActorContext<Command> context,
-      StashBuffer<Command> untilRestored,
-      RaftSetup setup,
-      Parent member) {
+      ActorContext<Command> context, StashBuffer<Command> later, RaftSetup setup, Parent member) {
     super(context);
-    this.untilRestored = untilRestored;
+    this.later = later;
     this.setup = setup;
     this.member = member;
+    this.slice = new TimeSlice(setup.clock());
     this.machine = MachineFaults.make(setup);
     this.prefetch = new Prefetch(machine, context.getLog());
     this.sessions = new SessionTable(SessionLimits.of(setup.settings().sessions()));
@@ -127,19 +132,24 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       throw new IllegalStateException(
           "entry " + batch.firstIndex() + " cannot follow " + appliedIndex);
     }
+    return applyAll(prefetch.ahead(batch.entries()), batch.waiters(), 0);
+  }
+
+  private Behavior<Command> applyAll(Iterator<Entry> entries, List<Waiter> waiters, int answered) {
     Map<Receiver, ReplySender> senders = new LinkedHashMap<>();
-    int waiting = 0;
+    int waiting = answered;
     Entry last = null;
-    Iterator<Entry> entries = prefetch.ahead(batch.entries());
-    while (entries.hasNext()) {
+    boolean pauses = false;
+    slice.resume();
+    while (!pauses && entries.hasNext()) {
       Entry entry = entries.next();
       last = entry;
       SessionTable.Result result = applyOrStop(appliedIndex + 1, entry);
       appliedIndex++;
       appliedTerm = entry.term();
-      if (waiting < batch.waiters().size()
-          && batch.waiters().get(waiting).index() == appliedIndex) {
-        Waiter waiter = batch.waiters().get(waiting++);
+      pauses = setup.quickMachine() && slice.isUsedUp();
+      if (waiting < waiters.size() && waiters.get(waiting).index() == appliedIndex) {
+        Waiter waiter = waiters.get(waiting++);
         senders
             .computeIfAbsent(
                 new Receiver(waiter.client(), waiter.incarnation()),
@@ -149,7 +159,23 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     }
     senders.values().forEach(ReplySender::flush);
     reportApplied(nextDeadlineOrStop(last));
-    return this;
+    return pauses ? pause(entries, waiters, waiting) : this;
+  }
+
+  /** Leaves the members' thread to them, and to their sockets, until the scheduler's next tick. */
+  private Behavior<Command> pause(Iterator<Entry> rest, List<Waiter> waiters, int answered) {
+    getContext().scheduleOnce(Duration.ofMillis(1), getContext().getSelf(), Resume.INSTANCE);
+    return Behaviors.receive(Command.class)
+        .onMessageEquals(
+            Resume.INSTANCE,
+            () -> later.unstashAll(rest.hasNext() ? applyAll(rest, waiters, answered) : this))
+        .onAnyMessage(this::keepForLater)
+        .build();
+  }
+
+  private Behavior<Command> keepForLater(Command message) {
+    later.stash(message);
+    return Behaviors.same();
   }
 
   private ReplySender replies(String client, long incarnation) {
@@ -279,11 +305,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
                 new Restored(snapshot, error == null ? failure : Optional.of(error)));
     return Behaviors.receive(Command.class)
         .onMessage(Restored.class, this::onRestored)
-        .onAnyMessage(
-            later -> {
-              untilRestored.stash(later);
-              return Behaviors.same();
-            })
+        .onAnyMessage(this::keepForLater)
         .build();
   }
 
@@ -304,7 +326,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     appliedTerm = snapshot.term();
     appliedTime = snapshot.timeMillis();
     reportApplied(nextDeadline());
-    return untilRestored.unstashAll(this);
+    return later.unstashAll(this);
   }
 
   private void notRestored(SnapshotMeta snapshot, Throwable failure) {

@@ -90,11 +90,22 @@ final class StorageIdentity {
    * @param agreeing those that have granted a pre-vote, and so have no log either
    */
   boolean mayFound(Set<String> agreeing) {
+    if (agreeing.containsAll(me.configuration().allVoters())) {
+      return true;
+    }
     if (foundingSince.isEmpty()) {
       foundingSince = OptionalLong.of(me.now());
     }
     Duration waited = Duration.ofNanos(me.now() - foundingSince.getAsLong());
-    return agreeing.containsAll(me.configuration().allVoters())
-        || waited.compareTo(me.settings().membership().foundingWait()) >= 0;
+    if (waited.compareTo(me.settings().membership().foundingWait()) < 0) {
+      return false;
+    }
+    me.context()
+        .getLog()
+        .warn(
+            "{} have no log and found group {} as a new one, without an answer of its other members",
+            agreeing,
+            me.setup().group());
+    return true;
   }
 }

@@ -67,6 +67,7 @@ class DamagedSnapshotOnDiskTest {
                 """
                 pekko.remote.artery.advanced.maximum-frame-size = 2 MiB
                 pekko.remote.artery.advanced.compression.actor-refs.max = off
+                troupe.raft.membership.founding-wait = forever
                 troupe.raft.client.request-timeout = 10 s
                 troupe.raft.snapshot.log-bytes = 10 KiB
                 troupe.raft.snapshot.keep-bytes = 1 KiB

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,7 @@ class QuickMachineTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");
   private static final String MEMBERS_THREAD = "troupe-raft";
+  private static final String LONG = "long=x";
   private static final long LIMIT_SECONDS = 40;
 
   @TempDir Path dir;
@@ -74,6 +77,30 @@ class QuickMachineTest {
     assertThat(applyThreads).allMatch(QuickMachineTest::isOfMembers);
     assertThat(queryThreads).isNotEmpty().allMatch(QuickMachineTest::isOfMembers);
     assertThat(restoreThreads).isNotEmpty().noneMatch(QuickMachineTest::isOfMembers);
+  }
+
+  /** The member answers, on the same thread, while a batch of long commands is applied in part. */
+  @Test
+  void longCommandsInARowLeaveTheThreadToTheMembersInBetween() throws Exception {
+    prepare();
+    cluster.start("n1");
+    Map<String, String> alone = Map.of("n1", cluster.node("n1").address().toString());
+    GroupClient client =
+        Raft.get(cluster.node("n1").system())
+            .start(new GroupSpec("long", "n1", alone, Watched::new).withQuickMachine());
+    clients.put("n1long", client);
+    call("n1", "long", Call.Kind.WRITE, "k=1");
+    List<FutureCall> calls =
+        Stream.generate(() -> new FutureCall(Call.Kind.WRITE, LONG)).limit(30).toList();
+    client.submit(calls);
+    Set<Long> seen = new TreeSet<>();
+    while (!calls.get(29).outcome.isDone()) {
+      seen.add(status("n1", "long").applied());
+    }
+    assertThat(seen).hasSizeGreaterThan(4);
+    for (int i = 0; i < calls.size(); i++) {
+      assertThat(calls.get(i).outcome.get()).isEqualTo("x".repeat(i + 1));
+    }
   }
 
   private static boolean isOfMembers(String thread) {
@@ -148,6 +175,10 @@ class QuickMachineTest {
 
     @Override
     public byte[] apply(long index, long timeMillis, byte[] command) {
+      long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(55);
+      while (Arrays.equals(command, AppendMachine.bytes(LONG)) && System.nanoTime() - end < 0) {
+        Thread.onSpinWait();
+      }
       applyThreads.add(Thread.currentThread().getName());
       return machine.apply(index, timeMillis, command);
     }

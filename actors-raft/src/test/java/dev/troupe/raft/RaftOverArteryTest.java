@@ -47,6 +47,7 @@ class RaftOverArteryTest {
                 pekko.loglevel = INFO
                 pekko.remote.artery.advanced.maximum-frame-size = 2 MiB
                 pekko.remote.artery.advanced.compression.actor-refs.max = off
+                troupe.raft.membership.founding-wait = 10 s
                 pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval = 300 ms
                 troupe.raft.heartbeat-coalescing.from-groups = 16
                 troupe.raft.client.request-timeout = 30 s

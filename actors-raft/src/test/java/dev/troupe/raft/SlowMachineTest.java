@@ -49,6 +49,7 @@ class SlowMachineTest {
                 """
                 pekko.remote.artery.advanced.maximum-frame-size = 2 MiB
                 pekko.remote.artery.advanced.compression.actor-refs.max = off
+                troupe.raft.membership.founding-wait = forever
                 troupe.raft {
                   max-uncommitted-bytes = %d
                   max-inflight-bytes = %d

@@ -284,6 +284,7 @@ final class Trio implements AutoCloseable {
         .allMatch(
             group ->
                 group.path("leader").asText().equals(name)
+                    && !group.path("role").asText().equals("learner")
                     && group.path("applied").asLong(-1) >= commit);
   }
 

@@ -90,6 +90,7 @@ class ChangeMembersTest {
             """
             pekko.remote.artery.advanced.maximum-frame-size = 2 MiB
             pekko.remote.artery.advanced.compression.actor-refs.max = off
+            troupe.raft.membership.founding-wait = forever
             """)
         .configOfNode(
             node ->

@@ -184,6 +184,7 @@ class RealFaultsTest {
   private RealGroup three(String... settings) {
     String all =
         String.join("\n", GROUP_LIMIT, LONG_OFFICE, OWN_THREADS, String.join("\n", settings));
+    all += "\ntroupe.raft.membership.founding-wait = forever";
     return new RealGroup(folder, all, "n1", "n2", "n3").start("n1").start("n2").start("n3");
   }
 }
