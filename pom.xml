@@ -75,6 +75,7 @@
     <archunit.version>1.5.0</archunit.version>       <!-- the floors between modules -->
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
     <lettuce.version>7.7.0.RELEASE</lettuce.version> <!-- a real Redis client -->
+    <shedlock.version>6.10.0</shedlock.version>      <!-- a lock over it, in scripts/client-trial -->
 
     <!-- build -->
     <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
