@@ -31,6 +31,9 @@ final class Scripts {
       store.scripts().clear();
       return Resp.OK;
     }
+    if (share == null) {
+      share = new ScriptShare(store, 31 * index + time);
+    }
     try {
       if (ask.op() == KvOp.EVAL) {
         return eval(store, ask, time, room);
@@ -55,9 +58,6 @@ final class Scripts {
     if (source == null) {
       return KvErrors.NO_SCRIPT;
     }
-    if (share == null) {
-      share = new ScriptShare(store, 31 * index + time);
-    }
     share.compile(source);
     ScriptEngine.Checked script = check(source);
     if (!ask.has(KvCommand.BY_DIGEST)) {
@@ -81,7 +81,7 @@ final class Scripts {
   }
 
   private ScriptEngine.Checked check(byte[] source) throws CommandException {
-    ScriptEngine.Checked script = engine.check(source);
+    ScriptEngine.Checked script = engine.check(source, share.interpreter);
     if (script.error() != null) {
       throw new CommandException(script.error());
     }

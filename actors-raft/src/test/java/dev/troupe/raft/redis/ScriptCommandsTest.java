@@ -62,6 +62,15 @@ class ScriptCommandsTest {
   }
 
   @Test
+  void aTransactionCannotCompileWithoutLimit() {
+    String costly = "return a" + " or a".repeat(2000);
+    client.ask("MULTI");
+    ask("SCRIPT", "LOAD", costly);
+    ask("SCRIPT", "LOAD", costly + " ");
+    assertThat(client.ask("EXEC")).containsOnlyOnce("exceeded the limit");
+  }
+
+  @Test
   void aFullStoreStillGivesLocksBack() {
     try (Redis small = Redis.start("troupe.kv.max-bytes = 1");
         RawClient full = small.connect()) {
