@@ -152,7 +152,9 @@ final class ScriptWorld implements AutoCloseable {
     return new RaftNetwork() {
       @Override
       public void toMember(String node, Object message) {
-        link(self, node).add(message);
+        if (!(message instanceof RaftMessage.TimeRequest)) { // scripts are about the log alone
+          link(self, node).add(message);
+        }
       }
 
       @Override

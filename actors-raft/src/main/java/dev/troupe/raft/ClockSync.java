@@ -23,15 +23,13 @@ final class ClockSync {
   private static final int MOST_DOUBLINGS = 9;
 
   private final Member me;
-  private final String leader;
   private long due;
   private long number;
   private long askedAt;
   private int unanswered;
 
-  ClockSync(Member me, String leader) {
+  ClockSync(Member me) {
     this.me = me;
-    this.leader = leader;
     this.due = me.now();
   }
 
@@ -42,11 +40,37 @@ final class ClockSync {
     if (me.stamp() - me.log().lastTime() <= TOLERANCE_MILLIS && fresh) {
       agreed();
     } else if (me.now() - due >= 0) {
-      number = me.setup().random().nextLong(); // no reply to an earlier life has it
-      askedAt = me.now();
-      long wait = me.settings().heartbeatInterval().toNanos();
-      due = askedAt + (wait << Math.min(++unanswered, MOST_DOUBLINGS));
-      me.send(leader, new TimeRequest(me.self(), me.state().term(), number));
+      me.send(heard.from(), request());
+    }
+  }
+
+  /** Another member leads, whose clock may be another. */
+  void onNewLeader() {
+    unanswered = 0;
+    due = me.now();
+  }
+
+  /**
+   * A member that stands before it has heard a leader asks its voters. Their answer takes one round
+   * trip and the election two, so the election does not wait for it.
+   */
+  void beforeElection() {
+    if (!me.logClock().isOfTheGroup() && me.log().lastIndex() > 0) {
+      me.sendToVoters(request());
+    }
+  }
+
+  private TimeRequest request() {
+    number = me.setup().random().nextLong(); // no reply to an earlier life has it
+    askedAt = me.now();
+    long wait = me.settings().heartbeatInterval().toNanos();
+    due = askedAt + (wait << Math.min(++unanswered, MOST_DOUBLINGS));
+    return new TimeRequest(me.self(), me.state().term(), number);
+  }
+
+  void onRequest(TimeRequest ask) {
+    if (me.logClock().isOfTheGroup()) {
+      me.send(ask.from(), new TimeReply(me.self(), me.state().term(), ask.number(), me.stamp()));
     }
   }
 
@@ -60,7 +84,9 @@ final class ClockSync {
     }
   }
 
-  private void agreed() {
+  /** This clock is the group's; replies that are still under way change nothing. */
+  void agreed() {
+    me.logClock().confirm();
     unanswered = 0;
     due = me.now() + (me.isOneOfMany() ? INTERVAL_AMONG_MANY : INTERVAL).toNanos();
   }

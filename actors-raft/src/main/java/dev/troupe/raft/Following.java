@@ -21,16 +21,15 @@ abstract sealed class Following extends Role permits Follower, Learner {
 
   private final Optional<String> leader;
   private final Optional<FollowerReads> reads;
-  private final Optional<ClockSync> clockSync;
   private Optional<Withheld> withheld = Optional.empty();
 
   Following(Member me, Optional<String> leader) {
     super(me);
     this.leader = leader;
     this.reads = leader.map(of -> new FollowerReads(me, of));
-    this.clockSync = leader.map(of -> new ClockSync(me, of));
     if (leader.isPresent()) {
       me.electionTimeouts().reset(); // before a follower draws its first one
+      me.clockSync().onNewLeader();
     }
     me.timers().cancel(RaftNode.Timeout.ELECTION);
     me.timers().cancel(RaftNode.Timeout.DEADLINE);
@@ -101,11 +100,6 @@ abstract sealed class Following extends Role permits Follower, Learner {
 
   // ---- the leader's messages
 
-  @Override
-  protected final void onTimeReply(RaftMessage.TimeReply reply) {
-    clockSync.ifPresent(sync -> sync.onReply(reply));
-  }
-
   /** Figure 2, AppendEntries RPC, receiver's rules 2 to 5. */
   final Behavior<Command> append(AppendEntries message) {
     me.hearLeader();
@@ -113,7 +107,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
     ReplicationRules.Verdict verdict = ReplicationRules.onAppendEntries(me.state(), message);
     if (verdict instanceof ReplicationRules.Accepted accepted) {
       accept(message, accepted);
-      clockSync.ifPresent(sync -> sync.step(message));
+      me.clockSync().step(message);
     } else if (verdict instanceof ReplicationRules.Rejected rejected) {
       me.send(
           message.from(),

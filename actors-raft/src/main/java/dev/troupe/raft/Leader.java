@@ -59,6 +59,7 @@ final class Leader extends Role {
     me.timers().cancel(Timeout.ELECTION);
     me.electionTimeouts().reset();
     heartbeat.start();
+    me.clockSync().agreed();
     me.announce(name(), leader());
     SessionLimits limits = SessionLimits.of(me.settings().sessions());
     append(Entries.of(List.of(Entry.noOp(term, me.stamp(), limits)))); // §8
@@ -421,11 +422,6 @@ final class Leader extends Role {
       batch.add(Entry.tick(me.state().term(), stamp())); // once applied, the next deadline is known
       scheduleFlush();
     }
-  }
-
-  @Override
-  protected void onTimeRequest(RaftMessage.TimeRequest ask) {
-    me.send(ask.from(), new RaftMessage.TimeReply(me.self(), term, ask.number(), stamp()));
   }
 
   @Override

@@ -19,6 +19,7 @@ final class LogClock {
   private long millis;
   private long nanos;
   private long readAt;
+  private boolean ofTheGroup;
 
   LogClock(RaftClock clock) {
     this.clock = clock;
@@ -45,6 +46,16 @@ final class LogClock {
   /** The leader's log time is known to lie between these two now. */
   void setBetween(long least, long most) {
     millis = Math.min(now(least), most);
+  }
+
+  /** False while it rests on this machine's wall clock at the start alone. */
+  boolean isOfTheGroup() {
+    return ofTheGroup;
+  }
+
+  /** Its member leads, or it was seen to agree with a clock that is the group's. */
+  void confirm() {
+    ofTheGroup = true;
   }
 
   private void add(long more) {

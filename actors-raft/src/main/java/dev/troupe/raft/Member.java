@@ -40,6 +40,7 @@ final class Member {
   private final Compaction compaction;
   private final StorageIdentity identity = new StorageIdentity(this);
   private final LogClock logClock;
+  private final ClockSync clockSync;
   private Configuration configuration;
   private boolean voter; // by that configuration
 
@@ -65,6 +66,7 @@ final class Member {
       LogClock logClock) {
     this.setup = setup;
     this.logClock = logClock;
+    this.clockSync = new ClockSync(this);
     this.context = context;
     this.timers = timers;
     this.life = life;
@@ -196,6 +198,10 @@ final class Member {
   /** Log time for a new entry: our clock, but never behind what is stamped already. */
   long stamp() {
     return logClock.now(state.log().lastTime());
+  }
+
+  ClockSync clockSync() {
+    return clockSync;
   }
 
   LogClock logClock() {

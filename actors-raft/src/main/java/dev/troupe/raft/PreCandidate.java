@@ -25,6 +25,7 @@ final class PreCandidate extends Role {
     super(me);
     startTimer();
     me.announce(name(), Optional.empty());
+    me.clockSync().beforeElection();
     long term = me.state().term() + 1;
     me.sendToVoters(ElectionRules.request(me.self(), me.state(), term, true, false));
     me.context().getSelf().tell(new VoteReply(me.self(), term, true, true)); // may be alone

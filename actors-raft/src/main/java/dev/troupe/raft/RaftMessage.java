@@ -33,10 +33,10 @@ sealed interface RaftMessage extends RaftNode.Command, KryoMessage {
     }
   }
 
-  /** A follower asks for the leader's log time ({@link ClockSync}). */
+  /** A member asks for the group's log time ({@link ClockSync}). */
   record TimeRequest(String from, long term, long number) implements RaftMessage {}
 
-  /** The leader's log time when it got the request of this number. */
+  /** The sender's log time when it got the request of this number. */
   record TimeReply(String from, long term, long number, long timeMillis) implements RaftMessage {}
 
   /**

@@ -119,9 +119,9 @@ abstract class Role extends AbstractBehavior<Command> {
     } else if (message instanceof RaftMessage.TimeoutNow m) {
       return onTimeoutNow(m);
     } else if (message instanceof RaftMessage.TimeRequest m) {
-      return inTerm(m, () -> onTimeRequest(m));
+      me.clockSync().onRequest(m);
     } else if (message instanceof RaftMessage.TimeReply m) {
-      return inTerm(m, () -> onTimeReply(m));
+      me.clockSync().onReply(m);
     }
     return this;
   }
@@ -251,10 +251,6 @@ abstract class Role extends AbstractBehavior<Command> {
   protected void onRejected(RaftMessage.AppendRejected reply, long storage) {}
 
   protected void onSnapshotReply(SnapshotReply reply, long storage) {}
-
-  protected void onTimeRequest(RaftMessage.TimeRequest ask) {}
-
-  protected void onTimeReply(RaftMessage.TimeReply reply) {}
 
   protected void onReadIndex(RaftMessage.ReadIndex ask) {}
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -76,6 +77,7 @@ public final class Backup {
   private Optional<Header> copy(String id, OutputStream out) throws IOException {
     Optional<Page> page = page(id, 0);
     Header header = page.orElseThrow().of();
+    warnOfSkew(header);
     BackupFile.Writer writer = new BackupFile.Writer(out, header);
     long keys = 0;
     while (page.isPresent() && page.get().of().equals(header)) {
@@ -89,6 +91,15 @@ public final class Backup {
       page = page(id, page.get().next());
     }
     return Optional.empty();
+  }
+
+  private void warnOfSkew(Header header) {
+    Duration skew = Duration.ofMillis(System.currentTimeMillis() - header.timeMillis());
+    if (skew.abs().toMinutes() > 0) {
+      screen.line(
+          "the store's time is off this machine's clock: restored keys will expire %d s %s"
+              .formatted(skew.abs().toSeconds(), skew.isNegative() ? "late" : "early"));
+    }
   }
 
   static void show(Screen screen, long keys, Header of) {
