@@ -42,6 +42,15 @@ class FoundSeedsTest {
     GfsSimulationTest.run(seed);
   }
 
+  /**
+   * The answer to a copy that the master had given up was lost, and the replica stayed for ever.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {59, 70175})
+  void aReplicaThatTheMasterHasMissedIsCollected(long seed) throws Exception {
+    GfsSimulationTest.run(seed);
+  }
+
   /** More replicas than a chunk should have stayed for ever. */
   @ParameterizedTest
   @ValueSource(longs = 20)

@@ -34,6 +34,7 @@ final class ChunkServerDuties {
   private final ReplicaWrites writes;
   private final ReplicaCopies copies;
   private final ReplicaOrders orders;
+  private final Sweep sample = new Sweep(INSPECTED);
   private long inspected = Long.MIN_VALUE;
 
   ChunkServerDuties(ChunkServerWorld world) {
@@ -130,7 +131,8 @@ final class ChunkServerDuties {
             used,
             List.copyOf(leases),
             List.copyOf(damaged),
-            world.draining));
+            world.draining,
+            sample.next(world.replicas).stream().map(replica -> replica.handle).toList()));
   }
 
   /** The master has answered a heartbeat. */

@@ -247,6 +247,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param leases chunks whose lease it holds and still needs, by handle
    * @param damaged replicas that fail their checksums, by handle
    * @param draining whether it is about to go, and wants no new chunks
+   * @param held a few of its replicas, others each time, by handle (§4.4)
    */
   record Heartbeat(
       Address server,
@@ -256,7 +257,8 @@ public sealed interface GfsMessage extends KryoMessage {
       long usedBytes,
       List<Long> leases,
       List<Long> damaged,
-      boolean draining)
+      boolean draining,
+      List<Long> held)
       implements ToMaster {}
 
   /**

@@ -29,7 +29,7 @@ final class MasterCopies {
   private final MasterLeases leases;
   private final MasterChunks chunks;
   private final RandomGenerator random;
-  private final MasterSweep sweep = new MasterSweep(SWEEP);
+  private final Sweep sweep = new Sweep(SWEEP);
   private final TreeSet<Need> needs = new TreeSet<>();
   private final TreeMap<Long, Long> triedNanos = new TreeMap<>();
   private int counted;

@@ -16,8 +16,8 @@ final class MasterGarbage {
   private final GfsSettings settings;
   private final MasterServers servers;
   private final MasterChunks chunks;
-  private final MasterSweep files = new MasterSweep(SWEEP);
-  private final TreeMap<String, MasterSweep> replicas = new TreeMap<>();
+  private final Sweep files = new Sweep(SWEEP);
+  private final TreeMap<String, Sweep> replicas = new TreeMap<>();
 
   /** When somebody last worked on a draft, as far as this life of the master knows. */
   private final TreeMap<Long, Long> drafts = new TreeMap<>();
@@ -37,7 +37,7 @@ final class MasterGarbage {
     collectFiles(turn);
     replicas.keySet().removeIf(node -> servers.get(node) == null);
     for (MasterServer server : servers.all()) {
-      MasterSweep sweep = replicas.computeIfAbsent(server.node(), node -> new MasterSweep(SWEEP));
+      Sweep sweep = replicas.computeIfAbsent(server.node(), node -> new Sweep(SWEEP));
       for (ReplicaReport replica : sweep.next(server.replicas)) {
         if (isGarbage(turn.state(), server, replica.handle())) {
           server.discard(replica.handle());

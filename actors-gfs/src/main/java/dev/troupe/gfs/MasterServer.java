@@ -76,6 +76,13 @@ final class MasterServer {
     damaged = Set.copyOf(beat.damaged());
     // Of one whose version is lost nobody has told at the registration.
     damaged.forEach(handle -> replicas.putIfAbsent(handle, new ReplicaReport(handle, 0, 0)));
+    // An answer that was lost leaves a replica unknown here. It counts as stale until the order to
+    // delete it brings its version.
+    for (long handle : beat.held()) {
+      if (!garbage.containsKey(handle)) {
+        replicas.putIfAbsent(handle, new ReplicaReport(handle, 0, 0));
+      }
+    }
     placed = 0;
   }
 

@@ -122,7 +122,8 @@ final class ScriptedChunkServer {
               0,
               List.copyOf(leases),
               List.copyOf(damaged),
-              false));
+              false,
+              List.of()));
     } else {
       network.send(master, new Register(self, life, rack, 0, true, List.copyOf(replicas.values())));
     }

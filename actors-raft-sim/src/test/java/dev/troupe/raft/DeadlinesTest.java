@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -83,6 +84,12 @@ class DeadlinesTest {
           .as("locks seen both held and gone")
           .anyMatch(lock -> !reads(lock, '$').isEmpty() && !reads(lock, '_').isEmpty());
     }
+  }
+
+  /** A restarted member with a wrong wall clock won the election before it had heard a leader. */
+  @Test
+  void aRestartedCandidateTakesTheTimeOfItsVoters_seed_29() {
+    aKeyIsThereUntilItsDeadlineAndNeverAfterIt(29);
   }
 
   /** Reads close to the deadline, with no write that would move log time. */

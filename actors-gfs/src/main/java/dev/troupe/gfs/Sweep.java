@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 
 /** Goes through a large table a part at a time, again and again. */
-final class MasterSweep {
+final class Sweep {
 
   private final int most;
   private Long last;
@@ -13,7 +13,7 @@ final class MasterSweep {
   /**
    * @param most entries at a time
    */
-  MasterSweep(int most) {
+  Sweep(int most) {
     this.most = most;
   }
 
