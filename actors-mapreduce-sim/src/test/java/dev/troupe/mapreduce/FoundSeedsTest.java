@@ -35,4 +35,10 @@ class FoundSeedsTest {
   void aCoordinatorWhoseWriteHasFailedStillTellsTheEnd() throws Exception {
     MapReduceSimulationTest.run(213);
   }
+
+  /** A restarted client counted its requests anew, and took a late answer about another job. */
+  @Test
+  void aClientTakesNoAnswerToItsEarlierLife() throws Exception {
+    MapReduceSimulationTest.run(70220);
+  }
 }

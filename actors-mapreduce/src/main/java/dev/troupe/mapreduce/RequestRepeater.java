@@ -79,6 +79,8 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     this.network = network;
     this.registry = registry;
     this.name = name;
+    // A late answer to an earlier client of this name must fit no request of this one.
+    this.lastId = clock.wallMillis() << 20;
     this.self =
         network.register(name, ToClient.class, context.messageAdapter(ToClient.class, Answer::new));
   }
