@@ -15,10 +15,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that misbehave at a real node, the leader, while another client of it goes on. */
+@Tag("soak")
 class BadClientsTest {
   private static final int IDLE = 10_000;
   private static final int GREEDY = 40;

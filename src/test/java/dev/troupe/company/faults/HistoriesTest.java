@@ -8,6 +8,7 @@ import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.judge.Register;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * WATCH, MULTI and a numbered EXEC never grows or shrinks, and at the end each account holds what
  * its transfers add up to.
  */
+@Tag("soak")
 class HistoriesTest {
 
   /** So small that versions of keys come back from snapshots, too. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link KillSoak} in twelve seconds, with bounds for a busy machine. */
+@Tag("soak")
 class KillTest {
   private static final Duration BETWEEN = Duration.ofMillis(5);
 

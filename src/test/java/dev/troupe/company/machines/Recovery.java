@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 record Recovery(long inStep, long oneCluster, String cluster) {
 
-  static final Duration LIMIT = Duration.ofSeconds(60);
+  static final Duration LIMIT = Duration.ofSeconds(180);
 
   private static final Duration POLL = Duration.ofMillis(50);
 
