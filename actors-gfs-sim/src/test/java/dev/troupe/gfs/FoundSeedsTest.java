@@ -51,6 +51,15 @@ class FoundSeedsTest {
     GfsSimulationTest.run(seed);
   }
 
+  /**
+   * Late registrations made the master forget two good replicas, and it went on with a torn one.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = 70302)
+  void aLateRegistrationHidesNoReplica(long seed) throws Exception {
+    GfsSimulationTest.run(seed);
+  }
+
   /** More replicas than a chunk should have stayed for ever. */
   @ParameterizedTest
   @ValueSource(longs = 20)

@@ -239,9 +239,12 @@ final class MasterDesk {
   // ---- Chunkservers ----
 
   private void register(MasterTurn turn, Register part) {
+    boolean newLife = servers.get(part.server().node(), part.life()) == null;
     MasterServer server = servers.register(part, turn.nanos());
     if (server != null) {
-      leases.endAllOf(server.node());
+      if (newLife) {
+        leases.endAllOf(server.node());
+      }
       turn.send(server.address, new Registered(self, server.life));
     }
   }

@@ -122,9 +122,12 @@ final class MasterServer {
     return told;
   }
 
-  /** A replica is (again) to stay, whatever was said before. */
+  /** A replica is (again) to stay. Versions only grow, so a report of a lower one is late. */
   void keep(ReplicaReport replica) {
     garbage.remove(replica.handle());
-    replicas.put(replica.handle(), replica);
+    replicas.merge(
+        replica.handle(),
+        replica,
+        (known, told) -> told.version() < known.version() ? known : told);
   }
 }

@@ -69,9 +69,13 @@ final class MasterServers {
       return null;
     }
     joining.remove(node);
-    MasterServer server = new MasterServer(part.server(), part.life(), part.rack(), nanos);
+    // A registration may come again and late: it adds to what this life has told since.
+    MasterServer server = get(node, part.life());
+    if (server == null) {
+      server = new MasterServer(part.server(), part.life(), part.rack(), nanos);
+      servers.put(node, server);
+    }
     known.replicas.forEach(server::keep);
-    servers.put(node, server);
     return server;
   }
 
