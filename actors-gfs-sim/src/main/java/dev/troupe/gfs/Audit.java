@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -126,8 +127,12 @@ final class Audit {
             (offset, bytes) -> {
               if (!replica.holds(offset, bytes)) {
                 wrong.add(
-                    "%s lacks acknowledged bytes of %d at %,d"
-                        .formatted(server.node(), place.handle(), offset));
+                    String.format(
+                        Locale.ROOT,
+                        "%s lacks acknowledged bytes of %d at %,d",
+                        server.node(),
+                        place.handle(),
+                        offset));
               }
             });
   }
@@ -219,7 +224,9 @@ final class Audit {
     Map<String, String> sizes = new TreeMap<>();
     state.forEach(
         (path, bytes) ->
-            sizes.put(path, bytes == null ? "nothing" : "%,d bytes".formatted(bytes.length)));
+            sizes.put(
+                path,
+                bytes == null ? "nothing" : String.format(Locale.ROOT, "%,d bytes", bytes.length)));
     return sizes.toString();
   }
 

@@ -4,6 +4,7 @@ import dev.troupe.testkit.sim.Sim;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,7 +73,9 @@ final class Claims {
           "%s has %s, %s"
               .formatted(
                   path,
-                  content == null ? "nothing" : "%,d bytes".formatted(content.length),
+                  content == null
+                      ? "nothing"
+                      : String.format(Locale.ROOT, "%,d bytes", content.length),
                   claim.winner == null ? "which nobody has put there" : "not what was put there"));
     }
   }

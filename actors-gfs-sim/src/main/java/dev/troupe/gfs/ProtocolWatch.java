@@ -21,6 +21,7 @@ import dev.troupe.testkit.sim.SimNode;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -93,15 +94,16 @@ final class ProtocolWatch {
           && !replica.holds(offset, bytes)) {
         sim.found(
             Rule.ON_ALL_REPLICAS,
-            "%s acknowledges %,d bytes at %,d of %s, but %s has %,d bytes in version %d"
-                .formatted(
-                    primary,
-                    bytes.length,
-                    offset,
-                    version,
-                    node.name(),
-                    replica.bytes().length,
-                    replica.version()));
+            String.format(
+                Locale.ROOT,
+                "%s acknowledges %,d bytes at %,d of %s, but %s has %,d bytes in version %d",
+                primary,
+                bytes.length,
+                offset,
+                version,
+                node.name(),
+                replica.bytes().length,
+                replica.version()));
       }
     }
     stays(version, offset, bytes);
@@ -124,7 +126,12 @@ final class ProtocolWatch {
               (int) (end - other.getKey()))) {
         sim.found(
             Rule.UNCHANGED,
-            "%s has acknowledged other bytes from %,d to %,d".formatted(version, begin, end));
+            String.format(
+                Locale.ROOT,
+                "%s has acknowledged other bytes from %,d to %,d",
+                version,
+                begin,
+                end));
       }
     }
     regions.putIfAbsent(offset, bytes);

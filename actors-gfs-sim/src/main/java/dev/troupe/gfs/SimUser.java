@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -198,7 +199,9 @@ final class SimUser {
     int replicas = random.nextInt(4) == 0 ? 2 : 0;
     WriteOptions options = new WriteOptions(overwrite, replicas, chunk);
     Refusal expected = file.content != null && !overwrite ? Refusal.ALREADY_EXISTS : null;
-    String what = "puts %,d bytes to %s with %s".formatted(content.length, file.path, options);
+    String what =
+        String.format(
+            Locale.ROOT, "puts %,d bytes to %s with %s", content.length, file.path, options);
     file.changing = true;
     call(
         what,
@@ -252,8 +255,13 @@ final class SimUser {
           if (bytes != null && !Arrays.equals(bytes.toArray(), file.content)) {
             world.sim.found(
                 Rule.READ_AS_WRITTEN,
-                "%s %s and has %,d bytes, other ones than the %,d that were put there"
-                    .formatted(node.name(), what, bytes.size(), file.content.length));
+                String.format(
+                    Locale.ROOT,
+                    "%s %s and has %,d bytes, other ones than the %,d that were put there",
+                    node.name(),
+                    what,
+                    bytes.size(),
+                    file.content.length));
           }
         },
         () -> file.readers--);
@@ -340,7 +348,7 @@ final class SimUser {
 
   private void claim(String path, byte[] content) {
     call(
-        "puts %,d bytes to %s if it is the first".formatted(content.length, path),
+        String.format(Locale.ROOT, "puts %,d bytes to %s if it is the first", content.length, path),
         user ->
             Source.from(pieces(content))
                 .toMat(user.gfs().write(path, WriteOptions.create()), Keep.right())
@@ -354,7 +362,7 @@ final class SimUser {
   private void append(String path, int length) {
     String record = records.next(path, length);
     call(
-        "appends %d bytes to %s".formatted(length, path),
+        "appends %s bytes to %s".formatted(length, path),
         user -> user.gfs().append(path, ByteString.fromString(record)),
         (done, why) -> {
           mustBe(null, why, "appends to " + path);

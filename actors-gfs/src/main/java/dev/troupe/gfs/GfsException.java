@@ -1,5 +1,7 @@
 package dev.troupe.gfs;
 
+import java.util.Locale;
+
 /** What was asked of the file system was not done; the message says what, and why. */
 public final class GfsException extends RuntimeException {
 
@@ -27,7 +29,12 @@ public final class GfsException extends RuntimeException {
     String path = given.replaceAll("\\p{Cntrl}", "?");
     if (path.length() > MOST_SHOWN) {
       String begin = path.substring(0, MOST_SHOWN / 2);
-      return "%s... (%,d characters): %s".formatted(begin, path.length(), text.replace(path, "it"));
+      return String.format(
+          Locale.ROOT,
+          "%s... (%,d characters): %s",
+          begin,
+          path.length(),
+          text.replace(path, "it"));
     }
     return text.contains(path) && path.length() > 1 ? text : path + ": " + text;
   }

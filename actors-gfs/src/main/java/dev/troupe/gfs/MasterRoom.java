@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Refused;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Keeps the metadata within the master's heap: all of them are there (§2.6.1). */
@@ -43,6 +44,10 @@ final class MasterRoom {
     return new Refused(
         id,
         Refusal.NO_ROOM,
-        "the master has %,d %s, as many as troupe.gfs.master.files allows".formatted(most, what));
+        String.format(
+            Locale.ROOT,
+            "the master has %,d %s, as many as troupe.gfs.master.files allows",
+            most,
+            what));
   }
 }

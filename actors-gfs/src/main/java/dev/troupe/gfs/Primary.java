@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -145,12 +146,17 @@ final class Primary {
       case FULL -> refuse(write, Refusal.CHUNK_FULL, "the chunk is full");
       case COMPARE -> compare(write, piece);
       case LATER -> refuse(write, Refusal.BUSY, "the bytes before it are not written yet");
-      case ELSEWHERE -> refuse(write, Refusal.STALE, "the chunk ends at %,d".formatted(tail));
+      case ELSEWHERE ->
+          refuse(write, Refusal.STALE, String.format(Locale.ROOT, "the chunk ends at %,d", tail));
       case BAD ->
           refuse(
               write,
               Refusal.BAD_REQUEST,
-              "%,d bytes do not go into a chunk of %,d there".formatted(piece.count(), chunkSize));
+              String.format(
+                  Locale.ROOT,
+                  "%,d bytes do not go into a chunk of %,d there",
+                  piece.count(),
+                  chunkSize));
     }
   }
 

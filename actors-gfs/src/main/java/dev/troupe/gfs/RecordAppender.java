@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -84,7 +85,8 @@ final class RecordAppender {
     return new GfsException(
         Refusal.BAD_REQUEST,
         path,
-        "a record of %,d bytes; at most %,d are possible".formatted(record.size(), most));
+        String.format(
+            Locale.ROOT, "a record of %,d bytes; at most %,d are possible", record.size(), most));
   }
 
   private void next() {

@@ -47,7 +47,7 @@ final class Committer implements Runnable {
   private void openFirst() throws IOException {
     try {
       openEngine();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | JournalFullException | JournalUnavailableException e) {
       if (!(asFailure(e) instanceof JournalFullException) || !releaseReserve()) {
         throw e;
       }
@@ -60,7 +60,7 @@ final class Committer implements Runnable {
     if (opened != null && !opened.isClosed()) {
       throw new JournalUnavailableException("the files are still being closed");
     }
-    opened = Engine.open(settings, disk, this::failedBeside);
+    opened = Engine.open(settings, disk, opened == null, this::failedBeside);
     heads = new KnownHeads(opened.events()::highest);
     pauseMillis = 0;
     failure = null;
@@ -73,7 +73,7 @@ final class Committer implements Runnable {
     try {
       reserve.restoreIfRoom(settings.minFreeBytes());
     } catch (IOException e) {
-      JournalLog.reserveFailed(settings.dir(), e); // it is only missed when the disk is full
+      JournalLog.reserveFailed(settings.dir(), e);
     }
   }
 
@@ -161,39 +161,44 @@ final class Committer implements Runnable {
       refuse(group, failure);
       return;
     }
-    List<Request> admitted = new ArrayList<>(group.size());
     try {
-      for (Request request : group) {
-        if (admit(request)) {
-          admitted.add(request);
-        }
-      }
-      commit(admitted);
-    } catch (IOException | RuntimeException e) {
+      commit(group);
+      heads.trim();
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       fail(e);
       refuse(group, failure);
     }
   }
 
-  /** Whether the request may go into the group; if not, it has been refused. */
-  private boolean admit(Request request) throws IOException {
-    if (!request.writes()) {
-      return true;
-    }
-    if (!room.isFor(request.bytes(), reserve.missing())) {
+  /** The request as it goes into the frame; null if it has been refused. */
+  private Request admit(Request request) throws IOException {
+    Throwable why = request.failureBefore();
+    if (why == null && request.writes() && !hasRoomFor(request)) {
       becomeFull();
-      refuse(List.of(request), full(null));
+      why = full(null);
+    }
+    if (why == null) {
+      try {
+        return request.with(heads.admit(request.operations()));
+      } catch (SequenceConflictException | SequenceGapException e) {
+        why = e;
+      }
+    }
+    refuse(List.of(request), why);
+    return null;
+  }
+
+  private boolean hasRoomFor(Request request) throws IOException {
+    if (!room.isFor(request.bytes(), reserve.missing())) {
       return false;
     }
-    if (counters.state == JournalMetrics.State.FULL) {
-      counters.state = JournalMetrics.State.OPEN;
-      restoreReserve();
+    if (reserve.missing() > 0) {
+      restoreReserve(); // Under a quota only the attempt shows whether there is room.
+      if (reserve.missing() > 0) {
+        return false;
+      }
     }
-    SequenceConflictException conflict = heads.admit(request);
-    if (conflict != null) {
-      refuse(List.of(request), conflict);
-      return false;
-    }
+    counters.state = JournalMetrics.State.OPEN;
     return true;
   }
 
@@ -205,15 +210,20 @@ final class Committer implements Runnable {
     }
   }
 
-  private JournalFullException full(Exception cause) {
+  private JournalFullException full(Throwable cause) {
     return new JournalFullException(
         "the disk of " + settings.dir() + " has no room for writes; deletes are taken", cause);
   }
 
-  private void commit(List<Request> group) throws IOException {
+  private void commit(List<Request> asked) throws IOException {
+    List<Request> group = new ArrayList<>(asked.size());
     List<Operation> operations = new ArrayList<>();
-    for (Request request : group) {
-      operations.addAll(request.operations());
+    for (Request request : asked) {
+      Request admitted = admit(request);
+      if (admitted != null) {
+        group.add(admitted);
+        operations.addAll(admitted.operations());
+      }
     }
     try {
       if (!operations.isEmpty()) {
@@ -255,7 +265,7 @@ final class Committer implements Runnable {
     }
   }
 
-  private void refuse(List<Request> group, Exception why) {
+  private void refuse(List<Request> group, Throwable why) {
     for (Request request : group) {
       if (!request.done().isDone()) {
         counters.refused.incrementAndGet();
@@ -278,7 +288,7 @@ final class Committer implements Runnable {
     }
   }
 
-  private void fail(Exception cause) {
+  private void fail(Throwable cause) {
     Engine failed = engine;
     engine = null;
     failure = asFailure(cause);
@@ -296,13 +306,12 @@ final class Committer implements Runnable {
     failed.close(false);
   }
 
-  private JournalException asFailure(Exception cause) {
+  private JournalException asFailure(Throwable cause) {
     if (cause instanceof DamagedJournalException damaged) {
       return damaged;
     }
-    if (cause instanceof JournalFullException
-        || cause.getCause() instanceof JournalFullException
-        || (cause instanceof IOException io && NoRoom.isReportedBy(io))) {
+    long largestFile = Math.max(settings.segmentBytes(), settings.writeBufferBytes());
+    if (NoRoom.explains(cause, disk, settings.dir(), largestFile)) {
       return full(cause);
     }
     return new JournalUnavailableException(
@@ -325,7 +334,7 @@ final class Committer implements Runnable {
     try {
       openEngine();
       counters.reopened.incrementAndGet();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = asFailure(e);
       if (failure instanceof JournalFullException && releaseReserve()) {
         return; // with that room, at once

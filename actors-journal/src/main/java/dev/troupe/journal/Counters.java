@@ -15,7 +15,7 @@ final class Counters {
 
   void acknowledged(Request request) {
     for (Operation operation : request.operations()) {
-      if (operation instanceof Operation.Write write) {
+      if (operation instanceof Operation.Write write && write.storesEvents()) {
         writes.incrementAndGet();
         events.addAndGet(write.events().size());
         bytes.addAndGet(write.encodedBytes());

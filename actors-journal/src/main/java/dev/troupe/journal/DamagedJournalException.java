@@ -12,6 +12,7 @@ public class DamagedJournalException extends JournalException {
 
   private final transient Path file;
   private final long offset;
+  private final String what;
 
   /**
    * Damage in {@code file}.
@@ -26,6 +27,11 @@ public class DamagedJournalException extends JournalException {
     super("damaged: " + file + (offset < 0 ? "" : " at offset " + offset) + ": " + what, cause);
     this.file = file;
     this.offset = offset;
+    this.what = what;
+  }
+
+  DamagedJournalException withAdvice(String advice) {
+    return new DamagedJournalException(file, offset, what + ". " + advice, getCause());
   }
 
   /** The damaged file. */

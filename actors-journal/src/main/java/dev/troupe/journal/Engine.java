@@ -36,11 +36,19 @@ final class Engine {
   /**
    * Opens the files and reads the write-ahead log back.
    *
+   * @param first whether the folder may be a new one
    * @param onFailure told of a failure beside the writer, on a thread of the housekeeper's
    * @throws DamagedJournalException if acknowledged bytes are damaged or missing
    */
-  static Engine open(JournalSettings settings, Disk disk, Consumer<Exception> onFailure)
+  static Engine open(
+      JournalSettings settings, Disk disk, boolean first, Consumer<Exception> onFailure)
       throws IOException {
+    Inspection inspection = new Inspection(settings, disk);
+    boolean create = first && inspection.isEmpty();
+    if (!create) {
+      inspection.run();
+    }
+    NoRoom.tidy(disk, settings.dir());
     Path folder = settings.writeAheadFolder();
     disk.createFolders(folder);
     disk.createFolders(settings.tablesFolder());
@@ -49,13 +57,15 @@ final class Engine {
             settings.tablesFolder(),
             settings.writeBufferBytes(),
             disk.usableBytes(settings.tablesFolder()),
-            Tables.Limits.DEFAULT);
+            Tables.Limits.DEFAULT,
+            create);
     Recent recent = new Recent(tables::highest);
     Housekeeper housekeeper = new Housekeeper(disk, folder, tables, recent, settings, onFailure);
+    WriteAhead log = null;
     try {
       Recovery.Found found = Recovery.run(disk, folder, tables);
       long epoch = ThreadLocalRandom.current().nextLong();
-      WriteAhead log =
+      log =
           new WriteAhead(
               disk,
               folder,
@@ -68,12 +78,16 @@ final class Engine {
         disk.delete(old);
         disk.syncFolder(folder); // one by one: a later file must not go before an earlier one
       }
+      Migration.run(tables, new SnapshotFolder(disk, settings.snapshotsFolder()));
       JournalLog.opened(settings.dir(), found.framesRead(), found.nextFrame());
       Events events = new Events(tables, recent, disk);
       return new Engine(settings.dir(), tables, recent, events, log, housekeeper);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       closeTables(settings.dir(), tables);
       housekeeper.close();
+      if (log != null) {
+        log.close();
+      }
       throw e;
     }
   }

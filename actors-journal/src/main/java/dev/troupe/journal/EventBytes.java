@@ -6,16 +6,16 @@ import java.nio.ByteBuffer;
  * One event as bytes, in two parts: so the larger one goes to the file as the serializer gave it,
  * and is not copied to stand behind the smaller one before.
  */
-record EventBytes(byte[] head, byte[] rest) {
+public record EventBytes(byte[] head, byte[] rest) {
   private static final byte[] NOTHING = {};
 
   /** An event that is in one piece already. */
-  static EventBytes of(byte[] whole) {
+  public static EventBytes of(byte[] whole) {
     return new EventBytes(NOTHING, whole);
   }
 
-  int length() {
-    return head.length + rest.length;
+  long length() {
+    return (long) head.length + rest.length;
   }
 
   void put(ByteBuffer into) {
@@ -23,11 +23,11 @@ record EventBytes(byte[] head, byte[] rest) {
   }
 
   /** In one piece. */
-  byte[] whole() {
+  public byte[] whole() {
     if (head.length == 0) {
       return rest;
     }
-    ByteBuffer whole = ByteBuffer.allocate(length());
+    ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(length()));
     put(whole);
     return whole.array();
   }

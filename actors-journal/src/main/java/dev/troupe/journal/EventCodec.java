@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.serialization.Serialization;
@@ -14,16 +15,20 @@ import scala.Option;
  * One event as bytes: what Pekko says about it, and its payload by the ActorSystem's own
  * serializers. Deserialization needs the serializer's identifier to be configured still.
  */
-final class EventCodec {
-  private static final byte VERSION = 1;
+public final class EventCodec {
+  /** Has no count of skipped numbers, and 0 for its time. */
+  private static final byte VERSION_1 = 1;
+
+  private static final byte VERSION = 2;
 
   private final Serialization serialization;
 
-  EventCodec(ActorSystem system) {
+  /** With the serializers of this system. */
+  public EventCodec(ActorSystem system) {
     this.serialization = SerializationExtension.get(system);
   }
 
-  EventBytes encode(PersistentRepr event) {
+  EventBytes encode(PersistentRepr event, long skipped, long nowMillis) {
     byte[] uuid = utf8(event.writerUuid());
     byte[] manifest = utf8(event.manifest());
     Serialized payload = serialize(event.payload());
@@ -31,8 +36,17 @@ final class EventCodec {
     byte[] about = metadata.isDefined() ? object(metadata.get()) : new byte[0];
     ByteBuffer out =
         ByteBuffer.allocate(
-            1 + 8 + 4 * 4 + uuid.length + manifest.length + about.length + payload.headLength());
-    out.put(VERSION).putLong(event.timestamp());
+            1
+                + 8
+                + 8
+                + 4 * 4
+                + uuid.length
+                + manifest.length
+                + about.length
+                + payload.headLength());
+    out.put(VERSION)
+        .putLong(skipped)
+        .putLong(event.timestamp() == 0 ? nowMillis : event.timestamp());
     put(out, uuid);
     put(out, manifest);
     put(out, about);
@@ -40,10 +54,18 @@ final class EventCodec {
     return new EventBytes(out.array(), payload.bytes());
   }
 
+  /** How many numbers before this event were left out with reason, if its format says so. */
+  static OptionalLong skipped(StoredEvent stored) {
+    ByteBuffer in = ByteBuffer.wrap(stored.bytes());
+    return in.get() == VERSION ? OptionalLong.of(in.getLong()) : OptionalLong.empty();
+  }
+
   PersistentRepr decode(String persistenceId, StoredEvent stored) {
     ByteBuffer in = ByteBuffer.wrap(stored.bytes());
     byte version = in.get();
-    if (version != VERSION) {
+    if (version == VERSION) {
+      in.getLong();
+    } else if (version != VERSION_1) {
       throw new JournalException(
           persistenceId + "/" + stored.sequence() + " has unknown format " + version);
     }
@@ -92,14 +114,14 @@ final class EventCodec {
   }
 
   /** Serializer id, manifest and bytes of an object, in one. */
-  byte[] object(Object object) {
+  public byte[] object(Object object) {
     Serialized serialized = serialize(object);
     ByteBuffer out = serialized.putHead(ByteBuffer.allocate(serialized.length()));
     return out.put(serialized.bytes()).array();
   }
 
   /** The reverse of {@link #object(Object)}. */
-  Object fromBytes(byte[] encoded) {
+  public Object fromBytes(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     int serializer = in.getInt();
     String manifest = string(take(in));

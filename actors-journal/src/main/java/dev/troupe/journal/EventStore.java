@@ -2,7 +2,6 @@ package dev.troupe.journal;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
  * thread.
  */
 final class EventStore implements AutoCloseable {
+  static final String LARGEST_WRITE_SETTING = "troupe.journal.segment-bytes";
   private static final long CLOSE_MILLIS = 60_000;
 
   private final JournalSettings settings;
@@ -25,6 +25,7 @@ final class EventStore implements AutoCloseable {
     this.lock = lock;
     this.queue = new RequestQueue(settings.queueBytes());
     this.committer = new Committer(settings, disk, queue, counters);
+    lock.sign();
     this.writer = new Thread(committer, "troupe-journal-writer");
     writer.setDaemon(true);
     writer.start();
@@ -70,36 +71,34 @@ final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Stores the writes; all of one are stored, or none of it. The future ends after the sync, on the
-   * writer's thread, with null or with a {@link JournalException}.
+   * Stores {@linkplain Operation#atomic atomic writes} in order; after one that fails, none is
+   * stored. The future ends after the sync, on the writer's thread, with null or a {@link
+   * JournalException}.
    */
   CompletableFuture<Void> write(List<Operation.Write> writes) {
-    Request together = Request.of(writes);
-    if (together.bytes() <= largestWrite()) {
-      return enqueue(together);
+    if (Operation.encodedBytes(writes) <= largestWrite()) {
+      return submit(writes);
     }
-    List<CompletableFuture<Void>> each = new ArrayList<>();
-    for (Operation.Write write : writes) {
-      each.add(
-          write.encodedBytes() > largestWrite()
-              ? CompletableFuture.failedFuture(tooLarge(write))
-              : enqueue(Request.of(List.of(write))));
+    CompletableFuture<Void> last = null;
+    for (List<Operation.Write> part : Operation.atomic(writes)) {
+      long bytes = Operation.encodedBytes(part);
+      if (bytes > largestWrite()) {
+        return CompletableFuture.failedFuture(
+            new EventTooLargeException(bytes, largestWrite(), LARGEST_WRITE_SETTING));
+      }
+      last = enqueue(Request.of(part, last));
     }
-    return CompletableFuture.allOf(each.toArray(CompletableFuture[]::new));
+    return last;
   }
 
-  EventTooLargeException tooLarge(Operation.Write write) {
-    return new EventTooLargeException(
-        "an atomic write of "
-            + write.encodedBytes()
-            + " bytes; the most is "
-            + largestWrite()
-            + ", by troupe.journal.segment-bytes");
+  /** Makes the operations durable together; with none, waits for all that was asked for before. */
+  CompletableFuture<Void> submit(List<? extends Operation> operations) {
+    return enqueue(Request.of(operations, null));
   }
 
   /** Deletes the events of an id up to and including {@code to}; its highest number stays. */
   CompletableFuture<Void> deleteTo(String persistenceId, long to) {
-    return enqueue(Request.of(List.of(Operation.Delete.of(persistenceId, to))));
+    return submit(List.of(Operation.Delete.of(persistenceId, to)));
   }
 
   /**
@@ -108,13 +107,27 @@ final class EventStore implements AutoCloseable {
    */
   CompletableFuture<Long> highest(String persistenceId) {
     byte[] id = persistenceId.getBytes(StandardCharsets.UTF_8);
-    return enqueue(Request.of(List.of())).thenApply(done -> committer.events().highest(id));
+    return submit(List.of()).thenApply(done -> committer.events().highest(id));
   }
 
   /** See {@link Events#read}. */
   List<StoredEvent> read(String persistenceId, long from, long to, int maxEvents, long maxBytes) {
     byte[] id = persistenceId.getBytes(StandardCharsets.UTF_8);
     return committer.events().read(id, from, to, maxEvents, maxBytes);
+  }
+
+  /** See {@link StreamReader#read}. */
+  StreamReader.Page page(byte[] stream, long from, long to, int most) {
+    Events events = committer.events();
+    long highest = events.highest(stream);
+    List<StoredEvent> entries =
+        events.read(stream, from, Math.min(to, highest), most, StreamReader.PAGE_BYTES);
+    return new StreamReader.Page(highest, entries, events.deleted(stream));
+  }
+
+  /** Up to where the events of the id are deleted. */
+  long deleted(String persistenceId) {
+    return committer.events().deleted(Streams.events(persistenceId));
   }
 
   private CompletableFuture<Void> enqueue(Request request) {

@@ -11,7 +11,8 @@ public final class EventTooLargeException extends JournalException {
     super(message);
   }
 
-  EventTooLargeException(String message, Throwable cause) {
-    super(message, cause);
+  EventTooLargeException(long bytes, long most, String setting) {
+    super(
+        "an atomic write of " + bytes + " bytes or more; the most is " + most + ", by " + setting);
   }
 }

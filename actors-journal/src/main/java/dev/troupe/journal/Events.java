@@ -26,6 +26,12 @@ final class Events {
     return Math.max(here, tables.highest(id));
   }
 
+  /** Up to where the events of the id are deleted. */
+  long deleted(byte[] id) {
+    long here = recent.deleted(id);
+    return Math.max(here, tables.deleted(id));
+  }
+
   /**
    * The next events of an id in order, at most {@code maxEvents} and no more once {@code maxBytes}
    * are reached (but at least one). Empty if there are none in the bounds.
@@ -65,7 +71,7 @@ final class Events {
         return List.of();
       }
       // First what is found last: so what is deleted meanwhile leaves no gap.
-      List<Recent.Piece> pieces = recent.alive(id, next, maxEvents);
+      List<Recent.Piece> pieces = recent.alive(id, next, to, maxEvents);
       tables.read(id, next, to, maxEvents, maxBytes).forEach(this::take);
       readAll(pieces);
       return found;

@@ -188,6 +188,9 @@ final class Housekeeper implements WriteAhead.Spares {
           } catch (IOException | RuntimeException e) {
             failed = true;
             report(e);
+          } catch (Error e) {
+            failed = true;
+            report(new JournalUnavailableException("could not settle " + segment, e));
           } finally {
             waiting.release();
           }

@@ -87,4 +87,16 @@ final class JournalLog {
   static void tablesHang(Path folder) {
     LOG.error("RocksDB did not let go of {} in time; nobody opens it again before it has", folder);
   }
+
+  static void gapInFormatOne(String persistenceId, long from, long to) {
+    LOG.warn(
+        "Events {} to {} of {} are missing; format 1 does not say whether they were rejected or lost",
+        from,
+        to,
+        persistenceId);
+  }
+
+  static void lockUnsigned(Path file, Exception failure) {
+    LOG.warn("The process id could not be written to {}: {}", file, failure.toString());
+  }
 }

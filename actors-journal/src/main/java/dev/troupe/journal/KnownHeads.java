@@ -1,61 +1,63 @@
 package dev.troupe.journal;
 
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * The highest sequence numbers of the persistence ids that wrote last, so that the writer can
- * refuse to store a number twice without asking the tables each time. Used by the writer's thread.
+ * The highest sequence numbers of the streams that were written last, so that the writer can keep
+ * each stream without a gap or a double, and need not ask the tables each time. Used by the
+ * writer's thread.
  */
 final class KnownHeads {
   private static final int MOST = 16_384;
 
-  private final ToLongFunction<byte[]> tables;
-  private final Map<String, Long> highest =
-      new LinkedHashMap<>(1024, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
+  private final ToLongFunction<byte[]> stored;
+  private final Map<ByteBuffer, Long> highest = new LinkedHashMap<>(1024, 0.75f, true);
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > MOST;
-        }
-      };
-
-  KnownHeads(ToLongFunction<byte[]> tables) {
-    this.tables = tables;
+  KnownHeads(ToLongFunction<byte[]> stored) {
+    this.stored = stored;
   }
 
   /**
-   * Takes note of a request's writes.
+   * Takes note of a request's writes, and numbers its index entries.
    *
-   * @return why it must not be stored (then nothing was noted), or null
+   * @throws SequenceConflictException if a number is taken; nothing was noted
+   * @throws SequenceGapException if a number would be left out; nothing was noted
    */
-  SequenceConflictException admit(Request request) {
-    Map<String, Long> noted = new LinkedHashMap<>();
-    for (Operation operation : request.operations()) {
+  List<Operation> admit(List<Operation> operations) {
+    Map<ByteBuffer, Long> noted = new HashMap<>();
+    List<Operation> numbered = new ArrayList<>(operations.size());
+    for (Operation operation : operations) {
       if (operation instanceof Operation.Write write) {
-        String id = new String(write.id(), StandardCharsets.UTF_8);
-        Long before = noted.containsKey(id) ? noted.get(id) : of(id, write.id());
-        if (write.first() <= before) {
-          return new SequenceConflictException(
-              id + " already has events up to " + before + "; refused to store " + write.first());
-        }
-        noted.put(id, write.last());
+        ByteBuffer id = ByteBuffer.wrap(write.id());
+        Operation.Write placed = write.after(noted.computeIfAbsent(id, this::of));
+        noted.put(id, placed.last());
+        numbered.add(placed);
+      } else {
+        numbered.add(operation);
       }
     }
     highest.putAll(noted);
-    return null;
+    return numbered;
   }
 
-  private long of(String id, byte[] bytes) {
-    Long known = highest.get(id);
-    if (known == null) {
-      known = tables.applyAsLong(bytes);
-      highest.put(id, known);
+  private long of(ByteBuffer id) {
+    return highest.computeIfAbsent(id, unknown -> stored.applyAsLong(id.array()));
+  }
+
+  /** Forgets the oldest. Only between groups: until its commit a number is known here alone. */
+  void trim() {
+    for (Iterator<Long> oldest = highest.values().iterator();
+        highest.size() > MOST;
+        oldest.remove()) {
+      oldest.next();
     }
-    return known;
   }
 
   /** Forgets all, since what was noted may not have been stored. */

@@ -10,25 +10,49 @@ import org.rocksdb.RocksDB;
 /**
  * Loads RocksDB's native part from its jar by way of the data folder, which is locked by now. By
  * itself RocksDB unpacks 17 MB into the temporary folder at each start, and a killed process leaves
- * them there.
+ * them there. The temporary folder serves where the data disk is full or mounted {@code noexec}.
  */
-final class NativeLibrary {
+public final class NativeLibrary {
   private static boolean loaded;
 
   private NativeLibrary() {}
 
   /** Loads it, once for each JVM. */
-  static synchronized void load(Path dataFolder) throws IOException {
+  public static synchronized void load(Path dataFolder) throws IOException {
     if (loaded) {
       return;
     }
-    Path folder = dataFolder.resolve("native");
-    Files.createDirectories(folder);
-    clear(folder);
-    NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
+    Path own = dataFolder.resolve("native");
+    try {
+      loadFrom(own, Files.exists(own));
+    } catch (IOException | UnsatisfiedLinkError first) {
+      try {
+        loadFrom(Files.createTempDirectory("troupe-rocksdb"), false);
+      } catch (IOException | UnsatisfiedLinkError second) {
+        throw new JournalUnavailableException(
+            "RocksDB's library could not be loaded from the data folder ("
+                + first.getMessage()
+                + ") nor from the temporary one ("
+                + second.getMessage()
+                + "); set -Djava.io.tmpdir to a folder with 20 MB free that is not mounted noexec",
+            second);
+      }
+    }
     RocksDB.loadLibrary();
     loaded = true;
-    clear(folder);
+  }
+
+  private static void loadFrom(Path folder, boolean keepFolder) throws IOException {
+    Files.createDirectories(folder);
+    try {
+      clear(folder);
+      NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
+    } finally {
+      clear(folder);
+      if (!keepFolder) {
+        folder.toFile().delete(); // it stays where the library does
+      }
+    }
   }
 
   private static void clear(Path folder) throws IOException {

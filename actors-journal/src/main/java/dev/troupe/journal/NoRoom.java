@@ -1,16 +1,59 @@
 package dev.troupe.journal;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
-/** Tells a full disk from other failures. */
+/**
+ * Tells a full disk from other failures. The JDK gives no error code, only the operating system's
+ * text in the machine's language, and a quota does not show in the usable bytes. So this asks the
+ * disk for room.
+ */
 final class NoRoom {
+  private static final String PROBE = "room.tmp";
+
   private NoRoom() {}
 
-  /** The JDK has no type for ENOSPC and EDQUOT: the operating system's text is all there is. */
-  static boolean isReportedBy(IOException failure) {
+  /** Whether lack of room explains the failure of something that needed up to so many bytes. */
+  static boolean explains(Throwable failure, Disk disk, Path folder, long bytes) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof JournalFullException || saysSo(cause)) {
+        return true;
+      }
+    }
+    try {
+      return disk.usableBytes(folder) < bytes || refusesToGrow(disk, folder.resolve(PROBE), bytes);
+    } catch (IOException failsOtherwise) {
+      return false;
+    }
+  }
+
+  /** Spares the probe, and is right also where the room has come back meanwhile. */
+  private static boolean saysSo(Throwable failure) {
     String message = String.valueOf(failure.getMessage());
     return message.contains("No space left")
         || message.contains("Disk quota exceeded")
         || message.contains("not enough space");
+  }
+
+  /** A disk that makes an empty file durable works; if it then takes no bytes, it has no room. */
+  private static boolean refusesToGrow(Disk disk, Path probe, long bytes) throws IOException {
+    try (Disk.DiskFile file = disk.create(probe)) {
+      file.sync();
+      try {
+        Reserve.occupy(file, bytes);
+        return false;
+      } catch (IOException refused) {
+        return true;
+      }
+    } finally {
+      disk.delete(probe);
+    }
+  }
+
+  /** Deletes what a crash has left of a probe. */
+  static void tidy(Disk disk, Path folder) throws IOException {
+    if (disk.list(folder).contains(folder.resolve(PROBE))) {
+      disk.delete(folder.resolve(PROBE));
+    }
   }
 }

@@ -6,32 +6,94 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a frame of the write-ahead log holds, in the order in which it is carried out. */
-sealed interface Operation {
+public sealed interface Operation {
   byte WRITE = 1;
   byte DELETE = 2;
 
-  /** UTF-8 bytes of the persistence id. */
+  /** One of the {@link Streams}. */
   byte[] id();
 
   /** Bytes that {@link #encode} will put. */
-  int encodedBytes();
+  long encodedBytes();
+
+  /** Of all these together. */
+  static long encodedBytes(List<? extends Operation> operations) {
+    long bytes = 0;
+    for (Operation operation : operations) {
+      bytes += operation.encodedBytes();
+    }
+    return bytes;
+  }
+
+  /** Whether it stores events; all else is taken on a full disk, too. */
+  default boolean storesEvents() {
+    return this instanceof Write && !Streams.isIndex(id());
+  }
+
+  /** Splits writes into the atomic ones: events, with the index entries that follow them. */
+  static List<List<Write>> atomic(List<Write> writes) {
+    List<List<Write>> atomic = new ArrayList<>();
+    for (Write write : writes) {
+      if (write.storesEvents()) {
+        atomic.add(new ArrayList<>());
+      }
+      atomic.get(atomic.size() - 1).add(write);
+    }
+    return atomic;
+  }
 
   /** Puts this operation into a frame's body. */
   void encode(ByteBuffer into);
 
-  /** Events {@code first, first + 1, ...} of one persistence id: all of them or none. */
-  record Write(byte[] id, long first, List<EventBytes> events) implements Operation {
+  /**
+   * Entries {@code first, first + 1, ...} of one stream: all of them or none.
+   *
+   * @param skipped how many numbers before {@code first} are left out with reason; not in the frame
+   */
+  record Write(byte[] id, long first, List<EventBytes> events, long skipped) implements Operation {
+    Write(byte[] id, long first, List<EventBytes> events) {
+      this(id, first, events, 0);
+    }
+
+    /** Entries of an index, which get their numbers by {@link #after}. */
+    static Write next(byte[] index, List<EventBytes> entries) {
+      return new Write(index, 0, entries);
+    }
+
+    /**
+     * This write as the next one of a stream with this highest number.
+     *
+     * @throws SequenceConflictException if a number is taken
+     * @throws SequenceGapException if a number would be left out
+     */
+    public Write after(long highest) {
+      if (Streams.isIndex(id)) {
+        return new Write(id, highest + 1, events);
+      }
+      if (first - skipped == highest + 1) {
+        return this;
+      }
+      String name = new String(id, StandardCharsets.UTF_8);
+      if (first - skipped <= highest) {
+        throw new SequenceConflictException(
+            name + " already has events up to " + highest + "; refused to store " + first);
+      }
+      throw new SequenceGapException(
+          name, highest + 1, first - skipped - 1, "refused to store " + first);
+    }
+
     static Write of(String persistenceId, long first, List<EventBytes> events) {
       return new Write(persistenceId.getBytes(StandardCharsets.UTF_8), first, events);
     }
 
-    long last() {
+    /** The number of the last entry. */
+    public long last() {
       return first + events.size() - 1;
     }
 
     @Override
-    public int encodedBytes() {
-      int bytes = 1 + 4 + id.length + 8 + 4;
+    public long encodedBytes() {
+      long bytes = 1 + 4 + id.length + 8 + 4;
       for (EventBytes event : events) {
         bytes += 4 + event.length();
       }
@@ -42,7 +104,7 @@ sealed interface Operation {
     public void encode(ByteBuffer into) {
       into.put(WRITE).putInt(id.length).put(id).putLong(first).putInt(events.size());
       for (EventBytes event : events) {
-        event.put(into.putInt(event.length()));
+        event.put(into.putInt(Math.toIntExact(event.length())));
       }
     }
   }
@@ -54,7 +116,7 @@ sealed interface Operation {
     }
 
     @Override
-    public int encodedBytes() {
+    public long encodedBytes() {
       return 1 + 4 + id.length + 8;
     }
 

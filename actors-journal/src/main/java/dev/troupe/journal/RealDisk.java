@@ -71,7 +71,12 @@ enum RealDisk implements Disk {
 
   @Override
   public long usableBytes(Path folder) throws IOException {
-    return Files.getFileStore(folder).getUsableSpace();
+    // Not by FileStore, which needs the folder's mount point: a chroot may have none.
+    long usable = folder.toFile().getUsableSpace();
+    if (usable == 0 && !Files.exists(folder)) {
+      throw new NoSuchFileException(folder.toString());
+    }
+    return usable;
   }
 
   private record RealFile(FileChannel channel) implements DiskFile {

@@ -2,7 +2,6 @@ package dev.troupe.journal;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -47,13 +47,28 @@ final class Recent {
   /** One persistence id. */
   private static final class Track {
     final byte[] id;
-    final ArrayDeque<Piece> alive = new ArrayDeque<>();
+    final List<Piece> pieces = new ArrayList<>(2); // in the order of their numbers
     long highest;
     long deleted;
     int files; // in which it has steps
 
     Track(byte[] id) {
       this.id = id;
+    }
+
+    /** By bisection: the condition must hold for all later pieces, too. */
+    int firstWhere(Predicate<Piece> condition) {
+      int low = 0;
+      int high = pieces.size();
+      while (low < high) {
+        int middle = (low + high) >>> 1;
+        if (condition.test(pieces.get(middle))) {
+          high = middle;
+        } else {
+          low = middle + 1;
+        }
+      }
+      return low;
     }
   }
 
@@ -89,7 +104,7 @@ final class Recent {
       Step step = step(place, at, operation, track);
       content.steps.add(step);
       size++;
-      at += operation.encodedBytes();
+      at += (int) operation.encodedBytes();
     }
   }
 
@@ -106,11 +121,11 @@ final class Recent {
               place.frame(),
               place.at(),
               at,
-              write.encodedBytes(),
+              (int) write.encodedBytes(),
               track.id,
               write.first(),
               write.last());
-      track.alive.add(piece);
+      track.pieces.add(piece);
       return piece;
     }
     if (track.highest == 0) {
@@ -118,9 +133,6 @@ final class Recent {
     }
     long to = Math.min(((Operation.Delete) operation).to(), track.highest);
     track.deleted = Math.max(track.deleted, to);
-    while (!track.alive.isEmpty() && track.alive.peek().last() <= track.deleted) {
-      track.alive.poll();
-    }
     return new Deletion(place.frame(), track.id, to);
   }
 
@@ -136,13 +148,18 @@ final class Recent {
     return track == null ? 0 : track.deleted;
   }
 
-  /** The next writes of an id that hold an event at {@code from} or behind, at most so many. */
-  synchronized List<Piece> alive(byte[] id, long from, int most) {
+  /** The next writes of an id that hold a living event within the bounds, at most so many. */
+  synchronized List<Piece> alive(byte[] id, long from, long to, int most) {
     Track track = tracks.get(ByteBuffer.wrap(id));
     if (track == null) {
       return List.of();
     }
-    return track.alive.stream().filter(piece -> piece.last() >= from).limit(most).toList();
+    long first = Math.max(from, track.deleted + 1);
+    int begin = track.firstWhere(piece -> piece.last() >= first);
+    return track.pieces.subList(begin, track.pieces.size()).stream()
+        .takeWhile(piece -> piece.first() <= to)
+        .limit(most)
+        .toList();
   }
 
   /** All that a file says; of one that is full, as another may still be written to. */
@@ -168,9 +185,7 @@ final class Recent {
     }
     size -= content.steps.size();
     for (Track track : content.tracks) {
-      while (!track.alive.isEmpty() && track.alive.peek().file().equals(file)) {
-        track.alive.poll();
-      }
+      track.pieces.subList(0, track.firstWhere(piece -> !piece.file().equals(file))).clear();
       if (--track.files == 0) {
         tracks.remove(ByteBuffer.wrap(track.id));
       }

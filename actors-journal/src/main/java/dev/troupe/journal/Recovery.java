@@ -32,13 +32,15 @@ final class Recovery {
   private final Disk disk;
   private final Path folder;
   private final Target target;
+  private final boolean tidies;
   private final List<Path> files = new ArrayList<>();
   private long segment;
   private long lastFrame;
   private long applied;
   private long read;
 
-  private Recovery(Disk disk, Path folder, Target target) {
+  private Recovery(Disk disk, Path folder, Target target, boolean tidies) {
+    this.tidies = tidies;
     this.disk = disk;
     this.folder = folder;
     this.target = target;
@@ -61,7 +63,12 @@ final class Recovery {
    * @throws DamagedJournalException if acknowledged frames are damaged or missing
    */
   static Found run(Disk disk, Path folder, Target target) throws IOException {
-    return new Recovery(disk, folder, target).run();
+    return new Recovery(disk, folder, target, true).run();
+  }
+
+  /** Reads and judges all segments as {@link #run} does, and deletes nothing. */
+  static void check(Disk disk, Path folder, Target target) throws IOException {
+    new Recovery(disk, folder, target, false).run();
   }
 
   private Found run() throws IOException {
@@ -81,7 +88,7 @@ final class Recovery {
         throw new DamagedJournalException(
             WriteAhead.fileOf(folder, segment + 1), 0, "the file is missing");
       }
-      if (torn > 0) {
+      if (torn > 0 && tidies) {
         JournalLog.tornTail(before.file(), before.offset(), torn);
       }
     }
@@ -95,7 +102,7 @@ final class Recovery {
       String name = path.getFileName().toString();
       if (NAME.matcher(name).matches()) {
         files.add(path);
-      } else if (name.endsWith(".tmp")) {
+      } else if (name.endsWith(".tmp") && tidies) {
         disk.delete(path);
       }
     }
@@ -113,7 +120,7 @@ final class Recovery {
     }
     SegmentReader reader = SegmentReader.open(disk, file, number);
     checkJoint(before, reader);
-    if (before != null) {
+    if (before != null && tidies) {
       drop(before.file());
     }
     segment = number;
@@ -142,7 +149,13 @@ final class Recovery {
         throw new DamagedJournalException(
             reader.file(),
             0,
-            "frames " + (applied + 1) + " to " + (header.firstFrame() - 1) + " are gone");
+            "frames "
+                + (applied + 1)
+                + " to "
+                + (header.firstFrame() - 1)
+                + " are gone: "
+                + WriteAhead.fileOf(folder, header.number() - 1).getFileName()
+                + " is missing, or the MANIFEST file of the tables has lost its end");
       }
       return;
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * A file that only occupies space. When the disk is so full that even the tables cannot be opened
@@ -12,12 +13,16 @@ import java.util.List;
  */
 final class Reserve {
   private static final String NAME = "reserve";
-  private static final int CHUNK = 1 << 20;
+  private static final int CHUNK = 1 << 16;
+
+  /** After an attempt that failed, which has filled the disk for a moment. */
+  private static final long PAUSE_NANOS = 1_000_000_000;
 
   private final Disk disk;
   private final Path folder;
   private final long bytes;
   private boolean held;
+  private long nextTryNanos = System.nanoTime();
 
   /** The reserve of a data folder; whether it is there is seen at once. */
   Reserve(Disk disk, Path folder, long bytes) throws IOException {
@@ -42,9 +47,9 @@ final class Reserve {
     return held ? 0 : bytes;
   }
 
-  /** Gives the space up; false if it was not held. */
+  /** Gives the space up; false if there was no file, not even a part of one. */
   synchronized boolean release() throws IOException {
-    if (!held) {
+    if (sizeOnDisk() == 0) {
       return false;
     }
     disk.delete(folder.resolve(NAME));
@@ -54,20 +59,45 @@ final class Reserve {
 
   /** Takes the space if it is not held and the disk has room for it and {@code beside} more. */
   synchronized void restoreIfRoom(long beside) throws IOException {
-    if (held || bytes == 0 || disk.usableBytes(folder) < bytes + beside) {
+    if (bytes == 0
+        || System.nanoTime() - nextTryNanos < 0
+        || (held && !isZeros())
+        || disk.usableBytes(folder) - bytes < beside) {
       return;
     }
     Path file = folder.resolve(NAME);
+    held = false;
     try (Disk.DiskFile out = disk.create(file)) {
-      ByteBuffer zeros = ByteBuffer.allocateDirect(CHUNK);
-      for (long at = 0; at < bytes; at += CHUNK) {
-        out.write(zeros.clear().limit((int) Math.min(CHUNK, bytes - at)), at);
-      }
-      out.sync();
+      occupy(out, bytes);
       held = true;
     } catch (IOException e) {
+      nextTryNanos = System.nanoTime() + PAUSE_NANOS;
       disk.delete(file);
       throw e;
     }
+  }
+
+  /** The reserve of format 1 is all zeros. */
+  private boolean isZeros() throws IOException {
+    try (Disk.DiskFile file = disk.open(folder.resolve(NAME))) {
+      ByteBuffer first = ByteBuffer.allocate(Long.BYTES);
+      file.read(first, 0);
+      return first.getLong(0) == 0;
+    }
+  }
+
+  /** Writes random bytes, which take their room also where a file system compresses. */
+  static void occupy(Disk.DiskFile file, long bytes) throws IOException {
+    SplittableRandom random = new SplittableRandom();
+    long[] numbers = new long[CHUNK / Long.BYTES];
+    ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK);
+    for (long at = 0; at < bytes; at += CHUNK) {
+      for (int i = 0; i < numbers.length; i++) {
+        numbers[i] = random.nextLong();
+      }
+      chunk.clear().asLongBuffer().put(numbers);
+      file.write(chunk.limit((int) Math.min(CHUNK, bytes - at)), at);
+    }
+    file.sync();
   }
 }

@@ -56,7 +56,7 @@ final class SnapshotFolder {
   void save(Snapshot snapshot) throws IOException {
     Path folder = folderOf(snapshot.persistenceId());
     disk.createFolders(folder);
-    Path file = folder.resolve(nameOf(snapshot.sequence(), snapshot.timestamp()));
+    Path file = fileOf(snapshot.persistenceId(), snapshot.sequence(), snapshot.timestamp());
     Path unnamed = folder.resolve(file.getFileName() + "." + temporary.incrementAndGet() + ".tmp");
     SnapshotFile.write(disk, unnamed, snapshot);
     disk.rename(unnamed, file);
@@ -109,8 +109,9 @@ final class SnapshotFolder {
     }
   }
 
-  private static String nameOf(long sequence, long timestamp) {
-    return String.format(Locale.ROOT, "%019d-%019d.snapshot", sequence, timestamp);
+  Path fileOf(String persistenceId, long sequence, long timestamp) {
+    return folderOf(persistenceId)
+        .resolve(String.format(Locale.ROOT, "%019d-%019d.snapshot", sequence, timestamp));
   }
 
   /** Readable for people, and unique by the hash of the whole id. */

@@ -4,7 +4,8 @@ import com.typesafe.config.Config;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.japi.pf.ReceiveBuilder;
@@ -15,7 +16,6 @@ import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import scala.Option;
 import scala.PartialFunction;
-import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.runtime.BoxedUnit;
 
@@ -26,14 +26,18 @@ import scala.runtime.BoxedUnit;
  * its place, since the events between the two may have been deleted.
  */
 public final class SnapshotPlugin extends SnapshotStore {
+  private static final long FILE_OVERHEAD = 64 << 10;
+
+  private final KeyedSequencer inOrder = new KeyedSequencer();
+  private final TroupeJournal journal;
   private final SnapshotFolder folder;
   private final EventCodec codec;
-  private final ExecutionContext io;
+  private final Executor io;
   private SnapshotMetadata failedSave;
 
   /** Started by Pekko, with the section {@code troupe.snapshot-store}. */
   public SnapshotPlugin(Config config) {
-    TroupeJournal journal = TroupeJournal.get(context().system());
+    journal = TroupeJournal.get(context().system());
     folder = new SnapshotFolder(journal.disk(), journal.settings().snapshotsFolder());
     codec = new EventCodec(context().system());
     io = context().system().dispatchers().lookup(config.getString("io-dispatcher"));
@@ -43,8 +47,9 @@ public final class SnapshotPlugin extends SnapshotStore {
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String persistenceId, SnapshotSelectionCriteria criteria) {
     return blocking(
+        persistenceId,
         () -> {
-          folder.dropUnfinished(persistenceId); // whoever loads is not saving at the moment
+          folder.dropUnfinished(persistenceId);
           Predicate<SnapshotFolder.Entry> wanted = matching(persistenceId, criteria);
           for (SnapshotFolder.Entry entry : folder.list(persistenceId)) {
             if (wanted.test(entry)) {
@@ -58,8 +63,9 @@ public final class SnapshotPlugin extends SnapshotStore {
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
     return blocking(
+        metadata.persistenceId(),
         () -> {
-          folder.save(encode(metadata, snapshot));
+          save(encode(metadata, snapshot));
           return null;
         });
   }
@@ -86,10 +92,11 @@ public final class SnapshotPlugin extends SnapshotStore {
 
   private Future<Void> delete(String persistenceId, Predicate<SnapshotFolder.Entry> doomed) {
     return blocking(
+        persistenceId,
         () -> {
           List<SnapshotFolder.Entry> entries =
               folder.list(persistenceId).stream().filter(doomed).toList();
-          folder.delete(persistenceId, entries);
+          journal.neededSnapshots().deleteSnapshots(persistenceId, entries);
           return null;
         });
   }
@@ -138,17 +145,33 @@ public final class SnapshotPlugin extends SnapshotStore {
         object);
   }
 
-  private <T> Future<T> blocking(Callable<T> work) {
-    return Futures.future(
-        () -> {
-          try {
-            return work.call();
-          } catch (IOException e) {
-            throw NoRoom.isReportedBy(e)
-                ? new JournalFullException("no room for a snapshot", e)
-                : new JournalUnavailableException("snapshot: " + e.getMessage(), e);
-          }
-        },
-        io);
+  private void save(Snapshot snapshot) throws IOException {
+    try {
+      folder.save(snapshot);
+    } catch (IOException e) {
+      long bytes = snapshot.bytes().length + FILE_OVERHEAD;
+      if (NoRoom.explains(e, journal.disk(), journal.settings().dir(), bytes)) {
+        throw new JournalFullException("no room for a snapshot", e);
+      }
+      throw e;
+    }
+  }
+
+  private interface Work<T> {
+    T run() throws IOException;
+  }
+
+  /** In order for each id: an actor that starts anew loads what it was saving before. */
+  private <T> Future<T> blocking(String persistenceId, Work<T> work) {
+    return Stages.toScala(
+        inOrder.submit(persistenceId, () -> CompletableFuture.supplyAsync(() -> run(work), io)));
+  }
+
+  private static <T> T run(Work<T> work) {
+    try {
+      return work.run();
+    } catch (IOException e) {
+      throw new JournalUnavailableException("snapshot: " + e.getMessage(), e);
+    }
   }
 }

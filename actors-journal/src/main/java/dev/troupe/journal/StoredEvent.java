@@ -1,4 +1,4 @@
 package dev.troupe.journal;
 
 /** One event as it is stored. */
-record StoredEvent(long sequence, byte[] bytes) {}
+public record StoredEvent(long sequence, byte[] bytes) {}

@@ -1,11 +1,15 @@
 package dev.troupe.journal;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** The keys and numbers of the tables, as bytes that sort as they should. */
 final class TableKeys {
   /** In the default column family: number of the last frame whose operations are in the tables. */
   static final byte[] APPLIED = {'a'};
+
+  /** In the default column family: the number of the format; format 1 has no such row. */
+  static final byte[] FORMAT = {'f'};
 
   private static final byte HIGHEST = 'h';
   private static final byte DELETED = 'd';
@@ -33,6 +37,10 @@ final class TableKeys {
   /** Of the row with the sequence number up to which an id's events are deleted. */
   static byte[] deleted(byte[] id) {
     return tagged(DELETED, id);
+  }
+
+  static byte[] idOf(byte[] highestKey) {
+    return Arrays.copyOfRange(highestKey, 1, highestKey.length);
   }
 
   static byte[] number(long value) {

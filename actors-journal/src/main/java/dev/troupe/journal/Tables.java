@@ -1,12 +1,9 @@
 package dev.troupe.journal;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -85,9 +82,11 @@ final class Tables implements Recovery.Target {
    * Opens the tables in {@code folder}, which exists; refuses them if files are damaged or gone.
    *
    * @param usableBytes room on the disk, see {@link #compactIfRoom}
+   * @param create whether new tables may be made, which deletes all table files in the folder
    */
-  static Tables open(Path folder, long writeBufferBytes, long usableBytes, Limits limits) {
-    TablesOptions options = new TablesOptions(folder, writeBufferBytes);
+  static Tables open(
+      Path folder, long writeBufferBytes, long usableBytes, Limits limits, boolean create) {
+    TablesOptions options = new TablesOptions(folder, writeBufferBytes, create);
     boolean compacts = CompactionRoom.isIn(usableBytes, folder, options.fileBytes());
     options.large.setDisableAutoCompactions(!compacts);
     List<ColumnFamilyHandle> handles = new ArrayList<>();
@@ -101,6 +100,25 @@ final class Tables implements Recovery.Target {
     }
   }
 
+  /** Opens the tables without changing a file; damage that has no other place is the manifest's. */
+  static Tables openReadOnly(Path folder, Path manifest) {
+    TablesOptions options = new TablesOptions(folder, TablesOptions.SMALL_BUFFER, false);
+    List<ColumnFamilyHandle> handles = new ArrayList<>();
+    try {
+      RocksDB database =
+          RocksDB.openReadOnly(options.database, folder.toString(), options.families(), handles);
+      return new Tables(folder, Limits.DEFAULT, options, database, handles, false);
+    } catch (RocksDBException e) {
+      options.close();
+      throw TablesFailure.ofReadOnlyOpening(folder, manifest, e);
+    }
+  }
+
+  /** Refuses table files that are missing or of another size; RocksDB opens only some at first. */
+  void checkFiles() {
+    guarded(database::getLiveFilesMetaData).forEach(file -> TablesFailure.checkSize(folder, file));
+  }
+
   @Override
   public long applied() {
     return guarded(() -> TableKeys.number(database.get(meta, TableKeys.APPLIED)));
@@ -108,22 +126,64 @@ final class Tables implements Recovery.Target {
 
   @Override
   public void apply(List<Operation> operations, long frame) {
+    change(
+        operations,
+        batch -> {
+          batch.put(meta, TableKeys.APPLIED, TableKeys.number(frame));
+          write(batch);
+        });
+  }
+
+  /** The number of the format, see {@link Migration}. */
+  long format() {
+    return Math.max(1, guarded(() -> TableKeys.number(database.get(meta, TableKeys.FORMAT))));
+  }
+
+  void setFormat(long format) {
+    change(
+        List.of(),
+        batch -> {
+          batch.put(meta, TableKeys.FORMAT, TableKeys.number(format));
+          write(batch);
+        });
+  }
+
+  /** Reads all that a recovery into these tables would read, and writes nothing. */
+  Recovery.Target rehearsal() {
+    return new Recovery.Target() {
+      @Override
+      public long applied() {
+        return Tables.this.applied();
+      }
+
+      @Override
+      public void apply(List<Operation> operations, long frame) {
+        change(deletes(operations), batch -> {});
+      }
+
+      @Override
+      public void flush() {}
+    };
+  }
+
+  private interface Finish {
+    void with(WriteBatch batch) throws RocksDBException;
+  }
+
+  /** One at a time: an early delete and a settled one both read and raise the same row. */
+  private synchronized void change(List<Operation> operations, Finish finish) {
     guarded(
         () -> {
-          try (WriteBatch batch = new WriteBatch()) {
-            Map<String, Long> highestInBatch = new HashMap<>();
-            for (Operation operation : operations) {
-              if (operation instanceof Operation.Write write) {
-                put(batch, write, highestInBatch);
-              } else if (operation instanceof Operation.Delete delete) {
-                delete(batch, delete, highestInBatch);
-              }
-            }
-            batch.put(meta, TableKeys.APPLIED, TableKeys.number(frame));
-            write(batch);
+          try (TablesBatch change = new TablesBatch(database, events, heads, garbage)) {
+            change.add(operations);
+            finish.with(change.batch);
           }
           return null;
         });
+  }
+
+  private static List<Operation> deletes(List<Operation> operations) {
+    return operations.stream().filter(Operation.Delete.class::isInstance).toList();
   }
 
   private void write(WriteBatch batch) throws RocksDBException {
@@ -134,85 +194,45 @@ final class Tables implements Recovery.Target {
         });
   }
 
-  private void put(WriteBatch batch, Operation.Write write, Map<String, Long> highestInBatch)
-      throws RocksDBException {
-    long sequence = write.first();
-    long bytes = 0;
-    for (EventBytes event : write.events()) {
-      byte[] key = TableKeys.event(write.id(), sequence++);
-      batch.put(events, key, event.whole());
-      bytes += key.length + event.length();
-    }
-    garbage.written(write.events().size(), bytes);
-    batch.put(heads, TableKeys.highest(write.id()), TableKeys.number(write.last()));
-    highestInBatch.put(new String(write.id(), StandardCharsets.UTF_8), write.last());
-  }
-
-  private void delete(WriteBatch batch, Operation.Delete delete, Map<String, Long> highestInBatch)
-      throws RocksDBException {
-    Long inBatch = highestInBatch.get(new String(delete.id(), StandardCharsets.UTF_8));
-    long highest = inBatch != null ? inBatch : highestOf(delete.id());
-    long to = Math.min(delete.to(), highest);
-    if (to <= 0) {
-      return;
-    }
-    byte[] deletedKey = TableKeys.deleted(delete.id());
-    long from = TableKeys.number(database.get(heads, deletedKey));
-    if (to <= from) {
-      return;
-    }
-    byte[] end = TableKeys.event(delete.id(), to + 1);
-    long first = inBatch != null ? from + 1 : firstEvent(delete.id(), from + 1, end);
-    if (first <= to) { // else none of them ever got here
-      byte[] begin = TableKeys.event(delete.id(), first);
-      batch.deleteRange(events, begin, end);
-      garbage.deleted(to - first + 1, begin, end);
-    }
-    batch.put(heads, deletedKey, TableKeys.number(to));
-  }
-
-  /** The first event that is there, from a number on and before a key; or none is. */
-  private long firstEvent(byte[] id, long from, byte[] end) throws RocksDBException {
-    try (Slice upper = new Slice(end);
-        ReadOptions read = new ReadOptions().setIterateUpperBound(upper).setFillCache(false);
-        RocksIterator at = database.newIterator(events, read)) {
-      at.seek(TableKeys.event(id, from));
-      if (at.isValid()) {
-        return TableKeys.sequenceOf(at.key());
-      }
-      at.status();
-      return Long.MAX_VALUE;
-    }
-  }
-
   /**
    * Deletes at once what the tables hold of these events, before the frame that says so is applied:
    * its turn comes later, and then finds it done.
    */
   void deleteEarly(List<Operation> operations) {
-    guarded(
-        () -> {
-          try (WriteBatch batch = new WriteBatch()) {
-            for (Operation operation : operations) {
-              if (operation instanceof Operation.Delete delete) {
-                delete(batch, delete, Map.of());
-              }
-            }
-            if (batch.count() > 0) {
-              write(batch);
-            }
+    change(
+        deletes(operations),
+        batch -> {
+          if (batch.count() > 0) {
+            write(batch);
           }
-          return null;
         });
   }
 
   /** The highest sequence number ever stored for the id, deleted or not; 0 if none was. */
   long highest(byte[] id) {
-    return guarded(() -> highestOf(id));
+    return guarded(() -> TableKeys.number(database.get(heads, TableKeys.highest(id))));
   }
 
-  private long highestOf(byte[] id) throws RocksDBException {
-    return TableKeys.number(database.get(heads, TableKeys.highest(id)));
+  /** Up to where the events of the id are deleted. */
+  long deleted(byte[] id) {
+    return guarded(() -> TableKeys.number(database.get(heads, TableKeys.deleted(id))));
+  }
+
+  /** The first persistence ids from this one on, in the order of their bytes. */
+  List<byte[]> persistenceIds(byte[] from, int most) {
+    return guarded(
+        () -> {
+          List<byte[]> ids = new ArrayList<>();
+          try (Slice upper = new Slice(TableKeys.highest(Streams.ids()));
+              ReadOptions read = new ReadOptions().setIterateUpperBound(upper);
+              RocksIterator at = database.newIterator(heads, read)) {
+            for (at.seek(TableKeys.highest(from)); at.isValid() && ids.size() < most; at.next()) {
+              ids.add(TableKeys.idOf(at.key()));
+            }
+            at.status();
+          }
+          return ids;
+        });
   }
 
   /**
@@ -224,8 +244,7 @@ final class Tables implements Recovery.Target {
         () -> {
           // Not only the range tombstone says what is deleted: it may have gone with a dropped
           // file while an older table still holds the event.
-          long deleted = TableKeys.number(database.get(heads, TableKeys.deleted(id)));
-          long first = Math.max(Math.max(from, 0), deleted + 1);
+          long first = Math.max(Math.max(from, 0), deleted(id) + 1);
           if (first > to) {
             return List.of();
           }

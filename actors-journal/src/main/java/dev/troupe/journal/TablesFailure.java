@@ -1,14 +1,17 @@
 package dev.troupe.journal;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** Says in our own types what RocksDB reports. */
 final class TablesFailure {
   private static final Pattern PLACE = Pattern.compile("in (\\S+\\.sst) offset (\\d+)");
+  private static final Pattern TABLE = Pattern.compile("\\d+\\.sst");
   private static final Pattern FILE =
       Pattern.compile("(/\\S*/(?:\\d+\\.sst|MANIFEST-\\d+|CURRENT|IDENTITY))");
 
@@ -25,6 +28,35 @@ final class TablesFailure {
       return damage(folder, message, failure);
     }
     return new JournalUnavailableException("the tables in " + folder + ": " + message, failure);
+  }
+
+  /** Nothing was written, so all but a disk that fails to read a file is damage. */
+  static JournalException ofReadOnlyOpening(Path folder, Path manifest, RocksDBException failure) {
+    String message = String.valueOf(failure.getMessage());
+    Matcher table = TABLE.matcher(message);
+    Path file = table.find() ? folder.resolve(table.group()) : manifest;
+    if (!Files.exists(file)) {
+      return new DamagedJournalException(
+          file, -1, "the file is missing, or " + manifest.getFileName() + " is damaged", failure);
+    }
+    if (failure.getStatus() != null && failure.getStatus().getCode() == Status.Code.IOError) {
+      return of(folder, failure);
+    }
+    Matcher place = PLACE.matcher(message);
+    return new DamagedJournalException(
+        file, place.find() ? Long.parseLong(place.group(2)) : -1, message, failure);
+  }
+
+  static void checkSize(Path folder, LiveFileMetaData table) {
+    Path file = folder.resolve(Path.of(table.fileName()).getFileName());
+    if (file.toFile().length() != table.size()) {
+      throw new DamagedJournalException(
+          file,
+          -1,
+          Files.exists(file)
+              ? "the file should have " + table.size() + " bytes"
+              : "the file is missing");
+    }
   }
 
   private static boolean isNoSpace(Status status, String message) {

@@ -1,5 +1,6 @@
 package dev.troupe.journal;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
@@ -20,7 +21,7 @@ import org.rocksdb.WriteOptions;
  * own (ours stands in front of it), nothing written behind our back when it is closed.
  */
 final class TablesOptions implements AutoCloseable {
-  private static final long SMALL_BUFFER = 2L << 20;
+  static final long SMALL_BUFFER = 2L << 20;
   private static final long BLOCK_CACHE = 8L << 20;
   private static final int OPEN_FILES = 256;
   private static final long MANIFEST_BYTES = 64 << 10;
@@ -32,7 +33,7 @@ final class TablesOptions implements AutoCloseable {
   final WriteOptions write = new WriteOptions().setDisableWAL(true);
   final FlushOptions flush = new FlushOptions().setWaitForFlush(true);
 
-  TablesOptions(Path folder, long writeBufferBytes) {
+  TablesOptions(Path folder, long writeBufferBytes, boolean create) {
     small = family(SMALL_BUFFER);
     large = family(writeBufferBytes);
     // On a full disk RocksDB would look for room by itself every few seconds; writes and its own
@@ -43,8 +44,8 @@ final class TablesOptions implements AutoCloseable {
     large.setCfPaths(List.of(new DbPath(folder, Long.MAX_VALUE)));
     database =
         new DBOptions()
-            .setCreateIfMissing(true)
-            .setCreateMissingColumnFamilies(true)
+            .setCreateIfMissing(create)
+            .setCreateMissingColumnFamilies(create)
             .setAtomicFlush(true)
             .setAvoidFlushDuringShutdown(true)
             .setParanoidChecks(true)
@@ -84,8 +85,8 @@ final class TablesOptions implements AutoCloseable {
   List<ColumnFamilyDescriptor> families() {
     return List.of(
         new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, small),
-        new ColumnFamilyDescriptor("events".getBytes(), large),
-        new ColumnFamilyDescriptor("heads".getBytes(), small));
+        new ColumnFamilyDescriptor("events".getBytes(StandardCharsets.UTF_8), large),
+        new ColumnFamilyDescriptor("heads".getBytes(StandardCharsets.UTF_8), small));
   }
 
   @Override

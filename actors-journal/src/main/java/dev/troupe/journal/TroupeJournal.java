@@ -18,11 +18,14 @@ public final class TroupeJournal implements Extension {
   private final JournalSettings settings;
   private final Disk disk;
   private final EventStore store;
+  private final NeededSnapshots neededSnapshots;
 
   private TroupeJournal(ExtendedActorSystem system) {
     settings = JournalSettings.from(system.settings().config().getConfig("troupe.journal"));
     disk = system.settings().setup().get(DiskSetup.class).map(DiskSetup::disk).orElse(Disk.real());
     store = EventStore.open(settings, disk);
+    neededSnapshots =
+        new NeededSnapshots(store, new SnapshotFolder(disk, settings.snapshotsFolder()));
     system.registerOnTermination(store::close);
   }
 
@@ -60,6 +63,10 @@ public final class TroupeJournal implements Extension {
 
   EventStore store() {
     return store;
+  }
+
+  NeededSnapshots neededSnapshots() {
+    return neededSnapshots;
   }
 
   Disk disk() {

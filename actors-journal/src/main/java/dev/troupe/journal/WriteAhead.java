@@ -101,14 +101,13 @@ final class WriteAhead implements AutoCloseable {
     int body = 0;
     boolean deletesOnly = true;
     for (Operation operation : operations) {
-      body = Math.addExact(body, operation.encodedBytes());
-      deletesOnly &= operation instanceof Operation.Delete;
+      body = Math.toIntExact(body + operation.encodedBytes());
+      deletesOnly &= !operation.storesEvents();
     }
     long space = Frame.spaceFor(body);
     long limit = spares.segmentBytes();
-    if (!deletesOnly) {
-      limit -= deleteReserve(limit);
-    }
+    // The closing mark always fits: by it a lost last file is noticed.
+    limit -= deletesOnly ? Frame.HEADER_BYTES : deleteReserve(limit);
     if (position + space > limit) {
       roll(nextFrame - 1);
     }
@@ -167,12 +166,12 @@ final class WriteAhead implements AutoCloseable {
       opened.sync();
       disk.rename(spare, next);
       disk.syncFolder(folder);
+      if (file != null) {
+        closeFull();
+      }
     } catch (IOException e) {
       opened.close();
       throw e;
-    }
-    if (file != null) {
-      closeFull();
     }
     file = opened;
     path = next;
@@ -201,7 +200,7 @@ final class WriteAhead implements AutoCloseable {
     try {
       return spares.take();
     } catch (IOException e) {
-      if (NoRoom.isReportedBy(e)) {
+      if (NoRoom.explains(e, disk, folder, spares.segmentBytes())) {
         throw new JournalFullException("no room for another write-ahead file in " + folder, e);
       }
       throw e;

@@ -195,7 +195,12 @@ class DamageTest {
   }
 
   private Path copy(Path to) throws IOException {
+    Path empty = dir.resolve("empty");
+    if (!Files.exists(empty)) {
+      TestStores.open(empty).close();
+    }
     Files.createDirectories(to.resolve("wal"));
+    Folders.copy(empty.resolve("tables"), to.resolve("tables"));
     for (Path file : wal.files) {
       Files.copy(file, to.resolve("wal").resolve(file.getFileName()));
     }

@@ -22,7 +22,7 @@ class EventBytesTest {
   @Test
   void itIsReadInOnePiece() {
     Operation.Write write = Operation.Write.of("a", 7, List.of(parts, EventBytes.of(WHOLE)));
-    ByteBuffer body = ByteBuffer.allocate(write.encodedBytes());
+    ByteBuffer body = ByteBuffer.allocate((int) write.encodedBytes());
     write.encode(body);
     assertThat(body.hasRemaining()).isFalse();
     Operation.Write read = (Operation.Write) Operation.decodeAll(body.flip()).get(0);

@@ -36,6 +36,9 @@ final class FaultyDisk implements Disk {
   /** Holds up each sync of a write-ahead file while set. */
   volatile CountDownLatch holdSyncs;
 
+  /** By how many bytes files may still grow; {@link #usableBytes} knows nothing of it. */
+  final AtomicLong quota = new AtomicLong(Long.MAX_VALUE / 2);
+
   final AtomicLong syncs = new AtomicLong();
 
   @Override
@@ -62,6 +65,7 @@ final class FaultyDisk implements Disk {
       throw new IOException("Input/output error");
     }
     if (!keeps) {
+      quota.addAndGet(file.toFile().length());
       real.delete(file);
     }
   }
@@ -99,6 +103,11 @@ final class FaultyDisk implements Disk {
 
     @Override
     public void write(ByteBuffer from, long offset) throws IOException {
+      long growth = Math.max(0, offset + from.remaining() - file.size());
+      if (growth > Math.max(0, quota.get())) {
+        throw new IOException("Der zugewiesene Plattenplatz ist aufgebraucht");
+      }
+      quota.addAndGet(-growth);
       if (offset >= SegmentHeader.BYTES && take(failingWrites)) {
         from.limit(from.position() + from.remaining() / 2);
         file.write(from, offset);

@@ -1,11 +1,17 @@
 package dev.troupe.journal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.CapabilityFlag;
 import org.apache.pekko.persistence.japi.journal.JavaJournalSpec;
 import org.apache.pekko.persistence.japi.snapshot.JavaSnapshotStoreSpec;
+import org.apache.pekko.persistence.journal.Tagged;
+import org.apache.pekko.persistence.journal.WriteEventAdapter;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +26,34 @@ class PekkoTckTest {
   @TestFactory
   Stream<DynamicTest> journal(@TempDir Path dir) {
     return ScalaTests.of(new Journal(TestStores.config(dir)), JOURNAL_TESTS);
+  }
+
+  /** The kit has no switch for tags, so an adapter gives one to each of its events. */
+  @TestFactory
+  Stream<DynamicTest> journalWithTags(@TempDir Path dir) {
+    String tagging =
+        "troupe.journal { event-adapters.tag = \"%s\", event-adapter-bindings.\"java.lang.Object\" = tag }";
+    Config config = ConfigFactory.parseString(tagging.formatted(Tagging.class.getName()));
+    Stream<DynamicTest> kit =
+        ScalaTests.of(new Journal(config.withFallback(TestStores.config(dir))), JOURNAL_TESTS);
+    try (EventStore store = TestStores.open(dir)) {
+      assertThat(store.page(Streams.tag("kit"), 1, 1, 1).highest())
+          .isGreaterThan(5 * JOURNAL_TESTS);
+    }
+    return kit;
+  }
+
+  /** Tags each event. */
+  public static final class Tagging implements WriteEventAdapter {
+    @Override
+    public String manifest(Object event) {
+      return "";
+    }
+
+    @Override
+    public Object toJournal(Object event) {
+      return new Tagged(event, Set.of("kit"));
+    }
   }
 
   @TestFactory

@@ -226,6 +226,8 @@ class PersistentActorTest {
 
   @Test
   void aDamagedFolderRefusesTheStartByName() throws IOException {
+    TestStores.open(dir).close();
+    Folders.delete(dir.resolve("wal"));
     WalFolder wal = WalFolder.write(dir.resolve("wal"), 256 << 10, 20, 900, 1);
     WalFolder.Place third = wal.frames.get(2);
     byte[] bytes = Files.readAllBytes(third.file());

@@ -22,10 +22,13 @@ final class SmallDisk implements AutoCloseable {
 
   /** Mounts one of some MiB in a folder of a test's own. */
   static SmallDisk mount(Path dir, int mebibytes) throws Exception {
+    return mount(dir, "size=" + mebibytes + "m");
+  }
+
+  static SmallDisk mount(Path dir, String options) throws Exception {
     NativeLibrary.load(dir); // not from the small disk, which could not be unmounted then
     Path path = Files.createDirectories(dir.resolve("disk"));
-    String size = "size=" + mebibytes + "m";
-    String why = run("mount", "-t", "tmpfs", "-o", size, "tmpfs", path.toString());
+    String why = run("mount", "-t", "tmpfs", "-o", options, "tmpfs", path.toString());
     if (!why.isEmpty()) {
       String reason = "no tmpfs can be mounted here, which takes root on Linux: " + why;
       assertThat(System.getenv("CI"))
@@ -58,7 +61,7 @@ final class SmallDisk implements AutoCloseable {
         out.write(chunk);
       }
     } catch (IOException e) {
-      assertThat(e).hasMessageContaining("No space left");
+      assertThat(path.toFile().getUsableSpace()).as(e.toString()).isLessThan(4 << 20);
     }
   }
 

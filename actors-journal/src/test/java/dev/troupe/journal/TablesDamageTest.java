@@ -1,5 +1,6 @@
 package dev.troupe.journal;
 
+import static dev.troupe.journal.Folders.delete;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -127,22 +128,7 @@ class TablesDamageTest {
   private Path copy() throws IOException {
     Path to = dir.resolve("copy");
     delete(to);
-    try (Stream<Path> files = Files.walk(good)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(good.relativize(file)));
-      }
-    }
+    Folders.copy(good, to);
     return to;
-  }
-
-  private static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

@@ -42,7 +42,7 @@ class TablesFullDiskTest {
   }
 
   private Tables open() {
-    return Tables.open(folder, WRITE_BUFFER, Long.MAX_VALUE, Tables.Limits.DEFAULT);
+    return Tables.open(folder, WRITE_BUFFER, Long.MAX_VALUE, Tables.Limits.DEFAULT, true);
   }
 
   @Test

@@ -30,7 +30,7 @@ class TablesLimitsTest {
   }
 
   private Tables open(long usableBytes, Duration call, Duration close) {
-    return Tables.open(dir, WRITE_BUFFER, usableBytes, new Tables.Limits(call, close));
+    return Tables.open(dir, WRITE_BUFFER, usableBytes, new Tables.Limits(call, close), true);
   }
 
   @Test

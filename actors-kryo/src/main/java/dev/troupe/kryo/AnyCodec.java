@@ -26,7 +26,7 @@ record AnyCodec(Class<?> declared) implements ValueCodec {
     // Checked before the value is made, so that bytes cannot have arbitrary classes instantiated.
     if (!declared.isAssignableFrom(Util.getWrapperClass(type))) {
       throw new KryoFormatException(
-          "class id %d (%s) stands where a %s is expected"
+          "class id %s (%s) stands where a %s is expected"
               .formatted(found.getId(), type.getName(), declared.getName()));
     }
     return kryo.readObject(input, type, found.getSerializer());

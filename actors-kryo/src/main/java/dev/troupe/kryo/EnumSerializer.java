@@ -30,7 +30,7 @@ final class EnumSerializer<T> extends Serializer<T> {
     }
     if (ordinal < 0 || ordinal >= constants.length) {
       throw new KryoFormatException(
-          "%s has no constant %d, only %d: written by a newer version?"
+          "%s has no constant %s, only %s: written by a newer version?"
               .formatted(type.getName(), ordinal, constants.length));
     }
     return constants[ordinal];

@@ -106,7 +106,7 @@ public final class KryoCodec {
       lane.kryo.writeClassAndObject(lane.output, message);
     } catch (KryoBufferOverflowException e) {
       throw new KryoFormatException(
-          "%s takes more than troupe.kryo.maximum-message-size = %d bytes"
+          "%s takes more than troupe.kryo.maximum-message-size = %s bytes"
               .formatted(name(message), settings.maximumSize()),
           e);
     } catch (RuntimeException e) {
@@ -200,7 +200,7 @@ public final class KryoCodec {
               ? ""
               : ", last class id " + last.getId() + " (" + last.getType().getTypeName() + ")";
       throw new KryoFormatException(
-          "no message in %d bytes: %s (at byte %d%s)"
+          "no message in %s bytes: %s (at byte %s%s)"
               .formatted(size, reason(e), input.position() - start, where),
           e);
     }

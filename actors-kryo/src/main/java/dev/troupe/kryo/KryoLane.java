@@ -31,9 +31,10 @@ final class KryoLane {
     heapInput.detach(settings.keptBuffer());
     bufferInput.detach(settings.keptBuffer());
     bufferOutput.setBuffer(NONE);
-    output.reset();
-    if (output.getBuffer().length > settings.keptBuffer()) {
-      output.setBuffer(new byte[FIRST_BUFFER], settings.maximumSize());
-    }
+    // Set anew each time: Kryo raises its capacity before it allocates, and an OutOfMemoryError
+    // in between would leave a capacity that the buffer does not have.
+    byte[] buffer = output.getBuffer();
+    boolean keep = buffer.length <= Math.max(FIRST_BUFFER, settings.keptBuffer());
+    output.setBuffer(keep ? buffer : new byte[FIRST_BUFFER], settings.maximumSize());
   }
 }

@@ -60,7 +60,7 @@ public final class KryoLengths {
   public static int check(Input input, int count, int bytesEach) {
     if (count < 0 || (long) count * bytesEach > remaining(input)) {
       throw new KryoFormatException(
-          "a length of %s elements of at least %d bytes is declared, but only %d bytes are left"
+          "a length of %s elements of at least %s bytes is declared, but only %s bytes are left"
               .formatted(Integer.toUnsignedString(count), bytesEach, remaining(input)));
     }
     return count;

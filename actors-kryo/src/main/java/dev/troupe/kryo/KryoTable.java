@@ -125,7 +125,7 @@ public final class KryoTable {
         (other, taken) -> {
           if (first <= taken.last() && taken.first() <= last) {
             throw new KryoTableException(
-                "the ids of module %s (%d to %d) overlap those of module %s (%d to %d); ids from %d on are for applications"
+                "the ids of module %s (%s to %s) overlap those of module %s (%s to %s); ids from %s on are for applications"
                     .formatted(
                         name,
                         first,
@@ -164,7 +164,7 @@ public final class KryoTable {
   private void check(int id, Class<?> type) {
     if (range == null || id < range.first() || id > range.last()) {
       throw new KryoTableException(
-          "id %d of %s is outside of the range of module %s (%s)"
+          "id %s of %s is outside of the range of module %s (%s)"
               .formatted(
                   id,
                   type.getName(),
@@ -174,14 +174,14 @@ public final class KryoTable {
     Row sameId = rows.get(id);
     if (sameId != null) {
       throw new KryoTableException(
-          "id %d is taken twice: by %s (module %s) and by %s (module %s)"
+          "id %s is taken twice: by %s (module %s) and by %s (module %s)"
               .formatted(id, sameId.type().getName(), sameId.module(), type.getName(), module));
     }
     Registration sameType = byClass.get(type);
     if (sameType != null) {
       Row first = rows.get(sameType.getId());
       throw new KryoTableException(
-          "%s is added twice: as id %d (module %s) and as id %d (module %s)"
+          "%s is added twice: as id %s (module %s) and as id %s (module %s)"
               .formatted(type.getName(), first.id(), first.module(), id, module));
     }
   }

@@ -87,7 +87,7 @@ public final class RecordSerializer<T> extends Serializer<T> {
   private T readFixed(Kryo kryo, Input input, int count) {
     if (count > components) {
       throw new KryoFormatException(
-          ("%s was written by a newer version with %d components, of which this one knows %d;"
+          ("%s was written by a newer version with %s components, of which this one knows %s;"
                   + " only a record marked @Growing can be read then")
               .formatted(type.getName(), count, components));
     }
@@ -104,7 +104,7 @@ public final class RecordSerializer<T> extends Serializer<T> {
       value = readBody(kryo, input, Math.min(count, components));
       if (count <= components && input.position() != end) {
         throw new KryoFormatException(
-            "%s leaves %d bytes of its body".formatted(type.getName(), end - input.position()));
+            "%s leaves %s bytes of its body".formatted(type.getName(), end - input.position()));
       }
     } finally {
       input.setLimit(outerLimit);

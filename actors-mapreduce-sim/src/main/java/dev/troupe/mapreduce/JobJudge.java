@@ -144,7 +144,7 @@ final class JobJudge {
       if (counted != expected) {
         sim.found(
             Rule.COUNTED_ONCE,
-            "%s of %s: %d, not %d".formatted(counter, job.kind(), counted, expected));
+            "%s of %s: %s, not %s".formatted(counter, job.kind(), counted, expected));
       }
     }
   }

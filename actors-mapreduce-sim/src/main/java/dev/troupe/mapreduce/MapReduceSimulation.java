@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Cancellable;
@@ -79,7 +80,8 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     Path disks =
         Path.of(
             System.getProperty("java.io.tmpdir"),
-            "troupe-sim-mapreduce-%010d-%d".formatted(ProcessHandle.current().pid(), seed));
+            String.format(
+                Locale.ROOT, "troupe-sim-mapreduce-%010d-%d", ProcessHandle.current().pid(), seed));
     try (MapReduceWorld world = new MapReduceWorld(seed, WORKERS, OWNERS, disks, replay)) {
       world.withDurations(MapReduceSimulation::duration);
       if (trace != null) {

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.task.AttemptId;
+import java.util.Locale;
 
 /** Where a job has what it needs in the file system while it runs. */
 public final class JobPaths {
@@ -31,6 +32,6 @@ public final class JobPaths {
   }
 
   static String part(String job, int reduce) {
-    return output(job) + "/part-r-%05d".formatted(reduce);
+    return output(job) + String.format(Locale.ROOT, "/part-r-%05d", reduce);
   }
 }

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.input.Inputs;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,15 +53,17 @@ record JobPlan(List<Split> splits, String refusal) {
     }
     if (spec.inputs().stream().mapToInt(String::length).sum() > MOST_INPUT_NAMES) {
       return Optional.of(
-          "the job names %,d inputs one by one: name their folder instead"
-              .formatted(spec.inputs().size()));
+          String.format(
+              Locale.ROOT,
+              "the job names %,d inputs one by one: name their folder instead",
+              spec.inputs().size()));
     }
     if (!spec.outputFolder().startsWith("/") || spec.outputFolder().endsWith("/")) {
       return Optional.of("the output must be the path of a folder, not " + spec.outputFolder());
     }
     if (spec.reducers() < 1 || spec.reducers() > limits.reduceTasks()) {
       return Optional.of(
-          "a job has 1 to %d reduce tasks (troupe.mapreduce.reduce-tasks), not %d"
+          "a job has 1 to %s reduce tasks (troupe.mapreduce.reduce-tasks), not %s"
               .formatted(limits.reduceTasks(), spec.reducers()));
     }
     return Optional.empty();
@@ -91,7 +94,7 @@ record JobPlan(List<Split> splits, String refusal) {
                   ? new JobPlan(splits, "")
                   : new JobPlan(
                       List.of(),
-                      "the input makes more than %d map tasks (troupe.mapreduce.map-tasks): take larger splits"
+                      "the input makes more than %s map tasks (troupe.mapreduce.map-tasks): take larger splits"
                           .formatted(limits.mapTasks()));
             });
   }

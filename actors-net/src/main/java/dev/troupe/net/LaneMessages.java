@@ -22,7 +22,7 @@ record LaneMessages(KryoCodec codec, int mostBytes) {
           int length = 1 + name.length + bodyLength;
           if (length > mostBytes) {
             throw new KryoFormatException(
-                "%s takes %d bytes, more than %s.max-message-bytes"
+                "%s takes %s bytes, more than %s.max-message-bytes"
                     .formatted(message.getClass().getName(), length, LaneLimits.PATH));
           }
           return PooledByteBufAllocator.DEFAULT

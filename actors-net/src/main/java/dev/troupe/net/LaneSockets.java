@@ -75,7 +75,7 @@ final class LaneSockets {
     if (!bound.isSuccess()) {
       close();
       throw new IllegalStateException(
-          "cannot listen at %s:%d: %s"
+          "cannot listen at %s:%s: %s"
               .formatted(at.bindHost(), at.port(), bound.cause().getMessage()),
           bound.cause());
     }

@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import dev.troupe.testkit.sim.Coverage;
+import java.util.Locale;
 
 /**
  * How often the parts of Raft had something to do in a run: what is zero was not put to the test.
@@ -60,23 +61,24 @@ public record Exercised(
 
   @Override
   public String inWords() {
-    return ("%,d elections won, %,d quorums lost, %,d crashes, %,d disk failures, %,d truncations,"
+    return String.format(
+        Locale.ROOT,
+        "%,d elections won, %,d quorums lost, %,d crashes, %,d disk failures, %,d truncations,"
             + " %,d snapshots taken, %,d installed, %,d times held up, %,d times busy,"
             + " %,d configurations;"
-            + " reads: %,d by lease, %,d confirmed, %,d by followers")
-        .formatted(
-            elections,
-            quorumsLost,
-            crashes,
-            diskFailures,
-            truncations,
-            snapshotsTaken,
-            snapshotsInstalled,
-            heldUp,
-            busy,
-            configurations,
-            leaseReads,
-            confirmedReads,
-            followerReads);
+            + " reads: %,d by lease, %,d confirmed, %,d by followers",
+        elections,
+        quorumsLost,
+        crashes,
+        diskFailures,
+        truncations,
+        snapshotsTaken,
+        snapshotsInstalled,
+        heldUp,
+        busy,
+        configurations,
+        leaseReads,
+        confirmedReads,
+        followerReads);
   }
 }

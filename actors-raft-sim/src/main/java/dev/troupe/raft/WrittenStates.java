@@ -50,7 +50,7 @@ final class WrittenStates {
       return Optional.empty();
     }
     return Optional.of(
-        "after entry %d %s and %s differ in %s"
+        "after entry %s %s and %s differ in %s"
             .formatted(taken.index(), known.member(), member, inWhat(known, own)));
   }
 

@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Snapshots as files in a folder: written under another name, synced, moved into place atomically,
@@ -50,15 +53,36 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
   private Path file(SnapshotMeta snapshot) {
     return dir.resolve(
         String.format(
-            "%020d-%d-%08x%s", snapshot.index(), snapshot.term(), snapshot.checksum(), SUFFIX));
+            Locale.ROOT,
+            "%020d-%d-%08x%s",
+            snapshot.index(),
+            snapshot.term(),
+            snapshot.checksum(),
+            SUFFIX));
   }
 
-  /** Also one that was written when names had no checksums. */
+  /** Also under a name without the checksum, or with the digits of another language. */
   private Path existing(SnapshotMeta snapshot) {
     Path file = file(snapshot);
-    Path formerly =
-        dir.resolve(String.format("%020d-%d%s", snapshot.index(), snapshot.term(), SUFFIX));
-    return Files.exists(file) || !Files.exists(formerly) ? file : formerly;
+    if (Files.exists(file)) {
+      return file;
+    }
+    String whole = file.getFileName().toString();
+    String withoutChecksum = whole.substring(0, whole.lastIndexOf('-')) + SUFFIX;
+    String[] names = Objects.requireNonNullElse(dir.toFile().list(), new String[0]);
+    return Stream.of(whole, withoutChecksum)
+        .flatMap(wanted -> Stream.of(names).filter(name -> asciiDigits(name).equals(wanted)))
+        .findFirst()
+        .map(dir::resolve)
+        .orElse(file);
+  }
+
+  private static String asciiDigits(String name) {
+    StringBuilder ascii = new StringBuilder();
+    name.codePoints()
+        .forEach(
+            c -> ascii.appendCodePoint(Character.isDigit(c) ? '0' + Character.digit(c, 10) : c));
+    return ascii.toString();
   }
 
   /**
@@ -169,10 +193,10 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
 
   @Override
   public void deleteBefore(long index) throws IOException {
-    String first = String.format("%020d", index);
+    String first = String.format(Locale.ROOT, "%020d", index);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SUFFIX)) {
       for (Path file : files) {
-        if (file.getFileName().toString().compareTo(first) < 0) {
+        if (asciiDigits(file.getFileName().toString()).compareTo(first) < 0) {
           Files.deleteIfExists(file);
         }
       }

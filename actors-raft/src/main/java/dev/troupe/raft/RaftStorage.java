@@ -59,6 +59,7 @@ abstract class RaftStorage extends AbstractPersistentActor {
   private final Parent member;
   private final String persistenceId;
   private RaftState recovering = new RaftState();
+  private boolean hasBeginning;
 
   // Sequence numbers of the last state that was saved: as a snapshot of Pekko's, and as an event.
   private long snapshotAt;
@@ -98,23 +99,43 @@ abstract class RaftStorage extends AbstractPersistentActor {
   public Receive createReceiveRecover() {
     return receiveBuilder()
         .match(RaftEvent.class, this::recover)
-        .match(RaftState.Saved.class, saved -> recovering = RaftState.restore(saved))
+        .match(RaftState.Saved.class, this::recover)
         .match(SnapshotOffer.class, this::recover)
         .match(RecoveryCompleted.class, done -> onRecovered())
         .build();
   }
 
   private void recover(SnapshotOffer offer) {
-    recovering = RaftState.restore((RaftState.Saved) offer.snapshot());
+    recover((RaftState.Saved) offer.snapshot());
     snapshotAt = offer.metadata().sequenceNr();
   }
 
+  private void recover(RaftState.Saved saved) {
+    recovering = RaftState.restore(saved);
+    hasBeginning = true;
+  }
+
+  /** A journal of format 1 does not know by itself that a snapshot stood for deleted events. */
+  private void requireBeginning(long deleted) {
+    if (!hasBeginning && deleted > 0) {
+      throw new IllegalStateException(
+          "the snapshot "
+              + deleted
+              + " of "
+              + persistenceId
+              + " is missing from the journal's folder snapshots; put it back from a copy");
+    }
+    hasBeginning = true;
+  }
+
   private void recover(RaftEvent event) {
+    requireBeginning(lastSequenceNr() - 1);
     recovering.apply(event);
     recovering.log().pack(recovering.log().lastIndex()); // it may be long
   }
 
   private void onRecovered() {
+    requireBeginning(lastSequenceNr());
     member.tell(new Recovered(recovering));
     recovering = null; // it is the member's from now on
   }

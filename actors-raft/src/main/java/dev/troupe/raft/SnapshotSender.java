@@ -111,7 +111,7 @@ final class SnapshotSender {
       if (data.length < Math.min(length, snapshot.size() - at)) {
         SnapshotReader.verify(me.setup().snapshots(), snapshot); // if it is cut short for good
         throw new IOException(
-            "%s ends after %d bytes; it had %d"
+            "%s ends after %s bytes; it had %s"
                 .formatted(
                     me.setup().snapshots().where(snapshot), at + data.length, snapshot.size()));
       }

@@ -2,6 +2,7 @@ package dev.troupe.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +145,20 @@ class DirectorySnapshotFilesTest {
     Files.writeString(dir.resolve("00000000000000000005-2.snapshot"), "hello");
     assertThat(content(5, 2)).isEqualTo("hello");
     assertThat(AppendMachine.text(files.read(meta(5, 2), 1, 2))).isEqualTo("el");
+    files.deleteBefore(6);
+    assertThat(listed()).isEmpty();
+  }
+
+  @Test
+  void filesWhoseNamesHaveTheDigitsOfAnotherLanguageAreRead() throws IOException {
+    assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names are ASCII here");
+    Files.createDirectories(dir);
+    String name =
+        String.format(Locale.forLanguageTag("ar-u-nu-arab"), "%020d-%d-0000002a.snapshot", 5, 2);
+    Files.writeString(dir.resolve(name), "hello");
+
+    assertThat(name).doesNotContain("5");
+    assertThat(content(5, 2)).isEqualTo("hello");
     files.deleteBefore(6);
     assertThat(listed()).isEmpty();
   }

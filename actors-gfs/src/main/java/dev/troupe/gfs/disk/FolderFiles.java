@@ -159,7 +159,9 @@ public final class FolderFiles implements ChunkFiles {
 
   @Override
   public long free() throws IOException {
-    return Files.getFileStore(folder).getUsableSpace();
+    return folder
+        .toFile()
+        .getUsableSpace(); // A FileStore needs a mount point, and a chroot may have none.
   }
 
   @Override

@@ -150,7 +150,7 @@ public final class JobBuilder {
     long value = parameters.get(parameter, otherwise);
     if (value < least || value > most) {
       throw new IllegalArgumentException(
-          "%s must be from %d to %d, not %d".formatted(parameter, least, most, value));
+          "%s must be from %s to %s, not %s".formatted(parameter, least, most, value));
     }
     return value;
   }

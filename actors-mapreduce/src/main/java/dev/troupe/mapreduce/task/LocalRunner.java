@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -101,7 +102,7 @@ public final class LocalRunner {
 
   /** The name of an output file. */
   public static String partName(int partition) {
-    return "part-r-%05d".formatted(partition);
+    return String.format(Locale.ROOT, "part-r-%05d", partition);
   }
 
   private MapResult map(int number, Split split) throws IOException, TaskFailure {

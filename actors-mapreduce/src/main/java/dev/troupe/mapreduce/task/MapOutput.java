@@ -107,7 +107,7 @@ final class MapOutput {
     int chosen = partitioner.partition(key, partitions);
     if (chosen < 0 || chosen >= partitions) {
       throw new IllegalArgumentException(
-          "%s puts the key %s into partition %d of %d"
+          "%s puts the key %s into partition %s of %s"
               .formatted(partitioner.getClass().getName(), key, chosen, partitions));
     }
     return chosen;

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task;
 
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,8 +15,11 @@ final class Tally {
   void add(String counter, long amount) {
     if (counters.merge(counter, amount, Long::sum) == amount && isTooMuch(counter)) {
       throw new IllegalArgumentException(
-          "a task has at most %,d counters with names of at most %d characters"
-              .formatted(MOST, LONGEST_NAME));
+          String.format(
+              Locale.ROOT,
+              "a task has at most %,d counters with names of at most %d characters",
+              MOST,
+              LONGEST_NAME));
     }
   }
 

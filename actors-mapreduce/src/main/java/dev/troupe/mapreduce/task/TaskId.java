@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.Comparator;
+import java.util.Locale;
 
 /**
  * A task of a job.
@@ -36,6 +37,6 @@ public record TaskId(Kind kind, int number) implements KryoMessage, Comparable<T
   /** As in {@code map-00017}. */
   @Override
   public String toString() {
-    return (kind == Kind.MAP ? "map-" : "reduce-") + "%05d".formatted(number);
+    return (kind == Kind.MAP ? "map-" : "reduce-") + String.format(Locale.ROOT, "%05d", number);
   }
 }

@@ -55,7 +55,7 @@ final class InfoReply implements Request.Rendering {
   private String database(String keys) {
     return keys.equals("0")
         ? ""
-        : "db0:keys=%s,expires=%d,avg_ttl=0\r\n".formatted(keys, front.usage.expiring());
+        : "db0:keys=%s,expires=%s,avg_ttl=0\r\n".formatted(keys, front.usage.expiring());
   }
 
   @Override

@@ -62,8 +62,8 @@ final class Relays implements AutoCloseable {
         """
         pekko.remote.artery {
           bind.hostname = "127.0.0.1"
-          bind.port = %d
-          advanced.tcp.outbound-client-hostname = "127.0.0.%d"
+          bind.port = %s
+          advanced.tcp.outbound-client-hostname = "127.0.0.%s"
         }
         """
             .formatted(targets.get(place), FIRST_ADDRESS + place));

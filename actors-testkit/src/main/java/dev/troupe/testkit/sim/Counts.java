@@ -2,6 +2,7 @@ package dev.troupe.testkit.sim;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -39,7 +40,7 @@ public record Counts(Map<String, Long> byName) implements Coverage<Counts> {
   @Override
   public String inWords() {
     return byName.entrySet().stream()
-        .map(count -> "%,d %s".formatted(count.getValue(), count.getKey()))
+        .map(count -> String.format(Locale.ROOT, "%,d %s", count.getValue(), count.getKey()))
         .collect(Collectors.joining(", "));
   }
 }

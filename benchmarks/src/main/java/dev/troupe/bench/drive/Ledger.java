@@ -75,7 +75,7 @@ public final class Ledger {
     long count = ByteBuffer.wrap(answer).getLong();
     if (count < acknowledged || count > acknowledged + failed) {
       throw new IllegalStateException(
-          "%d commands were executed, %d acknowledged, %d failed"
+          "%s commands were executed, %s acknowledged, %s failed"
               .formatted(count, acknowledged, failed));
     }
   }

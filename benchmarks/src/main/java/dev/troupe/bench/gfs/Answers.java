@@ -16,7 +16,7 @@ final class Answers {
   static void together(int count, SmallFiles files, int number) {
     if (count != files.together(number)) {
       throw new IllegalStateException(
-          "%s has %d files, not %d".formatted(files.folder(number), count, files.together(number)));
+          "%s has %s files, not %s".formatted(files.folder(number), count, files.together(number)));
     }
   }
 

@@ -50,7 +50,7 @@ public record Groups(int count, long heapBytes, Timing timing) implements Measur
   @Override
   public String setup() {
     String options = String.join(" ", javaOptions());
-    return "%d group%s, heap %d MiB, %s, otherwise as delivered"
+    return "%s group%s, heap %s MiB, %s, otherwise as delivered"
         .formatted(count, count == 1 ? "" : "s", heapMegabytes(), options);
   }
 

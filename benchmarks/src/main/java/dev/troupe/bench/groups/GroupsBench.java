@@ -142,7 +142,7 @@ public final class GroupsBench {
   }
 
   private static String moves(List<BitSet> first, List<BitSet> loaded, List<BitSet> quiet) {
-    return "groups that changed their leader: %d under load, %d when quiet"
+    return "groups that changed their leader: %s under load, %s when quiet"
         .formatted(moved(first, loaded), moved(loaded, quiet));
   }
 

@@ -6,6 +6,7 @@ import dev.troupe.bench.wire.Frames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -113,8 +114,12 @@ public class TallyBook implements Writer.Book {
   static void settle(long acknowledged, long executed, long sent) {
     if (executed < acknowledged || executed > sent) {
       throw new IllegalStateException(
-          "of %,d writes %,d were acknowledged, but %,d executed"
-              .formatted(sent, acknowledged, executed));
+          String.format(
+              Locale.ROOT,
+              "of %,d writes %,d were acknowledged, but %,d executed",
+              sent,
+              acknowledged,
+              executed));
     }
   }
 }

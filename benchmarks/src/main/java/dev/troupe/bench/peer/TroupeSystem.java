@@ -46,7 +46,7 @@ public final class TroupeSystem {
             pekko.actor.provider = remote
             pekko.remote.artery {
               transport = tcp
-              canonical { hostname = "127.0.0.1", port = %d }
+              canonical { hostname = "127.0.0.1", port = %s }
               advanced.maximum-frame-size = 2 MiB
               advanced.compression.actor-refs.max = off
             }

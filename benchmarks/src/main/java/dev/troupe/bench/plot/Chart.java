@@ -70,7 +70,7 @@ final class Chart {
       run++;
       double value = figure.of(sample);
       String tip =
-          "%s, %d %ss under way, run %d: %s %s"
+          "%s, %s %ss under way, run %s: %s %s"
               .formatted(
                   peer, load.outstanding(), load.kind(), run, Panel.number(value), figure.unit());
       panel.dot(style, new Panel.Point(load.outstanding(), shift, value), tip);

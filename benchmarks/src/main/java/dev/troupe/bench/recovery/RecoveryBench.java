@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -82,7 +83,8 @@ public final class RecoveryBench {
     long now = System.nanoTime();
     if (now - toldAt > TOLD_EACH_NANOS) {
       toldAt = now;
-      progress.accept("%,d of %,d entries written".formatted(written, plan.entries()));
+      progress.accept(
+          String.format(Locale.ROOT, "%,d of %,d entries written", written, plan.entries()));
     }
   }
 

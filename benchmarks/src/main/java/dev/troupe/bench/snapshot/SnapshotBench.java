@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -66,7 +67,7 @@ public final class SnapshotBench {
     long now = System.nanoTime();
     if (now - toldAt > TOLD_EACH_NANOS) {
       toldAt = now;
-      progress.accept("%,d of %,d keys written".formatted(written, plan.keys()));
+      progress.accept(String.format(Locale.ROOT, "%,d of %,d keys written", written, plan.keys()));
     }
   }
 
@@ -78,7 +79,7 @@ public final class SnapshotBench {
       long begin = Said.micros();
       for (int taken = 1; taken <= plan.snapshots(); taken++) {
         awaitSnapshot(leader, Said.micros());
-        progress.accept("snapshot %d of %d is taken".formatted(taken, plan.snapshots()));
+        progress.accept("snapshot %s of %s is taken".formatted(taken, plan.snapshots()));
       }
       MemoryOf before = MemoryOf.of("leader, before", group, leader);
       int emptied = other(leader, group.awaitLeader());

@@ -97,7 +97,7 @@ public final class Backup {
     Duration skew = Duration.ofMillis(System.currentTimeMillis() - header.timeMillis());
     if (skew.abs().toMinutes() > 0) {
       screen.line(
-          "the store's time is off this machine's clock: restored keys will expire %d s %s"
+          "the store's time is off this machine's clock: restored keys will expire %s s %s"
               .formatted(skew.abs().toSeconds(), skew.isNegative() ? "late" : "early"));
     }
   }

@@ -65,7 +65,7 @@ public final class Restore {
     } catch (CommandFailure | IOException e) {
       throw new CommandFailure(
           e instanceof CommandFailure failure ? failure.exitCode() : ExitCode.FAILED,
-          "%s%nThe restore ended after %d of %d keys. Empty the store (FLUSHALL) before the next one."
+          "%s%nThe restore ended after %s of %s keys. Empty the store (FLUSHALL) before the next one."
               .formatted(e.getMessage(), written, header.keys()),
           e);
     } finally {
@@ -93,7 +93,7 @@ public final class Restore {
     if (most.find() && Long.parseLong(most.group(1)) < neededBytes) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "the keys need %d bytes, and troupe.kv.max-bytes is %s (by default a quarter of the heap); nothing was written"
+          "the keys need %s bytes, and troupe.kv.max-bytes is %s (by default a quarter of the heap); nothing was written"
               .formatted(neededBytes, most.group(1)));
     }
   }

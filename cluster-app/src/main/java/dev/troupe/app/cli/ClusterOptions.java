@@ -129,7 +129,7 @@ final class ClusterOptions {
     return elsewhere()
         .map(
             other ->
-                "no cluster in %s; at base port %d is that of %s"
+                "no cluster in %s; at base port %s is that of %s"
                     .formatted(data(), basePort, other.data()))
         .orElse("no cluster in " + data() + ports + "; `troupe up` makes one");
   }
@@ -137,7 +137,7 @@ final class ClusterOptions {
   private void checkSamePort(ClusterFile cluster) {
     if (basePort != null && basePort != cluster.basePort()) {
       throw CommandFailure.usage(
-          "--base-port %d differs from the %d that the cluster in %s was made with"
+          "--base-port %s differs from the %s that the cluster in %s was made with"
               .formatted(basePort, cluster.basePort(), data()));
     }
   }

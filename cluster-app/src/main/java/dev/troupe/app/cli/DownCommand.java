@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -74,6 +75,7 @@ final class DownCommand implements Callable<Integer> {
     }
     checkNoneIsMissed(others, stopped);
     out.printf(
+        Locale.ROOT,
         "%d of %d nodes ran; all are stopped%s%n",
         stopped.running(),
         places.size(),
@@ -104,7 +106,7 @@ final class DownCommand implements Callable<Integer> {
     if (!listening.isEmpty()) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "%d nodes are stopped; %s did not answer, and still listens: stop it by `troupe down --config FILE`"
+          "%s nodes are stopped; %s did not answer, and still listens: stop it by `troupe down --config FILE`"
               .formatted(stopped.running(), listening));
     }
     if (others.unanswered()) {
@@ -115,7 +117,7 @@ final class DownCommand implements Callable<Integer> {
   }
 
   private static String stillAtWork(NodeStopper.Stopped stopped) {
-    return "%d nodes are stopped; still at work, and nobody says which processes they are: %s"
+    return "%s nodes are stopped; still at work, and nobody says which processes they are: %s"
         .formatted(
             stopped.running(),
             stopped.left().stream()

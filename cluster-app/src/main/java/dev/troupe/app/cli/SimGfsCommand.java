@@ -25,7 +25,7 @@ final class SimGfsCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     return seeds.play(
         "./troupe sim gfs",
-        "GFS with a master, %d chunkservers and %d users; each seed %d virtual seconds with faults, and as long without as it takes."
+        "GFS with a master, %s chunkservers and %s users; each seed %s virtual seconds with faults, and as long without as it takes."
             .formatted(
                 GfsSimulation.SERVERS, GfsSimulation.USERS, GfsSimulation.FAULTS.toSeconds()),
         GfsSimulation::new,

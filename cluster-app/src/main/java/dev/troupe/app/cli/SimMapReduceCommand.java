@@ -25,7 +25,7 @@ final class SimMapReduceCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     return seeds.play(
         "./troupe sim mapreduce",
-        "MapReduce with %d workers, one of whose nodes coordinates, too; each seed %d virtual seconds with jobs and faults, and as long without as it takes."
+        "MapReduce with %s workers, one of whose nodes coordinates, too; each seed %s virtual seconds with jobs and faults, and as long without as it takes."
             .formatted(MapReduceSimulation.WORKERS, MapReduceSimulation.FAULTS.toSeconds()),
         MapReduceSimulation::new,
         spec.commandLine().getOut());

@@ -51,7 +51,7 @@ final class SimRaftCommand implements Callable<Integer> {
     boolean usual = nodes == RunSettings.STANDARD.members();
     return seeds.play(
         "./troupe sim raft" + (usual ? "" : " --nodes " + nodes),
-        "A Raft group of %d members, %d clients with %d operations a second together; each seed %d virtual seconds with faults and %d of quiet."
+        "A Raft group of %s members, %s clients with %s operations a second together; each seed %s virtual seconds with faults and %s of quiet."
             .formatted(
                 settings.members(),
                 settings.clients(),

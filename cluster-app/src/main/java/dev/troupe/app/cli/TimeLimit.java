@@ -13,7 +13,7 @@ final class TimeLimit {
   static void check(int seconds, int least) {
     if (seconds < least || seconds > MOST) {
       throw CommandFailure.usage(
-          "--timeout must be %d to %d, not %d".formatted(least, MOST, seconds));
+          "--timeout must be %s to %s, not %s".formatted(least, MOST, seconds));
     }
   }
 }

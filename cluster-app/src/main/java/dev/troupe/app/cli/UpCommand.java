@@ -6,6 +6,7 @@ import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.KeptNodes;
 import dev.troupe.app.ops.LocalCluster;
+import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeFolders;
 import dev.troupe.app.ops.NodeLauncher;
@@ -13,14 +14,12 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusTable;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +86,7 @@ final class UpCommand implements Callable<Integer> {
         new LocalCluster(file.with(file.later().startable()), new NodeLauncher(file.javaOptions()));
     Map<Place, Process> started;
     makeFolder();
-    try (FileChannel lock = lock()) {
+    try (LockFile lock = lock()) {
       Optional<ClusterFile> before = ClusterFile.read(file.data());
       if (before.isPresent()) {
         takeOver(before.get(), cluster.file());
@@ -109,7 +108,11 @@ final class UpCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     if (before.basePort() != now.basePort()) {
       NodeFolders.prepareMove(before, now.basePort());
-      err.printf("the cluster moves from base port %d to %d%n", before.basePort(), now.basePort());
+      err.printf(
+          Locale.ROOT,
+          "the cluster moves from base port %d to %d%n",
+          before.basePort(),
+          now.basePort());
     }
     NodeFolders.losses(now).forEach(err::println);
   }
@@ -161,7 +164,7 @@ final class UpCommand implements Callable<Integer> {
     if (nodes != null && nodes != cluster.nodes() && nodes != cluster.places().size()) {
       throw CommandFailure.usage(
           """
-          --nodes %d differs from the %d nodes that the cluster in %s was made with.
+          --nodes %s differs from the %s nodes that the cluster in %s was made with.
           To add a node, start it by `troupe node --config FILE`, then `troupe members add NAME HOST:PORT`; \
           to remove one, `troupe members remove NAME`. Each --help says more."""
               .formatted(nodes, cluster.nodes(), cluster.data()));
@@ -180,23 +183,19 @@ final class UpCommand implements Callable<Integer> {
   }
 
   /** Two of these at the same time would start the same nodes twice. */
-  private FileChannel lock() throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            options.data().resolve("up.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    FileLock lock = channel.tryLock();
-    if (lock == null) {
-      channel.close();
-      throw new CommandFailure(
-          ExitCode.FAILED, "another `troupe up` is at work on " + options.data());
-    }
-    return channel;
+  private LockFile lock() throws IOException {
+    return LockFile.take(options.data().resolve("up.lock"))
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.FAILED, "another `troupe up` is at work on " + options.data()));
   }
 
   private void report(ClusterView view, Map<Place, Process> started) {
     PrintWriter out = spec.commandLine().getOut();
     for (Place place : view.nodes().stream().map(node -> node.place()).toList()) {
       out.printf(
+          Locale.ROOT,
           "%s %-7s redis 127.0.0.1:%d  http 127.0.0.1:%d  cluster 127.0.0.1:%d  log %s%n",
           place.name(),
           started.containsKey(place) ? "started" : "was up",
@@ -221,7 +220,11 @@ final class UpCommand implements Callable<Integer> {
                 .onExit()
                 .thenAccept(
                     ended -> {
-                      out.printf("%s ended with status %d%n", place.name(), ended.exitValue());
+                      out.printf(
+                          Locale.ROOT,
+                          "%s ended with status %d%n",
+                          place.name(),
+                          ended.exitValue());
                       out.flush();
                     }));
     started.values().forEach(process -> process.onExit().join());

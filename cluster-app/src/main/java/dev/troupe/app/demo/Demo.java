@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -85,7 +86,7 @@ public final class Demo {
     screen.line("");
     screen.line("The replicated store");
     verdict = Math.max(verdict, countInStore());
-    screen.line("(%.0f s in all.)".formatted((System.nanoTime() - began) / 1e9));
+    screen.line(String.format(Locale.ROOT, "(%.0f s in all.)", (System.nanoTime() - began) / 1e9));
     return verdict;
   }
 
@@ -98,15 +99,25 @@ public final class Demo {
   private int countInStore() {
     WordCount count = new WordCount(cluster, text, rounds, seed, screen);
     screen.line(
-        "Counting %,d words of %d files, %d times over: %,d INCRs by %d clients (seed %d)."
-            .formatted(
-                text.words().size(), text.files(), rounds, count.total(), WordCount.CLIENTS, seed));
+        String.format(
+            Locale.ROOT,
+            "Counting %,d words of %d files, %d times over: %,d INCRs by %d clients (seed %d).",
+            text.words().size(),
+            text.files(),
+            rounds,
+            count.total(),
+            WordCount.CLIENTS,
+            seed));
     long counting = System.nanoTime();
     count.run();
     double seconds = (System.nanoTime() - counting) / 1e9;
     screen.line(
-        "Counted in %.1f s; %,d connections broke, and %,d commands were sent again."
-            .formatted(seconds, count.tally().reconnects(), count.tally().repeated()));
+        String.format(
+            Locale.ROOT,
+            "Counted in %.1f s; %,d connections broke, and %,d commands were sent again.",
+            seconds,
+            count.tally().reconnects(),
+            count.tally().repeated()));
     List<Endpoint> nodes = cluster.file().places().stream().map(Endpoint::of).toList();
     return compare(text.count(rounds), Counts.read(nodes));
   }
@@ -118,28 +129,38 @@ public final class Demo {
     byte[] found = CountLines.merged(parts);
     if (!Arrays.equals(found, sequential)) {
       screen.line(
-          "DIFFERENT: the job wrote %,d bytes, a sequential count of the same text %,d"
-              .formatted(found.length, sequential.length));
+          String.format(
+              Locale.ROOT,
+              "DIFFERENT: the job wrote %,d bytes, a sequential count of the same text %,d",
+              found.length,
+              sequential.length));
       return ExitCode.FAILED;
     }
     expected.entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder()))
         .limit(SHOWN)
-        .forEach(entry -> screen.line("  %-14s %,12d".formatted(entry.getKey(), entry.getValue())));
+        .forEach(
+            entry ->
+                screen.line(
+                    String.format(Locale.ROOT, "  %-14s %,12d", entry.getKey(), entry.getValue())));
     screen.line(
-        "IDENTICAL: all %,d words and their counts, %,d bytes in %d files, as a sequential count of the same text writes them."
-            .formatted(expected.size(), found.length, parts.size()));
+        String.format(
+            Locale.ROOT,
+            "IDENTICAL: all %,d words and their counts, %,d bytes in %d files, as a sequential count of the same text writes them.",
+            expected.size(),
+            found.length,
+            parts.size()));
     return ExitCode.OK;
   }
 
   private void startNodes() {
     ClusterFile file = cluster.file();
-    screen.line("Starting %d nodes in %s ...".formatted(file.nodes(), file.data()));
+    screen.line("Starting %s nodes in %s ...".formatted(file.nodes(), file.data()));
     Map<Place, Process> started = cluster.startMissing();
     cluster.awaitReady(started, UP_LIMIT);
     for (Place place : file.places()) {
       screen.line(
-          "  %s: pid %d, redis port %d, status at http://127.0.0.1:%d/status"
+          "  %s: pid %s, redis port %s, status at http://127.0.0.1:%s/status"
               .formatted(place.name(), started.get(place).pid(), place.redis(), place.http()));
     }
   }
@@ -147,7 +168,7 @@ public final class Demo {
   private int compare(SortedMap<String, Long> expected, Map<String, Long> found) {
     SortedMap<String, String> differences = WordText.differences(expected, found);
     if (!differences.isEmpty()) {
-      screen.line("%d of %d words differ:".formatted(differences.size(), expected.size()));
+      screen.line("%s of %s words differ:".formatted(differences.size(), expected.size()));
       differences.entrySet().stream()
           .limit(SHOWN_DIFFERENCES)
           .forEach(entry -> screen.line("  " + entry.getKey() + ": " + entry.getValue()));
@@ -160,11 +181,18 @@ public final class Demo {
         .forEach(
             entry ->
                 screen.line(
-                    "  %-14s %,10d %,12d"
-                        .formatted(entry.getKey(), found.get(entry.getKey()), entry.getValue())));
+                    String.format(
+                        Locale.ROOT,
+                        "  %-14s %,10d %,12d",
+                        entry.getKey(),
+                        found.get(entry.getKey()),
+                        entry.getValue())));
     screen.line(
-        "EXACT: all %,d words, %,d in total, as a sequential count of the same text."
-            .formatted(expected.size(), sum(found)));
+        String.format(
+            Locale.ROOT,
+            "EXACT: all %,d words, %,d in total, as a sequential count of the same text.",
+            expected.size(),
+            sum(found)));
     return ExitCode.OK;
   }
 

@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.jobs.WordCount;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,7 @@ final class JobCount {
                   OUTPUT,
                   Map.of("job.reducers", Integer.toString(REDUCERS), "input.encoding", "UTF-8"));
       screen.line(
-          "Counting its words: %s, with %d map and %d reduce tasks on %d nodes."
+          "Counting its words: %s, with %s map and %s reduce tasks on %s nodes."
               .formatted(job.job(), job.maps().total(), REDUCERS, cluster.file().nodes()));
       watch(connection, job);
       return parts(connection.files());
@@ -96,7 +97,11 @@ final class JobCount {
                       screen.progress(
                           written[0],
                           total,
-                          "%,.0f of %,.0f MB into GFS".formatted(written[0] / MEGA, total / MEGA));
+                          String.format(
+                              Locale.ROOT,
+                              "%,.0f of %,.0f MB into GFS",
+                              written[0] / MEGA,
+                              total / MEGA));
                       return copy;
                     })
                 .runWith(
@@ -104,13 +109,18 @@ final class JobCount {
                     files.system()));
     double seconds = (System.nanoTime() - began) / 1e9;
     screen.line(
-        "Put %,.1f MB of text into GFS in %.1f s: %s, %d chunks with %d replicas each."
-            .formatted(
-                file.length() / MEGA, seconds, file.path(), file.chunks(), file.replication()));
+        String.format(
+            Locale.ROOT,
+            "Put %,.1f MB of text into GFS in %.1f s: %s, %d chunks with %d replicas each.",
+            file.length() / MEGA,
+            seconds,
+            file.path(),
+            file.chunks(),
+            file.replication()));
     List<FileChunk> chunks = GfsConnection.await(files.gfs().locations(INPUT));
     for (Place place : cluster.file().places()) {
       long held = chunks.stream().filter(chunk -> chunk.nodes().contains(place.name())).count();
-      screen.line("  %s holds %d of them".formatted(place.name(), held));
+      screen.line("  %s holds %s of them".formatted(place.name(), held));
     }
   }
 
@@ -144,7 +154,8 @@ final class JobCount {
     if (job.phase() != JobPhase.DONE) {
       throw new CommandFailure(ExitCode.FAILED, job.job() + " has failed: " + job.error());
     }
-    screen.line("Counted in %.1f s.".formatted((System.nanoTime() - began) / 1e9));
+    screen.line(
+        String.format(Locale.ROOT, "Counted in %.1f s.", (System.nanoTime() - began) / 1e9));
     if (!mapKilled || !reduceKilled) {
       throw new CommandFailure(
           ExitCode.FAILED, "the job was done before both nodes were killed: try more --megabytes");
@@ -181,7 +192,7 @@ final class JobCount {
   }
 
   private static String at(JobStatus job) {
-    return "%d of %d map tasks and %d of %d reduce tasks done"
+    return "%s of %s map tasks and %s of %s reduce tasks done"
         .formatted(
             job.maps().done(), job.maps().total(), job.reduces().done(), job.reduces().total());
   }

@@ -11,6 +11,7 @@ import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Waits;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -70,7 +71,7 @@ final class LeaderKill {
   private void awaitElection(Place victim, long killed) {
     NodeView next = awaitLeader(victim.name());
     screen.line(
-        "  %s was elected leader of term %d, seen %s after the kill"
+        "  %s was elected leader of term %s, seen %s after the kill"
             .formatted(next.place().name(), member(next).path("term").asLong(), since(killed)));
   }
 
@@ -113,6 +114,6 @@ final class LeaderKill {
   }
 
   private static String seconds(Duration duration) {
-    return "%.2f s".formatted(duration.toMillis() / 1000.0);
+    return String.format(Locale.ROOT, "%.2f s", duration.toMillis() / 1000.0);
   }
 }

@@ -9,6 +9,7 @@ import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Processes;
 import dev.troupe.app.ops.Waits;
 import java.time.Duration;
+import java.util.Locale;
 
 /** Kills a node's process while a job runs on it, and starts it again on its own data. */
 final class NodeKill {
@@ -35,7 +36,7 @@ final class NodeKill {
             .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, victim.name() + " is gone"));
     long killed = System.nanoTime();
     process.destroyForcibly();
-    screen.line("  SIGKILL to %s (pid %d), %s".formatted(victim.name(), process.pid(), when));
+    screen.line("  SIGKILL to %s (pid %s), %s".formatted(victim.name(), process.pid(), when));
     if (!Waits.until(RETURN_LIMIT, POLL, () -> !Processes.isAlive(process))) {
       throw new CommandFailure(ExitCode.FAILED, victim.name() + " outlives SIGKILL");
     }
@@ -46,8 +47,11 @@ final class NodeKill {
           ExitCode.FAILED, victim.name() + " is not back within " + RETURN_LIMIT);
     }
     screen.line(
-        "  %s is started again, on its own data, and serves %.1f s after the kill"
-            .formatted(victim.name(), (System.nanoTime() - killed) / 1e9));
+        String.format(
+            Locale.ROOT,
+            "  %s is started again, on its own data, and serves %.1f s after the kill",
+            victim.name(),
+            (System.nanoTime() - killed) / 1e9));
   }
 
   /** The demo itself never kills the first node while a job runs: it coordinates the others. */

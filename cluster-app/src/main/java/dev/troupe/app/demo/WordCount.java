@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -119,7 +120,9 @@ final class WordCount {
       String note = count < total() ? leader() : "waiting for the dead node to come back";
       double perSecond = (count - before) * 1e9 / (now - then);
       screen.progress(
-          count, total(), "%,9d of %,d  %,7.0f/s  %s".formatted(count, total(), perSecond, note));
+          count,
+          total(),
+          String.format(Locale.ROOT, "%,9d of %,d  %,7.0f/s  %s", count, total(), perSecond, note));
       before = count;
       then = now;
     }

@@ -4,6 +4,7 @@ import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.RecordFormat;
 import dev.troupe.gfs.Refusal;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import org.apache.pekko.stream.javadsl.Framing;
 import org.apache.pekko.stream.javadsl.FramingTruncation;
@@ -73,6 +74,8 @@ public final class RecordSource {
   private static GfsException tooLarge(String file, String what) {
     String text = "%s is too large for one record: at most %,d bytes";
     return new GfsException(
-        Refusal.BAD_REQUEST, file, text.formatted(what, RecordFormat.MOST).strip());
+        Refusal.BAD_REQUEST,
+        file,
+        String.format(Locale.ROOT, text, what, RecordFormat.MOST).strip());
   }
 }

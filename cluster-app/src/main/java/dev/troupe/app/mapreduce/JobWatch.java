@@ -76,6 +76,7 @@ public final class JobWatch {
   }
 
   private static String text(TaskCount tasks) {
-    return "%d of %d (%.0f%%)".formatted(tasks.done(), tasks.total(), PERCENT * tasks.part());
+    return String.format(
+        Locale.ROOT, "%d of %d (%.0f%%)", tasks.done(), tasks.total(), PERCENT * tasks.part());
   }
 }

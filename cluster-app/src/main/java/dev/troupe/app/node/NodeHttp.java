@@ -76,7 +76,7 @@ final class NodeHttp {
       return http;
     } catch (ExecutionException e) {
       BindException failure =
-          new BindException("cannot listen at port %d (troupe.node.ports.http)".formatted(port));
+          new BindException("cannot listen at port %s (troupe.node.ports.http)".formatted(port));
       failure.initCause(e.getCause());
       throw failure;
     }

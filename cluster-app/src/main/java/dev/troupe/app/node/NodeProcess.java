@@ -5,17 +5,14 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.PidFile;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -49,7 +46,7 @@ public final class NodeProcess {
     } catch (BadSetting e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
     }
-    try (FileChannel lock = lockFolder(settings.data())) {
+    try (LockFile lock = lockFolder(settings.data())) {
       checkPorts(settings);
       openLog(settings);
       runLocked(config, settings, factory, say);
@@ -59,23 +56,13 @@ public final class NodeProcess {
     }
   }
 
-  private static FileChannel lockFolder(Path data) throws IOException {
+  private static LockFile lockFolder(Path data) throws IOException {
     Files.createDirectories(data);
-    Path file = data.resolve("node.lock");
-    FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    FileLock lock = null;
-    try {
-      lock = channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      // Held by this very JVM: refused below like any other holder.
-    }
-    if (lock == null) {
-      channel.close();
-      throw new CommandFailure(
-          ExitCode.FAILED, "troupe.node.data: another node is at work on " + data);
-    }
-    return channel;
+    return LockFile.take(data.resolve("node.lock"))
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.FAILED, "troupe.node.data: another node is at work on " + data));
   }
 
   private static void checkPorts(NodeSettings settings) {

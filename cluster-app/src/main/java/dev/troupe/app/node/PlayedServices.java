@@ -78,7 +78,7 @@ final class PlayedServices implements NodeServices {
       return DataLane.open(system, new LaneSettings(settings.name(), Optional.of(listen), tls));
     } catch (IllegalStateException e) {
       BindException failure =
-          new BindException("cannot listen at port %d (troupe.node.ports.data)".formatted(port));
+          new BindException("cannot listen at port %s (troupe.node.ports.data)".formatted(port));
       failure.initCause(e);
       throw failure;
     }

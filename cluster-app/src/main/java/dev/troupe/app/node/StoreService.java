@@ -135,7 +135,7 @@ final class StoreService implements NodeService {
     } catch (ExecutionException e) {
       BindException failure =
           new BindException(
-              "cannot listen at port %d (troupe.node.ports.redis)".formatted(redis.port()));
+              "cannot listen at port %s (troupe.node.ports.redis)".formatted(redis.port()));
       failure.initCause(e.getCause());
       throw failure;
     }

@@ -2,14 +2,10 @@ package dev.troupe.app.ops;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,11 +43,8 @@ public final class Disk {
     if (!Files.exists(file)) {
       return false;
     }
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-        FileLock lock = channel.tryLock()) {
+    try (LockFile lock = LockFile.take(file).orElse(null)) {
       return lock == null;
-    } catch (OverlappingFileLockException e) {
-      return true; // held by this very JVM
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -52,16 +52,16 @@ public record Majority(SortedSet<String> away, int voters, int mayFail) {
     }
     String there =
         away.isEmpty()
-            ? "All %d voters are there: ".formatted(voters)
-            : "AWAY: %s, of %d voters: ".formatted(String.join(", ", away), voters);
+            ? "All %s voters are there: ".formatted(voters)
+            : "AWAY: %s, of %s voters: ".formatted(String.join(", ", away), voters);
     if (mayFail < 0) {
       return there
-          + "no majority, so nothing can be written until %d more are there".formatted(-mayFail);
+          + "no majority, so nothing can be written until %s more are there".formatted(-mayFail);
     }
     String more = away.isEmpty() ? "" : " more";
     return there
         + (mayFail == 0
             ? "none%s may fail, or nothing can be written".formatted(more)
-            : "%d%s may fail".formatted(mayFail, more));
+            : "%s%s may fail".formatted(mayFail, more));
   }
 }

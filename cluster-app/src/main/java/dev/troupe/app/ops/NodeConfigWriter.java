@@ -59,7 +59,7 @@ public final class NodeConfigWriter {
         cluster.firstPlaces().stream()
             .map(
                 member ->
-                    "    %s { host = \"127.0.0.1\", cluster-port = %d, redis-port = %d }"
+                    "    %s { host = \"127.0.0.1\", cluster-port = %s, redis-port = %s }"
                         .formatted(member.name(), member.cluster(), member.redis()))
             .collect(Collectors.joining("\n"));
     String password =

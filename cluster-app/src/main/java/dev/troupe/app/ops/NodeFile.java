@@ -75,7 +75,7 @@ public final class NodeFile {
             () ->
                 new CommandFailure(
                     ExitCode.NOBODY,
-                    "%s has a relative troupe.node.data, and port %d is taken but does not answer as its node: run this in the folder in which the node was started"
+                    "%s has a relative troupe.node.data, and port %s is taken but does not answer as its node: run this in the folder in which the node was started"
                         .formatted(file, here.http())));
   }
 

@@ -58,7 +58,7 @@ public final class NodeFolders {
   /** Makes a cluster ready for other ports; wrong usage if it cannot have them. */
   public static void prepareMove(ClusterFile before, int basePort) throws IOException {
     String differs =
-        "--base-port %d differs from the %d of the cluster in %s"
+        "--base-port %s differs from the %s of the cluster in %s"
             .formatted(basePort, before.basePort(), before.data());
     if (before.firstPlaces().stream().anyMatch(place -> Disk.isLocked(place.lockFile()))) {
       throw CommandFailure.usage(differs + ", which runs: `troupe down` first");

@@ -49,7 +49,7 @@ public final class Ports {
         .findFirst()
         .map(
             port ->
-                "port %d (troupe.node.ports.%s of %s) is in use by something else"
+                "port %s (troupe.node.ports.%s of %s) is in use by something else"
                     .formatted(port.getValue(), port.getKey().key(), place.name()));
   }
 

@@ -9,6 +9,7 @@ import dev.troupe.testkit.sim.Simulation;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * Plays simulated runs one seed after the other, up to the first finding, and tells how far it is
@@ -102,7 +103,7 @@ public final class SeedRuns<C extends Coverage<C>> {
       screen.progress(
           plays,
           MAX_PLAYS,
-          "seed %d failed; looking for fewer events that are enough, try %d"
+          "seed %s failed; looking for fewer events that are enough, try %s"
               .formatted(seed, plays));
     }
   }
@@ -119,7 +120,8 @@ public final class SeedRuns<C extends Coverage<C>> {
   }
 
   private String progress() {
-    return "%,d of %,d seeds  %s".formatted(tally.runs(), seeds.count(), tally.speed());
+    return String.format(
+        Locale.ROOT, "%,d of %,d seeds  %s", tally.runs(), seeds.count(), tally.speed());
   }
 
   private void tellWhereToGoOn() {

@@ -3,6 +3,7 @@ package dev.troupe.app.sim;
 import dev.troupe.testkit.sim.Coverage;
 import dev.troupe.testkit.sim.SimReport;
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * What all runs so far have come to.
@@ -37,14 +38,22 @@ final class Tally<C extends Coverage<C>> {
   /** How much virtual time goes by in real time. */
   synchronized String speed() {
     double hours = (System.nanoTime() - began) / NANOS_PER_HOUR;
-    return "%.1f virtual hours an hour".formatted(virtual.toNanos() / NANOS_PER_HOUR / hours);
+    return String.format(
+        Locale.ROOT, "%.1f virtual hours an hour", virtual.toNanos() / NANOS_PER_HOUR / hours);
   }
 
   synchronized String summary() {
     double minutes = (System.nanoTime() - began) * 60 / NANOS_PER_HOUR;
-    return "%,d seeds; %,d operations, %,d of them answered; %,d faults; %.2f virtual hours in %.1f minutes (%s)"
-        .formatted(
-            runs, calls, answered, faults, virtual.toNanos() / NANOS_PER_HOUR, minutes, speed());
+    return String.format(
+        Locale.ROOT,
+        "%,d seeds; %,d operations, %,d of them answered; %,d faults; %.2f virtual hours in %.1f minutes (%s)",
+        runs,
+        calls,
+        answered,
+        faults,
+        virtual.toNanos() / NANOS_PER_HOUR,
+        minutes,
+        speed());
   }
 
   /**

@@ -110,7 +110,7 @@ final class Attempt {
   }
 
   private static String text(Duration limit, String parameter) {
-    return "%d s, which -D %s=N changes".formatted(limit.toSeconds(), parameter);
+    return "%s s, which -D %s=N changes".formatted(limit.toSeconds(), parameter);
   }
 
   /** The child itself can tell where it is; if it does not, it is ended all the same. */

@@ -14,14 +14,14 @@ final class ChildEnd {
     // What the JVM itself prints before it ends with -XX:+ExitOnOutOfMemoryError.
     if (printed.contains("java.lang.OutOfMemoryError")) {
       String text =
-          "the job's classes need more than the %d MB of heap that -D job.heap-megabytes=N changes"
+          "the job's classes need more than the %s MB of heap that -D job.heap-megabytes=N changes"
               .formatted(job.heapMegabytes());
       return fault(Fault.Kind.OUT_OF_MEMORY, text, child);
     }
     String text =
         code > 128
             ? "the job's JVM was ended by signal " + (code - 128)
-            : "the job's JVM has ended with exit code %d; does a class call System.exit?"
+            : "the job's JVM has ended with exit code %s; does a class call System.exit?"
                 .formatted(code);
     return fault(Fault.Kind.EXIT, text, child);
   }

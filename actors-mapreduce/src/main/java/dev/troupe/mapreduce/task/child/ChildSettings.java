@@ -49,7 +49,7 @@ public record ChildSettings(
       throw new ConfigException.BadValue(
           config.getValue(PATH + key).origin(),
           PATH + key,
-          "must be from %d to %d, not %d".formatted(least, most, value));
+          "must be from %s to %s, not %s".formatted(least, most, value));
     }
     return value;
   }

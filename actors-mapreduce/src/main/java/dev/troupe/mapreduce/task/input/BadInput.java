@@ -28,7 +28,7 @@ public final class BadInput {
   /** For what cannot be left out, as nothing behind it can be read either. */
   FaultException failure(long offset, String what) {
     return new FaultException(
-        Fault.of(Fault.Kind.BAD_INPUT, "%s, at byte %d: %s".formatted(path, offset, what)));
+        Fault.of(Fault.Kind.BAD_INPUT, "%s, at byte %s: %s".formatted(path, offset, what)));
   }
 
   public long skipped() {

@@ -36,7 +36,7 @@ final class FramesReader implements RecordReader<Long, byte[]> {
       }
       bad.found(
           start,
-          "record %d of this chunk has more than %d bytes; -D record.max-bytes=N allows more"
+          "record %s of this chunk has more than %s bytes; -D record.max-bytes=N allows more"
               .formatted(number, maxRecord));
     }
     return false;

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
+import java.util.Locale;
 
 /** Parameters of a job that decide how its input is read. */
 public final class InputParameters {
@@ -21,7 +22,8 @@ public final class InputParameters {
     long bytes = parameters.get(MAX_RECORD, DEFAULT_MAX_RECORD);
     if (bytes < 1 || bytes > LARGEST) {
       throw new IllegalArgumentException(
-          "%s must be from 1 to %,d, not %,d".formatted(MAX_RECORD, LARGEST, bytes));
+          String.format(
+              Locale.ROOT, "%s must be from 1 to %,d, not %,d", MAX_RECORD, LARGEST, bytes));
     }
     return (int) bytes;
   }

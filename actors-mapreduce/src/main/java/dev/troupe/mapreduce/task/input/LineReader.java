@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * Lines of text. A line ends with a line feed, or a carriage return and a line feed, which are not
@@ -68,8 +69,11 @@ final class LineReader implements RecordReader<Long, String> {
   }
 
   private String tooLong() {
-    return "a line of more than %,d bytes; is this text? -D %s=N allows more"
-        .formatted(maxRecord, InputParameters.MAX_RECORD);
+    return String.format(
+        Locale.ROOT,
+        "a line of more than %,d bytes; is this text? -D %s=N allows more",
+        maxRecord,
+        InputParameters.MAX_RECORD);
   }
 
   /**

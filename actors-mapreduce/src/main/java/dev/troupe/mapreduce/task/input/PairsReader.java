@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /** Pairs that a job has written; those whose first byte is in a page of the split. */
@@ -88,8 +89,11 @@ final class PairsReader<K, V> implements RecordReader<K, V> {
     if (keyLength < 0 || valueLength < 0 || Math.max(keyLength, valueLength) > maxRecord) {
       throw bad.failure(
           pageOffset - PairPages.PAGE,
-          "a key or value of more than %,d bytes; -D %s=N allows more"
-              .formatted(maxRecord, InputParameters.MAX_RECORD));
+          String.format(
+              Locale.ROOT,
+              "a key or value of more than %,d bytes; -D %s=N allows more",
+              maxRecord,
+              InputParameters.MAX_RECORD));
     }
     collect(keyLength);
     collect(valueLength);

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.task.FaultException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Locale;
 
 /** A file as its one record. */
 final class WholeFileReader implements RecordReader<String, byte[]> {
@@ -33,8 +34,11 @@ final class WholeFileReader implements RecordReader<String, byte[]> {
     if (value.length > maxRecord) {
       bad.found(
           maxRecord,
-          "the file has more than %,d bytes, and is to be one record; -D %s=N allows more"
-              .formatted(maxRecord, InputParameters.MAX_RECORD));
+          String.format(
+              Locale.ROOT,
+              "the file has more than %,d bytes, and is to be one record; -D %s=N allows more",
+              maxRecord,
+              InputParameters.MAX_RECORD));
       return false;
     }
     return true;

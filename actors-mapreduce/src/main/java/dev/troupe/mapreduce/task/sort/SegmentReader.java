@@ -106,7 +106,7 @@ final class SegmentReader implements Values {
     int items = header.getInt(0);
     int bytes = header.getInt(4);
     if (bytes < 0 || bytes > items || bytes > end - position) {
-      throw damaged("a block of %d bytes".formatted(bytes), null);
+      throw damaged("a block of %s bytes".formatted(bytes), null);
     }
     boolean deflated = bytes < items;
     if (deflated) {
@@ -169,7 +169,7 @@ final class SegmentReader implements Values {
   private FaultException damaged(String what, Throwable cause) {
     boolean own = map == Run.OWN;
     String whose = own ? "what this task itself has written" : "the output of map task " + map;
-    String text = "%s is damaged: %s before byte %d".formatted(whose, what, position);
+    String text = "%s is damaged: %s before byte %s".formatted(whose, what, position);
     Fault.Kind kind = own ? Fault.Kind.DISK : Fault.Kind.DAMAGED_SEGMENT;
     return new FaultException(new Fault(kind, text, "", -1, map), cause);
   }

@@ -52,7 +52,7 @@ public final class ByteSource {
   public int advance(int count) {
     if (count < 0 || count > end - position) {
       throw new IllegalArgumentException(
-          "%d bytes are wanted where %d are left".formatted(count, end - position));
+          "%s bytes are wanted where %s are left".formatted(count, end - position));
     }
     int at = position;
     position += count;

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.type;
 
+import java.util.Locale;
+
 /** A key or value has more bytes than the job allows. */
 public final class TooLargeException extends RuntimeException {
 
@@ -7,7 +9,9 @@ public final class TooLargeException extends RuntimeException {
 
   TooLargeException(int most) {
     super(
-        "a key or value has more than %,d bytes, the most that -D record.max-bytes allows"
-            .formatted(most));
+        String.format(
+            Locale.ROOT,
+            "a key or value has more than %,d bytes, the most that -D record.max-bytes allows",
+            most));
   }
 }

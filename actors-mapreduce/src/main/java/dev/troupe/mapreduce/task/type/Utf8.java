@@ -35,7 +35,7 @@ final class Utf8 {
       } else if (point < 0x10000) {
         if (Character.isSurrogate((char) point)) {
           throw new IllegalArgumentException(
-              "a key or value has half a character (U+%04X) at %d".formatted(point, i - 1));
+              "a key or value has half a character (U+%04X) at %s".formatted(point, i - 1));
         }
         out.put(0xe0 | point >> 12);
         out.put(following(point >> 6));

@@ -1,0 +1,133 @@
+package dev.troupe.journal;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Remembers in the journal which snapshot stood for events when they were deleted, so that a
+ * recovery notices when it is gone. An actor may also delete events without any snapshot, or delete
+ * its snapshots on purpose: then none is needed. Any thread may call.
+ */
+final class NeededSnapshots {
+  private final EventStore store;
+  private final SnapshotFolder folder;
+  private final Set<SnapshotFolder.Entry> beingDeleted = new HashSet<>();
+
+  /** Only a snapshot has the events up to {@code upTo}; this one had them. */
+  private record Need(long upTo, Path file) {}
+
+  NeededSnapshots(EventStore store, SnapshotFolder folder) {
+    this.store = store;
+    this.folder = folder;
+  }
+
+  /** The entry of {@link Streams#neededSnapshot}. */
+  static List<EventBytes> entry(SnapshotFolder.Entry snapshot) {
+    return List.of(
+        new EventBytes(
+            TableKeys.number(snapshot.sequence()), TableKeys.number(snapshot.timestamp())));
+  }
+
+  /** Deletes events, and notes the latest snapshot in the same frame. */
+  synchronized CompletableFuture<Void> deleteEvents(String persistenceId, long to) {
+    List<SnapshotFolder.Entry> kept = kept(persistenceId);
+    if (kept.isEmpty()) {
+      return store.deleteTo(persistenceId, to);
+    }
+    return store.submit(
+        List.of(
+            forget(persistenceId),
+            Operation.Write.next(Streams.neededSnapshot(persistenceId), entry(kept.get(0))),
+            Operation.Delete.of(persistenceId, to)));
+  }
+
+  /** Deletes snapshots as their actor asks; blocks. */
+  void deleteSnapshots(String persistenceId, List<SnapshotFolder.Entry> entries)
+      throws IOException {
+    if (entries.isEmpty()) {
+      return;
+    }
+    synchronized (this) {
+      beingDeleted.addAll(entries);
+    }
+    try {
+      store.submit(List.of()).join(); // a delete of events may be under way that counts on them
+      Need need = need(persistenceId);
+      if (need != null
+          && covering(need, entries) != null
+          && covering(need, kept(persistenceId)) == null) {
+        store.submit(List.of(forget(persistenceId))).join();
+      }
+      folder.delete(persistenceId, entries);
+    } finally {
+      synchronized (this) {
+        entries.forEach(beingDeleted::remove);
+      }
+    }
+  }
+
+  /**
+   * Judges a recovery that has its state up to {@code known}; blocks.
+   *
+   * @throws DamagedJournalException if later events are deleted, and their snapshot is gone
+   */
+  void check(String persistenceId, long known) {
+    Need need = need(persistenceId);
+    if (need == null || need.upTo() <= known) {
+      return;
+    }
+    SnapshotFolder.Entry there = covering(need, kept(persistenceId));
+    if (there == null) {
+      throw new DamagedJournalException(
+          need.file(),
+          -1,
+          "the snapshot is missing, and the events of "
+              + persistenceId
+              + " up to "
+              + need.upTo()
+              + " were deleted after it was saved; put it back from a copy");
+    }
+    try {
+      // The actor has passed it over: by its own criteria, or as damaged (snapshot-is-optional).
+      folder.load(persistenceId, there);
+    } catch (IOException e) {
+      throw new JournalUnavailableException("could not read " + there.file(), e);
+    }
+  }
+
+  private static Operation forget(String persistenceId) {
+    return new Operation.Delete(Streams.neededSnapshot(persistenceId), Long.MAX_VALUE);
+  }
+
+  private Need need(String persistenceId) {
+    List<StoredEvent> noted =
+        store.page(Streams.neededSnapshot(persistenceId), 1, Long.MAX_VALUE, 1).entries();
+    if (noted.isEmpty()) {
+      return null;
+    }
+    ByteBuffer entry = ByteBuffer.wrap(noted.get(0).bytes());
+    long sequence = entry.getLong();
+    return new Need(
+        Math.min(sequence, store.deleted(persistenceId)),
+        folder.fileOf(persistenceId, sequence, entry.getLong()));
+  }
+
+  private static SnapshotFolder.Entry covering(Need need, List<SnapshotFolder.Entry> entries) {
+    return entries.stream().filter(one -> one.sequence() >= need.upTo()).findFirst().orElse(null);
+  }
+
+  private synchronized List<SnapshotFolder.Entry> kept(String persistenceId) {
+    try {
+      return folder.list(persistenceId).stream()
+          .filter(one -> !beingDeleted.contains(one))
+          .toList();
+    } catch (IOException e) {
+      throw new JournalUnavailableException("could not list the snapshots of " + persistenceId, e);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package dev.troupe.journal;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.pattern.AskTimeoutException;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.PersistentRepr;
+
+/**
+ * One recovery's events on their way to the actor, at most two pages ahead of it.
+ *
+ * <p>Pekko 1.7 has no back-pressure for a replay. But every actor answers {@link Identify} in the
+ * order of its mailbox, so the answer shows that it has handled the events that were sent before.
+ */
+final class Replay {
+  /** An actor that stops with the question in its mailbox answers only the next one. */
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
+
+  /** What all replays of a journal share. */
+  record Source(StreamReader reader, EventCodec codec, int batch, Executor executor) {}
+
+  private final Source source;
+  private final String persistenceId;
+  private final long to;
+  private final List<ActorRef> receivers;
+  private final Consumer<PersistentRepr> callback;
+  private final CompletableFuture<Void> done = new CompletableFuture<>();
+  private CompletionStage<Void> lastPageHandled = CompletableFuture.completedFuture(null);
+  private boolean cancelled;
+
+  /** Events pass the mailboxes of {@code receivers} in this order. */
+  Replay(
+      Source source,
+      String persistenceId,
+      long to,
+      List<ActorRef> receivers,
+      Consumer<PersistentRepr> callback) {
+    this.source = source;
+    this.persistenceId = persistenceId;
+    this.to = to;
+    this.receivers = receivers;
+    this.callback = callback;
+  }
+
+  CompletionStage<Void> run(long from, long most) {
+    if (most <= 0) {
+      done.complete(null);
+    } else {
+      read(from, most, lastPageHandled);
+    }
+    return done;
+  }
+
+  /** Sends nothing more, not even an end, which the actor would take for its next recovery's. */
+  synchronized boolean cancel() {
+    cancelled = true;
+    return !done.isDone();
+  }
+
+  List<ActorRef> receivers() {
+    return receivers;
+  }
+
+  private void read(long from, long left, CompletionStage<Void> after) {
+    int most = (int) Math.min(left, source.batch());
+    after
+        .thenCompose(room -> source.reader().read(Streams.events(persistenceId), from, to, most))
+        .thenAcceptAsync(page -> send(page, from, left), source.executor())
+        .exceptionally(this::fail);
+  }
+
+  private synchronized void send(StreamReader.Page page, long from, long left) {
+    if (cancelled) {
+      return;
+    }
+    Gaps.check(persistenceId, from, to, page);
+    page.entries().forEach(event -> callback.accept(source.codec().decode(persistenceId, event)));
+    if (page.entries().isEmpty() || page.last() >= to || page.entries().size() >= left) {
+      done.complete(null);
+      return;
+    }
+    CompletionStage<Void> before = lastPageHandled;
+    lastPageHandled = CompletableFuture.completedFuture(null);
+    for (ActorRef receiver : receivers) {
+      lastPageHandled = lastPageHandled.thenCompose(passed -> handledBy(receiver));
+    }
+    read(page.last() + 1, left - page.entries().size(), before);
+  }
+
+  private synchronized Void fail(Throwable failure) {
+    if (!cancelled) {
+      done.completeExceptionally(failure);
+    }
+    return null;
+  }
+
+  private CompletionStage<Void> handledBy(ActorRef receiver) {
+    return Patterns.ask(receiver, new Identify(persistenceId), ASK_AGAIN)
+        .thenAccept(
+            answer -> {
+              if (((ActorIdentity) answer).getActorRef().isEmpty()) {
+                throw new JournalException(persistenceId + " has stopped during its recovery");
+              }
+            })
+        .exceptionallyCompose(
+            failure ->
+                Stages.cause(failure) instanceof AskTimeoutException && !receiver.isTerminated()
+                    ? handledBy(receiver)
+                    : CompletableFuture.failedFuture(failure));
+  }
+}

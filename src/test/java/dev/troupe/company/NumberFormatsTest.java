@@ -1,0 +1,53 @@
+package dev.troupe.company;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Digits and decimal marks follow the machine's language unless a format names a locale. */
+class NumberFormatsTest {
+  private static final Pattern STATEMENT_END = Pattern.compile("[;{}]\n(?=\\s*+(?:[}/@]|\\w))");
+  private static final Pattern NUMBER = Pattern.compile("(?<!%)%(?:\\d+\\$)?[-+,0-9.]*[dfeg]");
+  private static final Pattern FORMATS = Pattern.compile("\\.(formatted|format|printf)\\(");
+
+  private static Stream<String> withoutLocale(String source) {
+    return STATEMENT_END
+        .splitAsStream(source)
+        .filter(code -> FORMATS.matcher(code).find() && NUMBER.matcher(code).find())
+        .filter(code -> !code.contains("Locale.ROOT"));
+  }
+
+  @Test
+  void theRuleSeesAFormatWithoutALocale() {
+    assertThat(withoutLocale("return \"part-%05d\"\n.formatted(n);\n}")).hasSize(1);
+    assertThat(withoutLocale("return String.format(Locale.ROOT, \"%05d\", n);\n}")).isEmpty();
+  }
+
+  @Test
+  void noNumberIsFormattedInTheMachinesLanguage() throws IOException {
+    Path top = Path.of(System.getProperty("basedir", ".")).resolve("../..").toRealPath();
+    List<Path> sources = new ArrayList<>();
+    for (String module : top.toFile().list()) {
+      Path main = top.resolve(module).resolve("src/main/java");
+      if (Files.isDirectory(main)) {
+        try (Stream<Path> files = Files.walk(main)) {
+          files.filter(Files::isRegularFile).forEach(sources::add);
+        }
+      }
+    }
+    List<String> found = new ArrayList<>();
+    for (Path source : sources) {
+      withoutLocale(Files.readString(source))
+          .forEach(code -> found.add(source.getFileName() + code));
+    }
+    assertThat(sources).hasSizeGreaterThan(500);
+    assertThat(found).isEmpty();
+  }
+}
