@@ -43,7 +43,7 @@ final class EventStore implements AutoCloseable {
     try {
       disk.createFolders(settings.dir());
       lock = FolderLock.take(settings.dir());
-      NativeLibrary.load(settings.dir());
+      loadLibrary(settings, disk);
       return new EventStore(settings, disk, lock);
     } catch (IOException | RuntimeException e) {
       release(lock, e);
@@ -51,6 +51,20 @@ final class EventStore implements AutoCloseable {
         throw known;
       }
       throw new JournalUnavailableException("could not open " + settings.dir(), e);
+    }
+  }
+
+  /** The temporary folder may be on the same full disk. */
+  private static void loadLibrary(JournalSettings settings, Disk disk) throws IOException {
+    try {
+      NativeLibrary.load(settings.dir());
+    } catch (JournalUnavailableException e) {
+      if (!NoRoom.explains(e, disk, settings.dir(), NativeLibrary.BYTES)
+          || !new Reserve(disk, settings.dir(), settings.reserveBytes()).release()) {
+        throw e;
+      }
+      JournalLog.reserveReleased(settings.dir());
+      NativeLibrary.load(settings.dir());
     }
   }
 

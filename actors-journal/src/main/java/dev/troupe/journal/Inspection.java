@@ -25,6 +25,7 @@ final class Inspection {
   boolean isEmpty() throws IOException {
     return !has(settings.writeAheadFolder(), ".wal")
         && !has(settings.tablesFolder(), ".sst")
+        && !Files.exists(settings.dir().resolve(Reserve.NAME))
         && disk.list(settings.snapshotsFolder()).isEmpty();
   }
 

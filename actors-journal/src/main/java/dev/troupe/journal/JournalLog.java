@@ -99,4 +99,8 @@ final class JournalLog {
   static void lockUnsigned(Path file, Exception failure) {
     LOG.warn("The process id could not be written to {}: {}", file, failure.toString());
   }
+
+  static void needNotNoted(String persistenceId, Exception failure) {
+    LOG.warn("Could not note whether {} needs its snapshot: {}", persistenceId, failure.toString());
+  }
 }

@@ -46,7 +46,7 @@ final class Migration {
   private static void noteDeleted(
       Tables tables, SnapshotFolder snapshots, byte[] id, List<Operation> into) throws IOException {
     // Of two deletes in one frame, format 1 may have noted the lower one.
-    if (tables.read(id, 1, Long.MAX_VALUE, 1, 1).isEmpty()) {
+    if (hasNoEvents(tables, id)) {
       into.add(new Operation.Delete(id, Long.MAX_VALUE));
     }
     String persistenceId = new String(id, StandardCharsets.UTF_8);
@@ -55,6 +55,14 @@ final class Migration {
       into.add(
           new Operation.Write(
               Streams.neededSnapshot(persistenceId), 1, NeededSnapshots.entry(saved.get(0))));
+    }
+  }
+
+  private static boolean hasNoEvents(Tables tables, byte[] id) {
+    try {
+      return tables.read(id, 1, Long.MAX_VALUE, 1, 1).isEmpty();
+    } catch (DamagedJournalException ofOneActor) {
+      return false; // its own recovery says so, and the others go on
     }
   }
 }

@@ -13,6 +13,8 @@ import org.rocksdb.RocksDB;
  * them there. The temporary folder serves where the data disk is full or mounted {@code noexec}.
  */
 public final class NativeLibrary {
+  static final long BYTES = 20_000_000;
+
   private static boolean loaded;
 
   private NativeLibrary() {}

@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Remembers in the journal which snapshot stood for events when they were deleted, so that a
@@ -17,6 +19,7 @@ final class NeededSnapshots {
   private final EventStore store;
   private final SnapshotFolder folder;
   private final Set<SnapshotFolder.Entry> beingDeleted = new HashSet<>();
+  private final Set<String> notLoaded = ConcurrentHashMap.newKeySet();
 
   /** Only a snapshot has the events up to {@code upTo}; this one had them. */
   private record Need(long upTo, Path file) {}
@@ -46,7 +49,7 @@ final class NeededSnapshots {
             Operation.Delete.of(persistenceId, to)));
   }
 
-  /** Deletes snapshots as their actor asks; blocks. */
+  /** Deletes snapshots as their actor asks, the latest first; blocks. */
   void deleteSnapshots(String persistenceId, List<SnapshotFolder.Entry> entries)
       throws IOException {
     if (entries.isEmpty()) {
@@ -56,18 +59,26 @@ final class NeededSnapshots {
       beingDeleted.addAll(entries);
     }
     try {
-      store.submit(List.of()).join(); // a delete of events may be under way that counts on them
-      Need need = need(persistenceId);
-      if (need != null
-          && covering(need, entries) != null
-          && covering(need, kept(persistenceId)) == null) {
-        store.submit(List.of(forget(persistenceId))).join();
+      List<SnapshotFolder.Entry> kept = kept(persistenceId);
+      // Older ones go without the journal, which may be waiting for just this room.
+      if (kept.isEmpty() || kept.get(0).sequence() < entries.get(0).sequence()) {
+        forgetIfAmong(persistenceId, entries);
       }
       folder.delete(persistenceId, entries);
     } finally {
       synchronized (this) {
         entries.forEach(beingDeleted::remove);
       }
+    }
+  }
+
+  private void forgetIfAmong(String persistenceId, List<SnapshotFolder.Entry> entries) {
+    store.submit(List.of()).join(); // a delete of events may be under way that counts on them
+    Need need = need(persistenceId);
+    if (need != null
+        && covering(need, entries) != null
+        && covering(need, kept(persistenceId)) == null) {
+      store.submit(List.of(forget(persistenceId))).join();
     }
   }
 
@@ -92,11 +103,39 @@ final class NeededSnapshots {
               + need.upTo()
               + " were deleted after it was saved; put it back from a copy");
     }
+    // An actor may pass a snapshot over by its own criteria, but not as snapshot-is-optional does.
+    if (notLoaded.contains(persistenceId)) {
+      throw new DamagedJournalException(
+          there.file(),
+          -1,
+          "the snapshot could not be loaded, and the events of "
+              + persistenceId
+              + " up to "
+              + need.upTo()
+              + " are deleted");
+    }
+  }
+
+  /** A load begins; until {@link #loaded} it counts as failed. */
+  void loading(String persistenceId) {
+    notLoaded.add(persistenceId);
+  }
+
+  void loaded(String persistenceId) {
+    notLoaded.remove(persistenceId);
+  }
+
+  /** An actor may delete events while their snapshot is still being saved; blocks. */
+  void saved(String persistenceId) {
     try {
-      // The actor has passed it over: by its own criteria, or as damaged (snapshot-is-optional).
-      folder.load(persistenceId, there);
-    } catch (IOException e) {
-      throw new JournalUnavailableException("could not read " + there.file(), e);
+      store.submit(List.of()).join();
+      long deleted = store.deleted(persistenceId);
+      Need need = need(persistenceId);
+      if (deleted > (need == null ? 0 : need.upTo())) {
+        deleteEvents(persistenceId, deleted).join();
+      }
+    } catch (CompletionException | JournalException e) {
+      JournalLog.needNotNoted(persistenceId, e); // the snapshot itself is safe
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -35,19 +36,27 @@ final class NoRoom {
         || message.contains("not enough space");
   }
 
-  /** A disk that makes an empty file durable works; if it then takes no bytes, it has no room. */
-  private static boolean refusesToGrow(Disk disk, Path probe, long bytes) throws IOException {
+  /** A folder that may be written to, on a disk that syncs, takes no bytes. One probe at a time. */
+  private static synchronized boolean refusesToGrow(Disk disk, Path probe, long bytes)
+      throws IOException {
     try (Disk.DiskFile file = disk.create(probe)) {
-      file.sync();
-      try {
-        Reserve.occupy(file, bytes);
-        return false;
-      } catch (IOException refused) {
-        return true;
-      }
+      Reserve.occupy(file, bytes);
+      return false;
+    } catch (IOException refused) {
+      return Files.isWritable(probe.getParent()) && syncs(disk, probe);
     } finally {
       disk.delete(probe);
     }
+  }
+
+  private static boolean syncs(Disk disk, Path probe) throws IOException {
+    if (Files.exists(probe)) { // a quota may refuse even an empty file
+      try (Disk.DiskFile empty = disk.create(probe)) {
+        empty.sync();
+      }
+    }
+    disk.syncFolder(probe.getParent());
+    return true;
   }
 
   /** Deletes what a crash has left of a probe. */

@@ -24,7 +24,8 @@ final class Replay {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
 
   /** What all replays of a journal share. */
-  record Source(StreamReader reader, EventCodec codec, int batch, Executor executor) {}
+  record Source(
+      StreamReader reader, EventCodec codec, int batch, Executor executor, ActorRef plugin) {}
 
   private final Source source;
   private final String persistenceId;
@@ -33,6 +34,7 @@ final class Replay {
   private final Consumer<PersistentRepr> callback;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private CompletionStage<Void> lastPageHandled = CompletableFuture.completedFuture(null);
+  private boolean paced;
   private boolean cancelled;
 
   /** Events pass the mailboxes of {@code receivers} in this order. */
@@ -73,7 +75,7 @@ final class Replay {
     after
         .thenCompose(room -> source.reader().read(Streams.events(persistenceId), from, to, most))
         .thenAcceptAsync(page -> send(page, from, left), source.executor())
-        .exceptionally(this::fail);
+        .exceptionally(this::end);
   }
 
   private synchronized void send(StreamReader.Page page, long from, long left) {
@@ -82,23 +84,37 @@ final class Replay {
     }
     Gaps.check(persistenceId, from, to, page);
     page.entries().forEach(event -> callback.accept(source.codec().decode(persistenceId, event)));
-    if (page.entries().isEmpty() || page.last() >= to || page.entries().size() >= left) {
-      done.complete(null);
-      return;
+    if (!page.entries().isEmpty() && page.last() < to && page.entries().size() < left) {
+      CompletionStage<Void> before = lastPageHandled;
+      lastPageHandled = allHandled();
+      paced = true;
+      read(page.last() + 1, left - page.entries().size(), before);
+    } else if (paced) {
+      // If the actor has restarted meanwhile, its new request is before this in the plugin's
+      // mailbox.
+      allHandled()
+          .thenCompose(all -> handledBy(source.plugin()))
+          .handle((all, failure) -> end(failure));
+    } else {
+      end(null);
     }
-    CompletionStage<Void> before = lastPageHandled;
-    lastPageHandled = CompletableFuture.completedFuture(null);
-    for (ActorRef receiver : receivers) {
-      lastPageHandled = lastPageHandled.thenCompose(passed -> handledBy(receiver));
-    }
-    read(page.last() + 1, left - page.entries().size(), before);
   }
 
-  private synchronized Void fail(Throwable failure) {
-    if (!cancelled) {
+  private synchronized Void end(Throwable failure) {
+    if (!cancelled && failure == null) {
+      done.complete(null);
+    } else if (!cancelled) {
       done.completeExceptionally(failure);
     }
     return null;
+  }
+
+  private CompletionStage<Void> allHandled() {
+    CompletionStage<Void> handled = CompletableFuture.completedFuture(null);
+    for (ActorRef receiver : receivers) {
+      handled = handled.thenCompose(passed -> handledBy(receiver));
+    }
+    return handled;
   }
 
   private CompletionStage<Void> handledBy(ActorRef receiver) {

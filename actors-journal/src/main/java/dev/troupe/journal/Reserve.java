@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  * when there is plenty of room; until then nothing is written that would use up what it was for.
  */
 final class Reserve {
-  private static final String NAME = "reserve";
+  static final String NAME = "reserve";
   private static final int CHUNK = 1 << 16;
 
   /** After an attempt that failed, which has filled the disk for a moment. */

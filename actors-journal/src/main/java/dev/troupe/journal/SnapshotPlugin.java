@@ -46,18 +46,25 @@ public final class SnapshotPlugin extends SnapshotStore {
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String persistenceId, SnapshotSelectionCriteria criteria) {
+    journal.neededSnapshots().loading(persistenceId);
     return blocking(
         persistenceId,
         () -> {
-          folder.dropUnfinished(persistenceId);
-          Predicate<SnapshotFolder.Entry> wanted = matching(persistenceId, criteria);
-          for (SnapshotFolder.Entry entry : folder.list(persistenceId)) {
-            if (wanted.test(entry)) {
-              return Optional.of(decode(folder.load(persistenceId, entry)));
-            }
-          }
-          return Optional.empty();
+          Optional<SelectedSnapshot> found = load(persistenceId, matching(persistenceId, criteria));
+          journal.neededSnapshots().loaded(persistenceId);
+          return found;
         });
+  }
+
+  private Optional<SelectedSnapshot> load(
+      String persistenceId, Predicate<SnapshotFolder.Entry> wanted) throws IOException {
+    folder.dropUnfinished(persistenceId);
+    for (SnapshotFolder.Entry entry : folder.list(persistenceId)) {
+      if (wanted.test(entry)) {
+        return Optional.of(decode(folder.load(persistenceId, entry)));
+      }
+    }
+    return Optional.empty();
   }
 
   @Override
@@ -148,6 +155,7 @@ public final class SnapshotPlugin extends SnapshotStore {
   private void save(Snapshot snapshot) throws IOException {
     try {
       folder.save(snapshot);
+      journal.neededSnapshots().saved(snapshot.persistenceId());
     } catch (IOException e) {
       long bytes = snapshot.bytes().length + FILE_OVERHEAD;
       if (NoRoom.explains(e, journal.disk(), journal.settings().dir(), bytes)) {

@@ -53,7 +53,9 @@ public abstract class StreamJournal extends AsyncWriteJournal {
     encoder = new WriteEncoder(codec, store.largestWrite(), store.largestWriteSetting());
     Executor executor =
         context().system().dispatchers().lookup(config.getString("replay-dispatcher"));
-    source = new Replay.Source(store, codec, Math.max(1, config.getInt("replay-batch")), executor);
+    source =
+        new Replay.Source(
+            store, codec, Math.max(1, config.getInt("replay-batch")), executor, self());
   }
 
   /** Pekko rejects a batch whose event adapter throws, and does not show it to the plugin. */

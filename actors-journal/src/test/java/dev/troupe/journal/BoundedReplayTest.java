@@ -55,16 +55,18 @@ class BoundedReplayTest {
   @Test
   void anActorThatRestartsDuringItsReplayGetsEachEventOnce() {
     try (TestNode node = new TestNode(dir, Disk.real(), "troupe.journal.replay-batch = 10")) {
-      run(node, 5_000, 8, count -> {});
-      AtomicBoolean failed = new AtomicBoolean();
-      LongConsumer failOnce =
-          count -> {
-            if (count == 100 && !failed.getAndSet(true)) {
-              throw new IllegalStateException("once");
-            }
-          };
-      assertThat(run(node, 0, 8, failOnce)).isEqualTo(5_000);
-      assertThat(failed).isTrue();
+      run(node, BATCH, 8, count -> {});
+      for (long at : new long[] {5, 100, 455, 465, 475, 485, 495}) {
+        AtomicBoolean failed = new AtomicBoolean();
+        LongConsumer failOnce =
+            count -> {
+              if (count == at && !failed.getAndSet(true)) {
+                throw new IllegalStateException("once");
+              }
+            };
+        assertThat(run(node, 0, 8, failOnce)).as("failed at " + at).isEqualTo(BATCH);
+        assertThat(failed).isTrue();
+      }
     }
   }
 

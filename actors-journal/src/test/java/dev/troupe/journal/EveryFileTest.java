@@ -111,7 +111,12 @@ class EveryFileTest {
     String outcome = start(copy);
     String what = name + " " + harm + ": " + outcome;
     assertThat(List.of(start(copy), start(copy))).as(what).containsOnly(outcome);
-    if (!outcome.equals(ALL_DATA)) {
+    boolean needless =
+        name.getFileName()
+            .toString()
+            .matches("lock|reserve|IDENTITY|LO.*|OPTIONS.*|.*\\.(log|tmp)");
+    assertThat(outcome.equals(ALL_DATA)).as(what).isEqualTo(needless);
+    if (!needless) {
       assertThat(Folders.content(untouched)).as(what).isEqualTo(found);
       String named = name.getFileName().toString().replaceAll("(MANIFEST).*", "$1");
       assertThat(outcome).as(what).containsAnyOf(named, "there is no write-ahead file");

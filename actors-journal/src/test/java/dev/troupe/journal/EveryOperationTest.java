@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fails each operation of the disk once, while batches of several segments are under way. */
 @Order(1)
@@ -48,6 +50,27 @@ class EveryOperationTest {
     assertThat(nth).as("operations that were failed").isGreaterThan(4);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"createFolders", "create", "write", "sync", "rename", "syncFolder", "delete"})
+  void aSaveThatFailsLeavesTheOldSnapshotOrTheNew(String operation) throws IOException {
+    SnapshotFolder folder =
+        new SnapshotFolder(failing(Disk.class, Disk.real(), operation, "broken"), dir);
+    int nth = 0;
+    for (boolean saved = false; !saved; ) {
+      String id = "a" + ++nth;
+      folder.save(new Snapshot(id, 1, 1, new byte[0], 4, "", payload(id, 1)));
+      untilFailure.set(nth);
+      saved =
+          catchThrowable(
+                  () -> folder.save(new Snapshot(id, 1, 2, new byte[0], 4, "", payload(id, 2))))
+              == null;
+      Snapshot found = folder.load(id, folder.list(id).get(0));
+      assertThat(found.bytes()).isEqualTo(payload(id, saved ? 2 : found.timestamp()));
+    }
+    assertThat(nth).isGreaterThan(1);
+  }
+
   private void play(Disk disk, String what) throws Exception {
     Path folder = dir.resolve("journal");
     Folders.delete(folder);
@@ -63,6 +86,9 @@ class EveryOperationTest {
                           .handle((done, failure) -> failure == null ? id : ""))
               .toArray(CompletableFuture[]::new);
       Stream.of(batches).forEach(batch -> acknowledged.add((String) TestStores.await(batch)));
+      Eventually.until(
+          what + ": it serves again",
+          () -> store.highest("a").handle((found, why) -> why == null).get());
       store.abandon();
     } catch (JournalUnavailableException | JournalFullException notOpened) {
       assertThat(untilFailure.get()).as(what).isNotPositive();

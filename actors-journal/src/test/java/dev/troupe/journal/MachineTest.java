@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -50,12 +51,25 @@ class MachineTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 600_000})
   void aFullDiskIsRecognisedInGerman(int left) throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/share/locale/de/LC_MESSAGES/libc.mo")), "no German here");
     try (SmallDisk disk = SmallDisk.mount(dir, 12)) {
       Path folder = disk.path().resolve("journal");
       writeAndCrash(folder);
       disk.occupyAllBut(left);
       assertThat(ChildJvm.run(getClass(), GERMAN, folder)).contains("found [1=x]");
       assertThat(folder.resolve("reserve")).doesNotExist();
+    }
+  }
+
+  @Test
+  void theTemporaryFolderMayBeOnTheFullDiskToo() throws Exception {
+    try (SmallDisk disk = SmallDisk.mount(dir, 40)) {
+      Path folder = disk.path().resolve("journal");
+      writeAndCrash(folder);
+      Files.write(folder.resolve("reserve"), new byte[30 << 20]);
+      disk.occupyTheRest();
+      Map<String, String> sameDisk = Map.of("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + disk.path());
+      assertThat(ChildJvm.run(getClass(), sameDisk, folder)).contains("found [1=x]");
     }
   }
 
@@ -97,6 +111,7 @@ class MachineTest {
 
   @Test
   void theReserveCannotBeCompressed() throws IOException {
+    open(dir, Disk.real()).close();
     Files.write(dir.resolve("reserve"), new byte[4 << 20]);
     writeAndCrash(dir);
     ByteArrayOutputStream packed = new ByteArrayOutputStream();

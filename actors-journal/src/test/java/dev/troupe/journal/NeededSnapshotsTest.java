@@ -80,6 +80,8 @@ class NeededSnapshotsTest {
 
       TestStores.await(saved);
       assertThat(second.recovered()).containsExactly("1");
+      Files.delete(latest());
+      assertThatThrownBy(() -> node.diary("a").recovered()).hasMessageContaining("is missing");
     }
   }
 }

@@ -135,7 +135,13 @@ abstract class RaftStorage extends AbstractPersistentActor {
   }
 
   private void onRecovered() {
-    requireBeginning(lastSequenceNr());
+    try {
+      requireBeginning(lastSequenceNr());
+    } catch (IllegalStateException missing) { // thrown from here, it would restart without a pause
+      LOG.error(missing.getMessage());
+      getContext().stop(getSelf());
+      return;
+    }
     member.tell(new Recovered(recovering));
     recovering = null; // it is the member's from now on
   }
