@@ -27,6 +27,8 @@
     <module>actors-net-sim</module>
     <module>actors-raft</module>
     <module>actors-raft-sim</module>
+    <module>actors-raft-journal</module>
+    <module>actors-raft-journal-sim</module>
     <module>actors-gfs</module>
     <module>actors-gfs-sim</module>
     <module>actors-mapreduce</module>
@@ -166,6 +168,16 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-raft-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-raft-journal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-raft-journal-sim</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -24,6 +24,14 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-journal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-journal-sim</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-gfs</artifactId>
     </dependency>
     <dependency>

@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -52,6 +53,12 @@ public final class EventCodec {
     put(out, about);
     payload.putHead(out.putInt(payload.length()));
     return new EventBytes(out.array(), payload.bytes());
+  }
+
+  /** Whether two encodings are of one event of one writer; only their times may differ. */
+  public static boolean isSame(byte[] one, byte[] other) {
+    int afterTime = 1 + 8 + 8;
+    return Arrays.equals(one, afterTime, one.length, other, afterTime, other.length);
   }
 
   /** How many numbers before this event were left out with reason, if its format says so. */

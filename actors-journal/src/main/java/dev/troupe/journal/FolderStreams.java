@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 
 /** The streams of an ActorSystem's data folder. Reads block, on the replay dispatcher. */
@@ -35,12 +36,12 @@ final class FolderStreams implements StreamStore {
   }
 
   @Override
-  public CompletionStage<Void> write(String writer, List<Operation.Write> writes) {
+  public CompletionStage<Void> write(ActorPath actor, String writer, List<Operation.Write> writes) {
     return store.write(writes);
   }
 
   @Override
-  public CompletionStage<Void> deleteTo(String persistenceId, long to) {
+  public CompletionStage<Void> deleteTo(ActorPath actor, String persistenceId, long to) {
     return snapshots.deleteEvents(persistenceId, to);
   }
 

@@ -42,6 +42,7 @@ public abstract class StreamJournal extends AsyncWriteJournal {
   private record Asked(JournalProtocol.ReplayMessages request, Set<ActorRef> children) {}
 
   private Asked asked;
+  private ActorRef writing;
 
   /** By persistence id: recoveries whose highest number is being read. */
   private final Map<String, List<ActorRef>> receivers = new ConcurrentHashMap<>();
@@ -55,7 +56,11 @@ public abstract class StreamJournal extends AsyncWriteJournal {
         context().system().dispatchers().lookup(config.getString("replay-dispatcher"));
     source =
         new Replay.Source(
-            store, codec, Math.max(1, config.getInt("replay-batch")), executor, self());
+            store::readForRecovery,
+            codec,
+            Math.max(1, config.getInt("replay-batch")),
+            executor,
+            self());
   }
 
   /** Pekko rejects a batch whose event adapter throws, and does not show it to the plugin. */
@@ -88,7 +93,9 @@ public abstract class StreamJournal extends AsyncWriteJournal {
       rejections.add(prepare(message, writes));
     }
     CompletionStage<Void> stored =
-        writes.isEmpty() ? CompletableFuture.completedFuture(null) : store.write(writer, writes);
+        writes.isEmpty()
+            ? CompletableFuture.completedFuture(null)
+            : store.write(writing.path(), writer, writes);
     return Stages.toScala(stored.thenApply(done -> rejections));
   }
 
@@ -107,16 +114,21 @@ public abstract class StreamJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
-    return Stages.toScala(store.deleteTo(persistenceId, toSequenceNr));
+    return Stages.toScala(store.deleteTo(writing.path(), persistenceId, toSequenceNr));
   }
 
-  /** The plugin interface does not say which actor recovers; the request does. */
+  /** The plugin interface does not say which actor asks; the request does. */
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
     asked =
         message instanceof JournalProtocol.ReplayMessages request
             ? new Asked(request, children())
             : null;
+    if (message instanceof JournalProtocol.WriteMessages write) {
+      writing = write.persistentActor();
+    } else if (message instanceof JournalProtocol.DeleteMessagesTo delete) {
+      writing = delete.persistentActor();
+    }
     super.aroundReceive(receive, message);
   }
 

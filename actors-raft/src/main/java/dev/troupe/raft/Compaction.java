@@ -62,7 +62,7 @@ final class Compaction {
     if (me.isOneOfMany() && !me.state().snapshot().exists()) {
       return (long) (phase * logBytes());
     }
-    return Math.max(logBytes(), Math.min(mostLogBytes() / 2, 2 * me.state().snapshot().size()));
+    return Math.max(logBytes(), Math.min(mostLogBytes() / 2, 2 * stateBytes()));
   }
 
   /**
@@ -70,7 +70,14 @@ final class Compaction {
    * less than the state, a transfer might be begun again and again, for ever.
    */
   private long mostWhileItGetsOn() {
-    return Math.max(mostLogBytes(), me.state().snapshot().size());
+    return Math.max(mostLogBytes(), stateBytes());
+  }
+
+  /**
+   * In the heap. A state on disk says nothing of the room for the log, and is never written whole.
+   */
+  private long stateBytes() {
+    return me.setup().diskMachine() ? 0 : me.state().snapshot().size();
   }
 
   private long mostLogBytes() {

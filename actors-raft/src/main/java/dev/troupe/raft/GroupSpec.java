@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param stateMachine makes an empty state machine, at each start of the member; if it throws, the
  *     member stops for good
  * @param quickMachine see {@link #withQuickMachine}
+ * @param diskMachine see {@link #withDiskMachine}
  */
 public record GroupSpec(
     String group,
@@ -25,7 +26,8 @@ public record GroupSpec(
     SortedMap<String, String> members,
     boolean joins,
     Supplier<StateMachine> stateMachine,
-    boolean quickMachine) {
+    boolean quickMachine,
+    boolean diskMachine) {
 
   public GroupSpec {
     if (!group.matches("[A-Za-z0-9_-]{1,64}")) {
@@ -34,7 +36,21 @@ public record GroupSpec(
     if (!members.containsKey(self)) {
       throw new IllegalArgumentException("member " + self + " is not among " + members.keySet());
     }
+    if (quickMachine && diskMachine) {
+      throw new IllegalArgumentException("a state machine that waits for its disk is not quick");
+    }
     members = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(members));
+  }
+
+  /** With the state in the heap. */
+  public GroupSpec(
+      String group,
+      String self,
+      SortedMap<String, String> members,
+      boolean joins,
+      Supplier<StateMachine> stateMachine,
+      boolean quickMachine) {
+    this(group, self, members, joins, stateMachine, quickMachine, false);
   }
 
   public GroupSpec(
@@ -59,7 +75,12 @@ public record GroupSpec(
    * as they run elsewhere.
    */
   public GroupSpec withQuickMachine() {
-    return new GroupSpec(group, self, members, joins, stateMachine, true);
+    return new GroupSpec(group, self, members, joins, stateMachine, true, diskMachine);
+  }
+
+  /** The same for a {@link DiskStateMachine}; alike on all members, for the group's whole life. */
+  public GroupSpec withDiskMachine() {
+    return new GroupSpec(group, self, members, joins, stateMachine, quickMachine, true);
   }
 
   Configuration initial() {

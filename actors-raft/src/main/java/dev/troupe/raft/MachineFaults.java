@@ -14,7 +14,13 @@ final class MachineFaults {
    */
   static StateMachine make(RaftSetup setup) {
     try {
-      return Objects.requireNonNull(setup.stateMachine().get(), "its maker has returned null");
+      StateMachine machine =
+          Objects.requireNonNull(setup.stateMachine().get(), "its maker has returned null");
+      if (machine instanceof DiskStateMachine != setup.diskMachine()) {
+        throw new IllegalArgumentException(
+            "a DiskStateMachine and GroupSpec.withDiskMachine() go together");
+      }
+      return machine;
     } catch (Throwable e) {
       requireOwn(e);
       throw new StopsForGood.NoStateMachine(setup, e);

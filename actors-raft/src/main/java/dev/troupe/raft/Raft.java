@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.raft.lane.Lanes;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -152,6 +153,7 @@ public final class Raft implements Extension {
 
   private RaftSetup memberSetup(
       GroupSpec spec, RaftNetwork network, ActorRef<RaftClient.Command> client) {
+    Path folder = settings.snapshots().dir().resolve(spec.group()).resolve(spec.self());
     return new RaftSetup(
         spec.group(),
         spec.self(),
@@ -160,8 +162,7 @@ public final class Raft implements Extension {
         RaftClock.system(),
         random(),
         network,
-        new DirectorySnapshotFiles(
-            settings.snapshots().dir().resolve(spec.group()).resolve(spec.self())),
+        spec.diskMachine() ? new CheckpointFiles(folder) : new DirectorySnapshotFiles(folder),
         spec.stateMachine(),
         spec.quickMachine(),
         client,

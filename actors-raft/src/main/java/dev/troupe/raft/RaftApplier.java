@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -84,6 +86,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private final RaftSetup setup;
   private final Parent member;
   private final StateMachine machine;
+  private final Optional<Checkpoints> onDisk;
   private final Prefetch prefetch;
   private final SessionTable sessions;
   private final Executor blocking;
@@ -103,6 +106,10 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     this.member = member;
     this.slice = new TimeSlice(setup.clock());
     this.machine = MachineFaults.make(setup);
+    this.onDisk =
+        setup.snapshots() instanceof CheckpointFiles files
+            ? Optional.of(new Checkpoints((DiskStateMachine) machine, files))
+            : Optional.empty();
     this.prefetch = new Prefetch(machine, context.getLog());
     this.sessions = new SessionTable(SessionLimits.of(setup.settings().sessions()));
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
@@ -124,7 +131,13 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
         .onMessage(Restore.class, this::onRestore)
         .onMessage(TakeSnapshot.class, take -> onTakeSnapshot())
         .onMessage(DeleteSnapshotsBefore.class, this::onDelete)
+        .onSignal(PostStop.class, stop -> onStop())
         .build();
+  }
+
+  private Behavior<Command> onStop() {
+    onDisk.ifPresent(Checkpoints::close);
+    return this;
   }
 
   private Behavior<Command> onApply(Apply batch) {
@@ -132,6 +145,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       throw new IllegalStateException(
           "entry " + batch.firstIndex() + " cannot follow " + appliedIndex);
     }
+    onDisk.ifPresent(Checkpoints::ensureOpen);
     return applyAll(prefetch.ahead(batch.entries()), batch.waiters(), 0);
   }
 
@@ -188,6 +202,9 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       return apply(index, entry);
     } catch (Throwable e) {
       MachineFaults.requireOwn(e);
+      if (onDisk.isPresent() && e instanceof UncheckedIOException ofTheDisk) {
+        throw ofTheDisk; // the member starts again, until its disk is well
+      }
       throw new StopsForGood.ApplyFailed(setup, index, entry, e);
     }
   }
@@ -245,6 +262,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   }
 
   private Behavior<Command> onQuery(Query query) {
+    onDisk.ifPresent(Checkpoints::ensureOpen);
     queries.onRead(query.read(), query.timeMillis());
     return this;
   }
@@ -270,22 +288,16 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       member.tell(new SnapshotTaken(SnapshotMeta.NONE, Optional.empty()));
       return this;
     }
-    SessionTable.Captured captured = sessions.capture();
-    StateMachine.Capture state;
+    Supplier<SnapshotMeta> writing;
     try {
-      state = machine.capture();
+      writing = capture(new SnapshotMeta(appliedIndex, appliedTerm, appliedTime, 0, 0));
     } catch (Throwable e) { // without a snapshot the log grows, but the group serves
       MachineFaults.requireOwn(e);
       getContext().getLog().error("the state could not be captured for a snapshot", e);
       member.tell(new SnapshotTaken(SnapshotMeta.NONE, Optional.of(e.toString())));
       return this;
     }
-    long index = appliedIndex;
-    long term = appliedTerm;
-    long time = appliedTime;
-    CompletableFuture.supplyAsync(
-            () -> SnapshotWriter.write(setup.snapshots(), index, term, time, captured, state),
-            blocking)
+    CompletableFuture.supplyAsync(writing, blocking)
         .whenComplete(
             (meta, failure) ->
                 member.tell(
@@ -295,9 +307,23 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     return this;
   }
 
+  private Supplier<SnapshotMeta> capture(SnapshotMeta at) throws IOException {
+    SessionTable.Captured captured = sessions.capture();
+    if (onDisk.isPresent()) {
+      return onDisk.get().take(at, captured);
+    }
+    StateMachine.Capture state = machine.capture();
+    return () ->
+        SnapshotWriter.write(
+            setup.snapshots(), at.index(), at.term(), at.timeMillis(), captured, state);
+  }
+
   /** Reads on a thread that may block; all else waits until it is done. */
   private Behavior<Command> onRestore(Restore restore) {
     SnapshotMeta snapshot = restore.snapshot();
+    if (onDisk.isPresent()) { // only links; and no thread may touch the folder after this actor
+      return onRestored(new Restored(snapshot, failureOfReading(snapshot)));
+    }
     getContext()
         .pipeToSelf(
             CompletableFuture.supplyAsync(() -> failureOfReading(snapshot), blocking),
@@ -311,7 +337,11 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
 
   private Optional<Throwable> failureOfReading(SnapshotMeta snapshot) {
     try {
-      SnapshotReader.read(setup.snapshots(), snapshot, this::restoreFrom);
+      if (onDisk.isPresent()) {
+        onDisk.get().restore(snapshot, sessions);
+      } else {
+        SnapshotReader.read(setup.snapshots(), snapshot, this::restoreFrom);
+      }
       return Optional.empty();
     } catch (Throwable e) { // thrown again by the actor
       return Optional.of(e);

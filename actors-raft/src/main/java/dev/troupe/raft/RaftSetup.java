@@ -59,6 +59,11 @@ record RaftSetup(
         new NodeBudget(settings.node()).join());
   }
 
+  /** Whether its state machine is a {@link DiskStateMachine}. */
+  boolean diskMachine() {
+    return snapshots instanceof CheckpointFiles;
+  }
+
   /** Where its state machine runs. */
   String applyDispatcher() {
     return quickMachine ? Raft.DISPATCHER : "troupe.raft.apply-dispatcher";

@@ -21,7 +21,7 @@ final class SnapshotReader {
   static final class Unusable extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private Unusable(String why, Throwable cause) {
+    Unusable(String why, Throwable cause) {
       super(why, cause);
     }
   }

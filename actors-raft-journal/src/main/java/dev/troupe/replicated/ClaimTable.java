@@ -1,0 +1,51 @@
+package dev.troupe.replicated;
+
+import dev.troupe.replicated.GroupMessage.Active;
+import dev.troupe.replicated.GroupMessage.Claim;
+import dev.troupe.replicated.GroupMessage.Refused;
+import dev.troupe.replicated.GroupMessage.WithToken;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Which node runs each singleton. A token is the index of its claim, so tokens only grow. */
+final class ClaimTable {
+  private static final Comparator<Claim> AGE =
+      Comparator.comparingLong(Claim::term).thenComparingLong(Claim::attempt);
+
+  private final KeyValueStore store;
+
+  ClaimTable(KeyValueStore store) {
+    this.store = store;
+  }
+
+  /** A deposed leader's claim may reach the log by way of its successor, and must not unseat it. */
+  Active claim(Claim claim, long index) {
+    if (find(claim.singleton()) instanceof Active active
+        && AGE.compare(claim, active.claim()) <= 0) {
+      return active;
+    }
+    Active next = new Active(claim, index);
+    store.put(Table.CLAIMS.key(claim.singleton()), Wire.bytes(next));
+    return next;
+  }
+
+  GroupMessage find(String singleton) {
+    Active active = Wire.read(Active.class, store.get(Table.CLAIMS.key(singleton)));
+    return active != null ? active : new Refused(false, "no node has started " + singleton);
+  }
+
+  Optional<GroupMessage> refusalOf(WithToken request) {
+    if (find(request.singleton()) instanceof Active active && request.token() < active.token()) {
+      return Optional.of(
+          new Refused(
+              true,
+              "%s runs at %s with token %s; refused token %s"
+                  .formatted(
+                      request.singleton(),
+                      active.claim().address(),
+                      active.token(),
+                      request.token())));
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,171 @@
+package dev.troupe.replicated;
+
+import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.StreamReader;
+import dev.troupe.journal.Streams;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.replicated.GroupMessage.Append;
+import dev.troupe.replicated.GroupMessage.DeleteEvents;
+import dev.troupe.replicated.GroupMessage.Done;
+import dev.troupe.replicated.GroupMessage.Entries;
+import dev.troupe.replicated.GroupMessage.Event;
+import dev.troupe.replicated.GroupMessage.Events;
+import dev.troupe.replicated.GroupMessage.ReadEvents;
+import dev.troupe.replicated.GroupMessage.Refused;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** The streams of all persistence ids, each with a single writer. */
+final class EventTable {
+  private static final int MOST_CHANGED_HEADS = 16_384;
+
+  /** Many small range deletions slow RocksDB's reads down. */
+  private static final int LEAST_RANGE = 256;
+
+  /** {@code writer} is the incarnation that wrote last. */
+  record Head(long highest, long deleted, String writer) implements KryoMessage {}
+
+  private final KeyValueStore store;
+
+  /** Each write changes a head, so heads go to the store in bulk. */
+  private final Map<ByteBuffer, Head> changed = new HashMap<>();
+
+  EventTable(KeyValueStore store) {
+    this.store = store;
+  }
+
+  Head head(byte[] stream) {
+    Head head = changed.get(ByteBuffer.wrap(stream));
+    if (head == null) {
+      head = Wire.read(Head.class, store.get(Table.HEADS.key(stream, 0)));
+    }
+    return head == null ? new Head(0, 0, "") : head;
+  }
+
+  private void setHead(byte[] stream, Head head) {
+    changed.put(ByteBuffer.wrap(stream), head);
+    if (changed.size() > MOST_CHANGED_HEADS) {
+      flush();
+    }
+  }
+
+  @SuppressWarnings("ByteBufferBackingArray") // each key wraps a whole array
+  void flush() {
+    changed.forEach(
+        (stream, head) -> store.put(Table.HEADS.key(stream.array(), 0), Wire.bytes(head)));
+    changed.clear();
+  }
+
+  GroupMessage append(Append append) {
+    boolean repeated = false;
+    for (Entries write : append.writes()) {
+      Head head = head(write.stream());
+      if (Streams.isIndex(write.stream())) {
+        if (!repeated) {
+          put(write, head.highest() + 1, head, "");
+        }
+        continue;
+      }
+      repeated = isStored(write, head, append.writer());
+      if (!repeated) {
+        Optional<Refused> refused = judge(write, head, append.writer());
+        if (refused.isPresent()) {
+          return refused.get();
+        }
+        put(write, write.first(), head, append.writer());
+      }
+    }
+    return new Done();
+  }
+
+  private boolean isStored(Entries write, Head head, String writer) {
+    if (write.first() + write.entries().size() - 1 > head.highest()) {
+      return false;
+    }
+    long sequence = write.first();
+    for (byte[] event : write.entries()) {
+      byte[] stored = store.get(Table.EVENTS.key(write.stream(), sequence++));
+      if (stored == null ? !writer.equals(head.writer()) : !EventCodec.isSame(stored, event)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private Optional<Refused> judge(Entries write, Head head, String writer) {
+    long expected = write.first() - write.skipped() - 1;
+    boolean fenced = !writer.equals(head.writer()) && store.get(fenceOf(write, writer)) != null;
+    if (!fenced && expected == head.highest()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Refused(
+            fenced || expected < head.highest(),
+            "%s has events up to %s, the last by writer %s; refused to store %s of writer %s"
+                .formatted(
+                    new String(write.stream(), StandardCharsets.UTF_8),
+                    head.highest(),
+                    head.writer(),
+                    write.first(),
+                    writer)));
+  }
+
+  private void put(Entries write, long first, Head head, String writer) {
+    if (head.highest() > 0 && !writer.equals(head.writer())) {
+      store.put(fenceOf(write, head.writer()), new byte[0]);
+    }
+    long sequence = first;
+    for (byte[] entry : write.entries()) {
+      store.put(Table.EVENTS.key(write.stream(), sequence++), entry);
+    }
+    setHead(write.stream(), new Head(sequence - 1, head.deleted(), writer));
+  }
+
+  private static byte[] fenceOf(Entries write, String writer) {
+    return Table.FENCED_WRITERS.key(
+        new String(write.stream(), StandardCharsets.UTF_8) + '\0' + writer);
+  }
+
+  GroupMessage delete(DeleteEvents delete) {
+    byte[] stream = delete.stream();
+    Head head = head(stream);
+    long to = Math.min(delete.to(), head.highest());
+    if (to <= head.deleted()) {
+      return new Done();
+    }
+    if (to - head.deleted() >= LEAST_RANGE) {
+      store.deleteRange(
+          Table.EVENTS.key(stream, head.deleted() + 1), Table.EVENTS.key(stream, to + 1));
+    } else {
+      LongStream.rangeClosed(head.deleted() + 1, to)
+          .forEach(gone -> store.delete(Table.EVENTS.key(stream, gone)));
+    }
+    setHead(stream, new Head(head.highest(), to, head.writer()));
+    return new Done();
+  }
+
+  Events read(ReadEvents read) {
+    Head head = head(read.stream());
+    long from = Math.max(read.from(), head.deleted() + 1);
+    long to = Math.min(read.to(), head.highest());
+    List<Event> events = new ArrayList<>();
+    long[] bytes = {0};
+    if (from <= to) {
+      store.scan(
+          Table.EVENTS.key(read.stream(), from),
+          Table.EVENTS.key(read.stream(), to + 1),
+          (key, value) -> {
+            events.add(new Event(Table.numberOf(key), value));
+            bytes[0] += value.length;
+            return events.size() < read.most() && bytes[0] < StreamReader.PAGE_BYTES;
+          });
+    }
+    return new Events(head.highest(), head.deleted(), events);
+  }
+}

@@ -1,0 +1,143 @@
+package dev.troupe.replicated;
+
+import dev.troupe.journal.JournalException;
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.RaftClock;
+import dev.troupe.replicated.GroupMessage.BeginBlob;
+import dev.troupe.replicated.GroupMessage.Blob;
+import dev.troupe.replicated.GroupMessage.Done;
+import dev.troupe.replicated.GroupMessage.DropBlob;
+import dev.troupe.replicated.GroupMessage.Part;
+import dev.troupe.replicated.GroupMessage.PutPart;
+import dev.troupe.replicated.GroupMessage.Query;
+import dev.troupe.replicated.GroupMessage.ReadPart;
+import dev.troupe.replicated.GroupMessage.Refused;
+import dev.troupe.replicated.GroupMessage.RunBlob;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Asks the group, again and again until it answers or the time is over. Any thread may call. */
+final class GroupCalls {
+  private static final Duration PAUSE = Duration.ofMillis(50);
+
+  private final ActorSystem<?> system;
+  private final ReplicatedSettings settings;
+  private final RaftClock clock;
+  private final GroupAccess access;
+
+  GroupCalls(ActorSystem<?> system, GroupSetup setup, GroupAccess access) {
+    this.system = system;
+    this.settings = setup.settings();
+    this.clock = setup.clock();
+    this.access = access;
+  }
+
+  /** The answer, which may be a refusal; or {@link GroupUnavailableException}. */
+  CompletionStage<GroupMessage> ask(GroupMessage request, Duration limit) {
+    return send(request instanceof Query, Wire.bytes(request), limit);
+  }
+
+  /** An answer of this type; a refusal is a {@link JournalException}. */
+  <T> CompletionStage<T> expect(Class<T> type, GroupMessage request) {
+    return ask(request, settings.operationTimeout()).thenApply(reply -> type.cast(granted(reply)));
+  }
+
+  /** Carries out a command of any size. */
+  CompletionStage<Void> run(GroupMessage command) {
+    byte[] bytes = Wire.bytes(command);
+    if (bytes.length <= settings.partBytes()) {
+      return send(false, bytes, settings.operationTimeout()).thenAccept(GroupCalls::granted);
+    }
+    return upload(bytes)
+        .thenCompose(
+            blob ->
+                run(new RunBlob(blob)).whenComplete((done, failure) -> run(new DropBlob(blob))));
+  }
+
+  /** One part at a time, so that the small writes of others pass between them. */
+  CompletionStage<Blob> upload(byte[] bytes) {
+    Parts parts = new Parts(bytes, settings.partBytes());
+    CompletionStage<Blob> sent = expect(Blob.class, new BeginBlob(parts.count(), parts.get(0)));
+    for (int i = 1; i < parts.count(); i++) {
+      int part = i;
+      sent =
+          sent.thenCompose(
+              blob ->
+                  expect(Done.class, new PutPart(blob.number(), part, parts.get(part)))
+                      .thenApply(done -> blob));
+    }
+    return sent;
+  }
+
+  CompletionStage<List<byte[]>> download(Blob blob) {
+    List<byte[]> parts = new ArrayList<>();
+    CompletionStage<Void> read = CompletableFuture.completedFuture(null);
+    for (int i = 0; i < blob.parts(); i++) {
+      ReadPart next = new ReadPart(blob.number(), i);
+      read =
+          read.thenCompose(before -> expect(Part.class, next))
+              .thenAccept(part -> parts.add(part.bytes()));
+    }
+    return read.thenApply(done -> parts);
+  }
+
+  private static GroupMessage granted(GroupMessage reply) {
+    if (reply instanceof Refused refused) {
+      throw refused.fenced()
+          ? new WriterFencedException(refused.why())
+          : new JournalException(refused.why());
+    }
+    return reply;
+  }
+
+  private CompletionStage<GroupMessage> send(boolean query, byte[] request, Duration limit) {
+    Asking asking = new Asking(query, request, limit);
+    asking.run();
+    return asking.reply.thenApply(bytes -> Wire.read(GroupMessage.class, bytes));
+  }
+
+  private final class Asking implements Runnable {
+    private final CompletableFuture<byte[]> reply = new CompletableFuture<>();
+    private final long began = clock.monotonicNanos();
+    private final boolean query;
+    private final byte[] request;
+    private final Duration limit;
+
+    Asking(boolean query, byte[] request, Duration limit) {
+      this.query = query;
+      this.request = request;
+      this.limit = limit;
+    }
+
+    private long nanosLeft() {
+      return limit.toNanos() - (clock.monotonicNanos() - began);
+    }
+
+    @Override
+    public void run() {
+      access.ask(query, request, Math.max(1, nanosLeft()), this::onOutcome);
+    }
+
+    private void onOutcome(GroupAccess.Outcome outcome) {
+      CallFailure why = outcome.failure();
+      if (why == null) {
+        reply.complete(outcome.reply());
+      } else if (why == CallFailure.TOO_LARGE || why == CallFailure.QUERY_FAILED) {
+        reply.completeExceptionally(
+            new JournalException(
+                "the group " + settings.group() + " says " + why + "; see its leader's log"));
+      } else if (nanosLeft() > PAUSE.toNanos()) {
+        system.scheduler().scheduleOnce(PAUSE, this, system.executionContext());
+      } else {
+        reply.completeExceptionally(
+            new GroupUnavailableException(
+                "no majority of the group %s has answered within %s ms (%s)"
+                    .formatted(settings.group(), limit.toMillis(), why)));
+      }
+    }
+  }
+}

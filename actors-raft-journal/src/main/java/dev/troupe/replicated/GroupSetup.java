@@ -1,0 +1,50 @@
+package dev.troupe.replicated;
+
+import dev.troupe.journal.TroupeJournal;
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftClock;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * All that enters a {@link ReplicatedGroup} from outside, so that a simulation can play it.
+ *
+ * @param random safe for all threads
+ * @param member starts this node's member and returns its client; empty on a node without one
+ */
+public record GroupSetup(
+    ReplicatedSettings settings,
+    RaftClock clock,
+    RandomGenerator random,
+    Transport transport,
+    Optional<Supplier<GroupClient>> member) {
+
+  /** The machine's clocks, Pekko's remoting, and the state on disk. */
+  public static GroupSetup of(ActorSystem<?> system, ReplicatedSettings settings) {
+    return new GroupSetup(
+        settings,
+        RaftClock.system(),
+        new SecureRandom(),
+        Transport.of(system),
+        settings.self().map(self -> () -> startMember(system, settings, self)));
+  }
+
+  private static GroupClient startMember(
+      ActorSystem<?> system, ReplicatedSettings settings, String self) {
+    TroupeJournal.get(system); // a damaged or locked folder ends the start with its message
+    GroupSpec spec =
+        new GroupSpec(
+            settings.group(), self, settings.members(), settings.joins(), RocksMachine::new, false);
+    return Raft.get(system).start(spec.withDiskMachine());
+  }
+
+  /** From where to count requests, so that an answer to an earlier process fits none. */
+  long firstId() {
+    return random.nextLong() >>> 1;
+  }
+}

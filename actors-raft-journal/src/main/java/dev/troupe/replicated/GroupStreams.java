@@ -1,0 +1,121 @@
+package dev.troupe.replicated;
+
+import dev.troupe.journal.KeyedSequencer;
+import dev.troupe.journal.Operation;
+import dev.troupe.journal.StoredEvent;
+import dev.troupe.journal.StreamStore;
+import dev.troupe.journal.Streams;
+import dev.troupe.replicated.GroupMessage.Append;
+import dev.troupe.replicated.GroupMessage.DeleteEvents;
+import dev.troupe.replicated.GroupMessage.Entries;
+import dev.troupe.replicated.GroupMessage.Events;
+import dev.troupe.replicated.GroupMessage.ReadEvents;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+
+/**
+ * The streams of the group, for a journal plugin. Calls for one persistence id keep their order.
+ */
+final class GroupStreams implements StreamStore {
+  private final ReplicatedGroup group;
+  private final KeyedSequencer inOrder = new KeyedSequencer();
+
+  GroupStreams(ClassicActorSystemProvider system) {
+    group = ReplicatedGroup.get(system);
+  }
+
+  @Override
+  public long largestWrite() {
+    return group.settings().maxWriteBytes();
+  }
+
+  @Override
+  public String largestWriteSetting() {
+    return "troupe.replicated.max-write-bytes";
+  }
+
+  @Override
+  public long nowMillis() {
+    return group.setup.clock().wallMillis();
+  }
+
+  @Override
+  public CompletionStage<Void> write(ActorPath actor, String writer, List<Operation.Write> writes) {
+    String persistenceId = new String(writes.get(0).id(), StandardCharsets.UTF_8);
+    if (Operation.encodedBytes(writes) <= largestWrite()) {
+      return inOrder.submit(persistenceId, () -> append(actor, writer, writes));
+    }
+    return inOrder.submit(
+        persistenceId,
+        () -> {
+          CompletionStage<Void> stored = CompletableFuture.completedFuture(null);
+          for (List<Operation.Write> atomic : Operation.atomic(writes)) {
+            stored =
+                stored.thenComposeAsync(
+                    before -> append(actor, writer, atomic), group.system.executionContext());
+          }
+          return stored;
+        });
+  }
+
+  private CompletionStage<Void> append(
+      ActorPath actor, String writer, List<Operation.Write> writes) {
+    List<Entries> all = new ArrayList<>(writes.size());
+    for (Operation.Write write : writes) {
+      List<byte[]> entries = new ArrayList<>(write.events().size());
+      write.events().forEach(event -> entries.add(event.whole()));
+      all.add(new Entries(write.id(), write.first(), write.skipped(), entries));
+    }
+    return group.calls.run(SingletonPaths.withToken(actor, new Append(writer, all)));
+  }
+
+  /** Only up to what is there now: a repeat that comes late must not take newer events. */
+  @Override
+  public CompletionStage<Void> deleteTo(ActorPath actor, String persistenceId, long to) {
+    byte[] stream = Streams.events(persistenceId);
+    return inOrder.submit(
+        persistenceId,
+        () ->
+            highestOf(stream)
+                .thenApply(highest -> new DeleteEvents(stream, Math.min(to, highest)))
+                .thenCompose(delete -> group.calls.run(SingletonPaths.withToken(actor, delete))));
+  }
+
+  @Override
+  public CompletionStage<Long> highest(String persistenceId, long known) {
+    return inOrder.submit(persistenceId, () -> highestOf(Streams.events(persistenceId)));
+  }
+
+  private CompletionStage<Long> highestOf(byte[] stream) {
+    return read(stream, 1, 0, 1).thenApply(Page::highest);
+  }
+
+  @Override
+  public CompletionStage<Page> read(byte[] stream, long from, long to, int most) {
+    return page(new ReadEvents(stream, from, to, most, false));
+  }
+
+  @Override
+  public CompletionStage<Page> readForRecovery(byte[] stream, long from, long to, int most) {
+    return page(new ReadEvents(stream, from, to, most, true));
+  }
+
+  private CompletionStage<Page> page(ReadEvents read) {
+    return group
+        .calls
+        .expect(Events.class, read)
+        .thenApply(
+            found ->
+                new Page(
+                    found.highest(),
+                    found.events().stream()
+                        .map(event -> new StoredEvent(event.sequence(), event.bytes()))
+                        .toList(),
+                    found.deleted()));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.troupe.replicated;
+
+import dev.troupe.replicated.GroupMessage.Expire;
+import dev.troupe.replicated.GroupMessage.Granted;
+import dev.troupe.replicated.GroupMessage.Leases;
+import dev.troupe.replicated.GroupMessage.ListLeases;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * On the leader's node: ends a lease whose version it has seen unchanged for the lease's whole
+ * time. It counts on its own monotonic clock, from a moment after the holder began to count. So no
+ * time of day matters, and a new leader only lets a lease last longer.
+ */
+final class LeaseExpirer extends AbstractBehavior<LeaseExpirer.Command> {
+  sealed interface Command {}
+
+  private record Look() implements Command {}
+
+  private record Seen(GroupMessage reply) implements Command {}
+
+  private final ReplicatedGroup group;
+
+  /** By version, which no two leases share. */
+  private Map<Long, Long> firstSeenAt = Map.of();
+
+  private LeaseExpirer(ActorContext<Command> context, ReplicatedGroup group) {
+    super(context);
+    this.group = group;
+  }
+
+  static Behavior<Command> create(ReplicatedGroup group) {
+    return Behaviors.setup(context -> new LeaseExpirer(context, group).lookLater());
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Look.class, look -> onLook())
+        .onMessage(Seen.class, this::onSeen)
+        .build();
+  }
+
+  private Behavior<Command> onLook() {
+    if (group.leadership().term() == 0) {
+      return lookLater();
+    }
+    getContext().pipeToSelf(ask(new ListLeases()), (reply, failure) -> new Seen(reply));
+    return this;
+  }
+
+  private Behavior<Command> onSeen(Seen seen) {
+    if (seen.reply() instanceof Leases leases) {
+      long now = group.setup.clock().monotonicNanos();
+      Map<Long, Long> still = new HashMap<>();
+      for (Granted lease : leases.all()) {
+        long since = firstSeenAt.getOrDefault(lease.version(), now);
+        still.put(lease.version(), since);
+        if (TimeUnit.NANOSECONDS.toMillis(now - since) >= lease.request().millis()) {
+          ask(new Expire(lease.request().lease(), lease.version()));
+        }
+      }
+      firstSeenAt = still;
+    }
+    return lookLater();
+  }
+
+  private CompletionStage<GroupMessage> ask(GroupMessage request) {
+    return group.calls.ask(request, group.settings().memberTimeout());
+  }
+
+  private Behavior<Command> lookLater() {
+    getContext().scheduleOnce(group.settings().checkInterval(), getContext().getSelf(), new Look());
+    return this;
+  }
+}

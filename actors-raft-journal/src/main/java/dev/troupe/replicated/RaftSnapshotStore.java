@@ -1,0 +1,156 @@
+package dev.troupe.replicated;
+
+import com.typesafe.config.Config;
+import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.KeyedSequencer;
+import dev.troupe.journal.Stages;
+import dev.troupe.journal.Streams;
+import dev.troupe.replicated.GroupMessage.DeleteSnapshots;
+import dev.troupe.replicated.GroupMessage.FindSnapshots;
+import dev.troupe.replicated.GroupMessage.SaveSnapshot;
+import dev.troupe.replicated.GroupMessage.Snapshot;
+import dev.troupe.replicated.GroupMessage.Snapshots;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.japi.pf.ReceiveBuilder;
+import org.apache.pekko.persistence.SaveSnapshotFailure;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotMetadata;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
+import scala.Option;
+import scala.PartialFunction;
+import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
+
+/** The snapshot store plugin {@code troupe.replicated.snapshot-store}. */
+public final class RaftSnapshotStore extends SnapshotStore {
+  /** The plugin's id. */
+  public static final String IDENTIFIER = "troupe.replicated.snapshot-store";
+
+  private static final int DELETED_AT_ONCE = 100;
+
+  private final GroupCalls calls = ReplicatedGroup.get(context().system()).calls;
+  private final EventCodec codec = new EventCodec(context().system());
+  private final KeyedSequencer inOrder = new KeyedSequencer();
+  private final Executor serializing;
+  private SnapshotMetadata failedSave;
+
+  /** Started by Pekko, with the plugin's section. */
+  public RaftSnapshotStore(Config config) {
+    serializing =
+        context().system().dispatchers().lookup(config.getString("serialization-dispatcher"));
+  }
+
+  @Override
+  public Future<Optional<SelectedSnapshot>> doLoadAsync(
+      String persistenceId, SnapshotSelectionCriteria criteria) {
+    return inOrder(
+        persistenceId,
+        () -> find(persistenceId, criteria, 1).thenCompose(found -> load(persistenceId, found)));
+  }
+
+  private CompletionStage<Optional<SelectedSnapshot>> load(
+      String persistenceId, List<Snapshot> found) {
+    if (found.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return calls
+        .download(found.get(0).blob())
+        .thenApplyAsync(
+            parts -> Optional.of(decode(persistenceId, found.get(0), Parts.join(parts))),
+            serializing);
+  }
+
+  private SelectedSnapshot decode(String persistenceId, Snapshot snapshot, byte[] state) {
+    Object about = snapshot.metadata().length == 0 ? null : codec.fromBytes(snapshot.metadata());
+    return SelectedSnapshot.create(
+        new SnapshotMetadata(
+            persistenceId, snapshot.sequence(), snapshot.timestamp(), Option.apply(about)),
+        codec.fromBytes(state));
+  }
+
+  @Override
+  public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+    ActorPath actor = sender().path();
+    byte[] stream = Streams.events(metadata.persistenceId());
+    byte[] about =
+        metadata.metadata().isDefined() ? codec.object(metadata.metadata().get()) : new byte[0];
+    return inOrder(
+        metadata.persistenceId(),
+        () ->
+            CompletableFuture.supplyAsync(() -> codec.object(state), serializing)
+                .thenCompose(calls::upload)
+                .thenApply(
+                    blob -> new Snapshot(metadata.sequenceNr(), metadata.timestamp(), about, blob))
+                .thenCompose(
+                    saved ->
+                        calls.run(
+                            SingletonPaths.withToken(actor, new SaveSnapshot(stream, saved)))));
+  }
+
+  /** Pekko shows a failed save just before it asks to delete the same metadata. */
+  @Override
+  public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
+    return ReceiveBuilder.create()
+        .match(SaveSnapshotFailure.class, failure -> failedSave = failure.metadata())
+        .build()
+        .onMessage();
+  }
+
+  @Override
+  public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+    if (metadata.equals(failedSave)) {
+      failedSave = null; // A snapshot of that number is whole, and its events may be deleted.
+      return Stages.toScala(CompletableFuture.completedFuture(null));
+    }
+    long latest = metadata.timestamp() == 0 ? Long.MAX_VALUE : metadata.timestamp();
+    return doDeleteAsync(
+        metadata.persistenceId(),
+        SnapshotSelectionCriteria.create(
+            metadata.sequenceNr(), latest, metadata.sequenceNr(), metadata.timestamp()));
+  }
+
+  @Override
+  public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
+    ActorPath actor = sender().path();
+    return inOrder(persistenceId, () -> delete(actor, persistenceId, criteria));
+  }
+
+  private CompletionStage<Void> delete(
+      ActorPath actor, String persistenceId, SnapshotSelectionCriteria criteria) {
+    return find(persistenceId, criteria, DELETED_AT_ONCE)
+        .thenCompose(
+            found -> {
+              CompletionStage<Void> deleted =
+                  calls.run(
+                      SingletonPaths.withToken(
+                          actor, new DeleteSnapshots(Streams.events(persistenceId), found)));
+              return found.size() < DELETED_AT_ONCE
+                  ? deleted
+                  : deleted.thenCompose(done -> delete(actor, persistenceId, criteria));
+            });
+  }
+
+  private CompletionStage<List<Snapshot>> find(
+      String persistenceId, SnapshotSelectionCriteria by, int most) {
+    FindSnapshots find =
+        new FindSnapshots(
+            Streams.events(persistenceId),
+            by.minSequenceNr(),
+            by.maxSequenceNr(),
+            by.minTimestamp(),
+            by.maxTimestamp(),
+            most);
+    return calls.expect(Snapshots.class, find).thenApply(Snapshots::found);
+  }
+
+  private <T> Future<T> inOrder(String persistenceId, Supplier<CompletionStage<T>> work) {
+    return Stages.toScala(inOrder.submit(persistenceId, work));
+  }
+}

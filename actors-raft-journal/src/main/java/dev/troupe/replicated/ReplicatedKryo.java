@@ -1,0 +1,62 @@
+package dev.troupe.replicated;
+
+import dev.troupe.kryo.KryoModule;
+import dev.troupe.kryo.KryoTable;
+
+/** The numbers of this module's messages and rows, for life. */
+public final class ReplicatedKryo implements KryoModule {
+  @Override
+  public int firstId() {
+    return 460;
+  }
+
+  @Override
+  public int lastId() {
+    return 539;
+  }
+
+  @Override
+  public void register(KryoTable table) {
+    table.add(460, GroupMessage.WithToken.class);
+    table.add(461, GroupMessage.Done.class);
+    table.add(462, GroupMessage.Refused.class);
+    table.add(463, GroupMessage.Append.class);
+    table.add(464, GroupMessage.Entries.class);
+    table.add(465, GroupMessage.DeleteEvents.class);
+    table.add(466, GroupMessage.ReadEvents.class);
+    table.add(467, GroupMessage.Events.class);
+    table.add(468, GroupMessage.Event.class);
+    table.add(469, GroupMessage.BeginBlob.class);
+    table.add(470, GroupMessage.Blob.class);
+    table.add(471, GroupMessage.PutPart.class);
+    table.add(472, GroupMessage.ReadPart.class);
+    table.add(473, GroupMessage.Part.class);
+    table.add(474, GroupMessage.RunBlob.class);
+    table.add(475, GroupMessage.DropBlob.class);
+    table.add(476, GroupMessage.Snapshot.class);
+    table.add(477, GroupMessage.SaveSnapshot.class);
+    table.add(478, GroupMessage.FindSnapshots.class);
+    table.add(479, GroupMessage.Snapshots.class);
+    table.add(480, GroupMessage.DeleteSnapshots.class);
+    table.add(481, GroupMessage.Claim.class);
+    table.add(482, GroupMessage.FindActive.class);
+    table.add(483, GroupMessage.Active.class);
+    table.add(484, GroupMessage.Acquire.class);
+    table.add(485, GroupMessage.Renew.class);
+    table.add(486, GroupMessage.Release.class);
+    table.add(487, GroupMessage.Granted.class);
+    table.add(488, GroupMessage.ListLeases.class);
+    table.add(489, GroupMessage.Leases.class);
+    table.add(490, GroupMessage.Expire.class);
+    table.add(510, EventTable.Head.class);
+    table.add(511, BlobTable.Unfinished.class);
+    table.add(520, NodeMessage.Forward.class);
+    table.add(521, NodeMessage.Forwarded.class);
+    table.add(522, NodeMessage.NotForwarded.class);
+    table.add(523, NodeMessage.Ping.class);
+    table.add(524, NodeMessage.Pong.class);
+    table.add(525, NodeMessage.Deliver.class);
+    table.add(526, NodeMessage.Delivered.class);
+    table.add(527, NodeMessage.NotDelivered.class);
+  }
+}

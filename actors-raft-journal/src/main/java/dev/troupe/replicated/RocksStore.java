@@ -1,0 +1,146 @@
+package dev.troupe.replicated;
+
+import dev.troupe.journal.Disk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiPredicate;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DbPath;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.WriteOptions;
+
+/** RocksDB without a log of its own: Raft's log has all that came after the last checkpoint. */
+final class RocksStore implements KeyValueStore {
+  private static final long WRITE_BUFFER = 16L << 20;
+  private static final long BLOCK_CACHE = 16L << 20;
+
+  private final Path folder;
+  private final LRUCache cache = new LRUCache(BLOCK_CACHE, 1);
+  private final BloomFilter filter = new BloomFilter();
+  private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
+  private final Options options;
+  private final RocksDB database;
+
+  RocksStore(Path folder) throws IOException {
+    this.folder = folder;
+    options =
+        new Options()
+            .setCreateIfMissing(Disk.real().list(folder).isEmpty())
+            .setAvoidFlushDuringShutdown(true)
+            .setWriteBufferSize(WRITE_BUFFER)
+            .setMaxWriteBufferNumber(3)
+            .setTargetFileSizeBase(2 * WRITE_BUFFER)
+            .setCompressionType(CompressionType.LZ4_COMPRESSION)
+            .setBytesPerSync(1 << 20) // else a sync of Raft's log waits for a whole table
+            .setMaxManifestFileSize(1 << 20) // each checkpoint copies it
+            .setMaxOpenFiles(256)
+            .setAllowFAllocate(false)
+            .setMaxBgErrorResumeCount(0)
+            // With a path of its own RocksDB fails on a full disk, and does not wait for room.
+            .setCfPaths(List.of(new DbPath(folder, Long.MAX_VALUE)))
+            .setStatsDumpPeriodSec(0)
+            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+            .setMaxLogFileSize(1 << 20)
+            .setKeepLogFileNum(2)
+            .setTableFormatConfig(
+                new BlockBasedTableConfig()
+                    .setBlockCache(cache)
+                    .setBlockSize(16 << 10)
+                    .setFilterPolicy(filter)
+                    .setCacheIndexAndFilterBlocks(true));
+    try {
+      database = RocksDB.open(options, folder.toString());
+    } catch (RocksDBException e) {
+      closeOptions();
+      throw failure(e).getCause();
+    }
+  }
+
+  @Override
+  public byte[] get(byte[] key) {
+    try {
+      return database.get(key);
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  @Override
+  public void put(byte[] key, byte[] value) {
+    run(() -> database.put(unlogged, key, value));
+  }
+
+  @Override
+  public void delete(byte[] key) {
+    run(() -> database.delete(unlogged, key));
+  }
+
+  @Override
+  public void deleteRange(byte[] from, byte[] to) {
+    run(() -> database.deleteRange(unlogged, from, to));
+  }
+
+  @Override
+  public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor) {
+    try (Slice upper = new Slice(to);
+        ReadOptions read = new ReadOptions().setIterateUpperBound(upper);
+        RocksIterator at = database.newIterator(read)) {
+      at.seek(from);
+      while (at.isValid() && visitor.test(at.key(), at.value())) {
+        at.next();
+      }
+      run(at::status);
+    }
+  }
+
+  /** Writes out what is in memory, and links the tables into a new folder. */
+  void checkpoint(Path to) {
+    try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
+        Checkpoint checkpoint = Checkpoint.create(database)) {
+      run(() -> database.flush(flush));
+      run(() -> checkpoint.createCheckpoint(to.toString()));
+    }
+  }
+
+  void close() {
+    database.cancelAllBackgroundWork(false);
+    database.close();
+    closeOptions();
+  }
+
+  private void closeOptions() {
+    options.close();
+    unlogged.close();
+    filter.close();
+    cache.close();
+  }
+
+  private interface Work {
+    void run() throws RocksDBException;
+  }
+
+  private void run(Work work) {
+    try {
+      work.run();
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  private UncheckedIOException failure(RocksDBException cause) {
+    return new UncheckedIOException(new IOException(folder + ": " + cause.getMessage(), cause));
+  }
+}

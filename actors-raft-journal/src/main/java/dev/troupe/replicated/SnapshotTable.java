@@ -1,0 +1,79 @@
+package dev.troupe.replicated;
+
+import dev.troupe.replicated.GroupMessage.Blob;
+import dev.troupe.replicated.GroupMessage.DeleteSnapshots;
+import dev.troupe.replicated.GroupMessage.Done;
+import dev.troupe.replicated.GroupMessage.FindSnapshots;
+import dev.troupe.replicated.GroupMessage.SaveSnapshot;
+import dev.troupe.replicated.GroupMessage.Snapshot;
+import dev.troupe.replicated.GroupMessage.Snapshots;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The snapshots of actors: one for each sequence number, the latest first. */
+final class SnapshotTable {
+  private final KeyValueStore store;
+  private final BlobTable blobs;
+
+  SnapshotTable(KeyValueStore store, BlobTable blobs) {
+    this.store = store;
+    this.blobs = blobs;
+  }
+
+  GroupMessage save(SaveSnapshot save) {
+    Blob blob = save.snapshot().blob();
+    byte[] key = key(save.stream(), save.snapshot().sequence());
+    Snapshot before = Wire.read(Snapshot.class, store.get(key));
+    if (!blobs.finish(blob)) {
+      return before != null && before.blob().equals(blob)
+          ? new Done()
+          : BlobTable.gone(blob.number());
+    }
+    if (before != null) {
+      blobs.drop(before.blob());
+    }
+    store.put(key, Wire.bytes(save.snapshot()));
+    return new Done();
+  }
+
+  Snapshots find(FindSnapshots find) {
+    List<Snapshot> found = new ArrayList<>();
+    long least = Math.max(0, find.minSequence());
+    if (least <= find.maxSequence()) {
+      store.scan(
+          key(find.stream(), find.maxSequence()),
+          key(find.stream(), least - 1),
+          (key, value) -> {
+            Snapshot next = Wire.read(Snapshot.class, value);
+            if (next.timestamp() >= find.minTime() && next.timestamp() <= find.maxTime()) {
+              found.add(next);
+            }
+            return found.size() < find.most();
+          });
+    }
+    return new Snapshots(found);
+  }
+
+  /** Whether a snapshot has the effect of this event. */
+  boolean covers(byte[] stream, long sequence) {
+    return !find(new FindSnapshots(stream, sequence, Long.MAX_VALUE, 0, Long.MAX_VALUE, 1))
+        .found()
+        .isEmpty();
+  }
+
+  Done delete(DeleteSnapshots delete) {
+    for (Snapshot snapshot : delete.snapshots()) {
+      byte[] key = key(delete.stream(), snapshot.sequence());
+      Snapshot there = Wire.read(Snapshot.class, store.get(key));
+      if (there != null && there.blob().equals(snapshot.blob())) {
+        store.delete(key);
+        blobs.drop(there.blob());
+      }
+    }
+    return new Done();
+  }
+
+  private static byte[] key(byte[] stream, long sequence) {
+    return Table.SNAPSHOTS.key(stream, Long.MAX_VALUE - sequence);
+  }
+}

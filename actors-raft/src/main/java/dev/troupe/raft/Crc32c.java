@@ -1,0 +1,56 @@
+package dev.troupe.raft;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+
+/** Checksums of snapshots that consist of several files. */
+final class Crc32c {
+  /** Polynomials over GF(2) have their lowest power in the highest bit here. */
+  private static final int CASTAGNOLI = 0x82f63b78;
+
+  private static final int X_TO_THE_8 = 1 << 23;
+
+  private Crc32c() {}
+
+  static int of(byte[] bytes, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, 0, length);
+    return (int) crc.getValue();
+  }
+
+  static int of(Path file) throws IOException {
+    CRC32C crc = new CRC32C();
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] buffer = new byte[1 << 16];
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        crc.update(buffer, 0, read);
+      }
+    }
+    return (int) crc.getValue();
+  }
+
+  /** Of two runs of bytes in a row: each byte of the second multiplies the first's by x^8. */
+  static int concat(int first, int second, long secondBytes) {
+    int shifted = first;
+    int power = X_TO_THE_8;
+    for (long left = secondBytes; left > 0; left /= 2) {
+      if (left % 2 == 1) {
+        shifted = times(shifted, power);
+      }
+      power = times(power, power);
+    }
+    return shifted ^ second;
+  }
+
+  /** By Horner's rule, from the highest power of {@code a} down. */
+  private static int times(int a, int b) {
+    int product = 0;
+    for (int bit = 0; bit < Integer.SIZE; bit++) {
+      product = (product >>> 1) ^ ((product & 1) * CASTAGNOLI) ^ ((a >>> bit & 1) * b);
+    }
+    return product;
+  }
+}
