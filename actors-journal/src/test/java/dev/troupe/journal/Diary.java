@@ -16,23 +16,23 @@ import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import scala.Option;
 
 /** A classic persistent actor whose state is the list of its events, with blocking calls. */
-final class Diary {
+public final class Diary {
   private final ActorRef actor;
   private final CompletableFuture<List<Object>> recovered = new CompletableFuture<>();
 
   private record Order(Consumer<Actor> work, CompletableFuture<Object> done) {}
 
-  Diary(ActorSystem system, String id) {
+  public Diary(ActorSystem system, String id) {
     actor = system.actorOf(Props.create(Actor.class, () -> new Actor(id, recovered)));
   }
 
   /** The state with which it started; throws why it could not. */
-  List<Object> recovered() {
+  public List<Object> recovered() {
     return TestStores.await(recovered);
   }
 
   /** One {@code persist} for each; rejected ones are left out. */
-  Diary add(Object... events) {
+  public Diary add(Object... events) {
     return await(
         diary -> {
           for (Object event : events) {
@@ -46,16 +46,16 @@ final class Diary {
     return order(diary -> diary.saveSnapshot(new ArrayList<>(diary.state)));
   }
 
-  Diary snapshot() {
+  public Diary snapshot() {
     TestStores.await(beginSnapshot());
     return this;
   }
 
-  Diary deleteEvents(long to) {
+  public Diary deleteEvents(long to) {
     return await(diary -> diary.deleteMessages(to));
   }
 
-  Diary deleteSnapshots(long to) {
+  public Diary deleteSnapshots(long to) {
     return await(
         diary -> diary.deleteSnapshots(SnapshotSelectionCriteria.create(to, Long.MAX_VALUE)));
   }

@@ -24,10 +24,10 @@ import scala.Option;
  * Runs a ScalaTest suite and reports each of its tests to JUnit. At least so many must succeed, for
  * a suite that registers none succeeds as well.
  */
-final class ScalaTests {
+public final class ScalaTests {
   private ScalaTests() {}
 
-  static Stream<DynamicTest> of(Suite suite, int least) {
+  public static Stream<DynamicTest> of(Suite suite, int least) {
     List<Event> events = new CopyOnWriteArrayList<>();
     Reporter reporter = events::add;
     Status status =

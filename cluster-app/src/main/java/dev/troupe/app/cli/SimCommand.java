@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
       SimRaftCommand.class,
       SimGfsCommand.class,
       SimMapReduceCommand.class,
+      SimSingletonCommand.class,
       SimCommand.Listing.class
     })
 final class SimCommand implements Runnable {

@@ -1,0 +1,149 @@
+package dev.troupe.replicated.sim;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.SimulatedMember;
+import dev.troupe.replicated.GroupSetup;
+import dev.troupe.replicated.ReplicatedGroup;
+import dev.troupe.replicated.ReplicatedSettings;
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Three members of the group, and a node without one. */
+final class GroupWorld implements AutoCloseable {
+  static final List<String> MEMBERS = List.of("n1", "n2", "n3");
+  static final String CLIENT = "c1";
+
+  private static final SimSettings SETTINGS =
+      SimSettings.defaults()
+          .withNodeConfig(
+              SimulatedMember.SETTINGS
+                  + """
+                  troupe.kryo.modules.sim = "dev.troupe.replicated.sim.SimTransports"
+                  troupe.raft {
+                    heartbeat-interval = 50 ms
+                    election-timeout-min = 150 ms
+                    election-timeout-max = 300 ms
+                    client { request-timeout = 400 ms, retry-interval = 150 ms }
+                    storage.max-backoff = 1 s
+                    membership.founding-wait = forever
+                    read.max-clock-drift = 0.25
+                    snapshot { log-bytes = 24 KiB, keep-bytes = 2 KiB, chunk-bytes = 8000 }
+                  }
+                  troupe.replicated {
+                    operation-timeout = 2 s
+                    member-timeout = 250 ms
+                    check-interval = 100 ms
+                    part-bytes = 400
+                    journal.replay-batch = 8
+                    lease { heartbeat-timeout = 600 ms, heartbeat-interval = 150 ms, lease-operation-timeout = 1 s }
+                  }
+                  """);
+
+  private static final SimSettings READ_BY_LEASE =
+      SETTINGS.withNodeConfig(
+          ConfigFactory.parseString("troupe.raft.read.lease = on")
+              .withFallback(SETTINGS.nodeConfig()));
+
+  private record Work(Consumer<ActorContext<Work>> work) {}
+
+  final Sim sim;
+  private final SimTransports transports = new SimTransports();
+  private final Map<String, Long> counts = new TreeMap<>();
+
+  GroupWorld(long seed, String replay) {
+    sim = Sim.seeded(seed, (seed % 8 < 4 ? SETTINGS : READ_BY_LEASE).withReplayHint(replay));
+  }
+
+  /** Starts the nodes; {@code atStart} runs in each life of each. */
+  void start(BiConsumer<SimNode, ActorSystem<?>> atStart) {
+    Stream.concat(MEMBERS.stream(), Stream.of(CLIENT))
+        .forEach(name -> sim.node(name, world -> root(world, atStart)));
+  }
+
+  private Behavior<Work> root(SimNodeContext world, BiConsumer<SimNode, ActorSystem<?>> atStart) {
+    return Behaviors.setup(
+        context -> {
+          ReplicatedGroup.start(context.getSystem(), setup(context, world));
+          atStart.accept(sim.node(world.nodeName()), context.getSystem());
+          return Behaviors.receiveMessage(
+              next -> {
+                next.work().accept(context);
+                return Behaviors.same();
+              });
+        });
+  }
+
+  private GroupSetup setup(ActorContext<?> context, SimNodeContext world) {
+    Map<String, String> members =
+        MEMBERS.stream().collect(Collectors.toMap(name -> name, name -> name));
+    Optional<String> self = Optional.of(world.nodeName()).filter(MEMBERS::contains);
+    ReplicatedSettings settings =
+        ReplicatedSettings.of(context.getSystem()).withMembers(self, members, false);
+    return new GroupSetup(
+        settings,
+        SimulatedMember.clock(world),
+        world.random(),
+        transports.of(world),
+        self.map(name -> new GroupSpec(settings.group(), name, members, HeapMachine::new))
+            .map(spec -> () -> SimulatedMember.start(context, world, spec)));
+  }
+
+  /** Runs something as a task of the node, if it is up. */
+  void on(SimNode node, Consumer<ActorContext<?>> work) {
+    if (node.isUp()) {
+      node.tell(new Work(work::accept));
+    }
+  }
+
+  /** Whether the node's life of this moment still lasts. */
+  static BooleanSupplier lifeOf(SimNode node) {
+    int life = node.lives();
+    return () -> node.isUp() && node.lives() == life;
+  }
+
+  /** Tries something now and then until the condition holds; for the quiet end. */
+  void until(String rule, Runnable attempt, BooleanSupplier condition) {
+    attempt.run();
+    Cancellable again = sim.every(Duration.ofMillis(300), attempt);
+    sim.runUntil(rule, condition, Duration.ofSeconds(20));
+    again.cancel();
+  }
+
+  void require(boolean holds, String rule, String what) {
+    if (!holds) {
+      sim.found(rule, what);
+    }
+  }
+
+  void count(String what) {
+    counts.merge(what, 1L, Long::sum);
+  }
+
+  Counts counts() {
+    return new Counts(counts);
+  }
+
+  @Override
+  public void close() {
+    sim.close();
+  }
+}

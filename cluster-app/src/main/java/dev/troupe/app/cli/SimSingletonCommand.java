@@ -1,0 +1,30 @@
+package dev.troupe.app.cli;
+
+import dev.troupe.replicated.sim.SingletonSimulation;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Simulated runs of the replicated journal, a singleton and a lease. */
+@Command(
+    name = "singleton",
+    description =
+        "The replicated journal with rival writers, a singleton with its proxies, and a lease that all "
+            + "want: crashes, power failures, pauses, cuts, lost and late messages, bad clocks and disks; "
+            + "then quiet, in which all must be served. Exit status 0 only if every seed passed.")
+final class SimSingletonCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private SimOptions seeds;
+
+  @Override
+  public Integer call() throws Exception {
+    return seeds.play(
+        "./troupe sim singleton",
+        "Journal, singleton and lease on three members and a client; each seed %s virtual seconds with faults, and as long without as it takes."
+            .formatted(SingletonSimulation.FAULTS.toSeconds()),
+        SingletonSimulation::new,
+        spec.commandLine().getOut());
+  }
+}
