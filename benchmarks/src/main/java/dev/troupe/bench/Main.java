@@ -9,7 +9,12 @@ public final class Main {
 
   /** Runs one command and ends the JVM with its exit status. */
   public static void main(String[] args) {
-    int status = BenchCommand.commandLine().execute(args);
+    int status = 1;
+    try {
+      status = BenchCommand.commandLine().execute(args);
+    } catch (Error e) { // else the threads of a client keep the JVM and its servers alive
+      e.printStackTrace();
+    }
     System.out.flush();
     System.exit(status);
   }
