@@ -39,24 +39,28 @@ final class NoRoom {
   /** A folder that may be written to, on a disk that syncs, takes no bytes. One probe at a time. */
   private static synchronized boolean refusesToGrow(Disk disk, Path probe, long bytes)
       throws IOException {
-    try (Disk.DiskFile file = disk.create(probe)) {
-      Reserve.occupy(file, bytes);
-      return false;
-    } catch (IOException refused) {
-      return Files.isWritable(probe.getParent()) && syncs(disk, probe);
+    Disk.DiskFile file;
+    try {
+      file = disk.create(probe);
+    } catch (IOException refused) { // a quota may refuse even an empty file
+      disk.syncFolder(probe.getParent());
+      return Files.isWritable(probe.getParent());
+    }
+    try (file) {
+      file.sync();
+      return !takes(file, bytes);
     } finally {
       disk.delete(probe);
     }
   }
 
-  private static boolean syncs(Disk disk, Path probe) throws IOException {
-    if (Files.exists(probe)) { // a quota may refuse even an empty file
-      try (Disk.DiskFile empty = disk.create(probe)) {
-        empty.sync();
-      }
+  private static boolean takes(Disk.DiskFile file, long bytes) {
+    try {
+      Reserve.occupy(file, bytes);
+      return true;
+    } catch (IOException refused) {
+      return false;
     }
-    disk.syncFolder(probe.getParent());
-    return true;
   }
 
   /** Deletes what a crash has left of a probe. */
