@@ -169,11 +169,14 @@ final class JournalLoad {
 
     private Behavior<Void> onFailed(ChildFailed failed) {
       ended = true;
-      Throwable why = failed.getCause().getCause();
+      Throwable why = failed.getCause();
+      while (why.getCause() != null) {
+        why = why.getCause();
+      }
       world.require(
           why instanceof JournalException && !(why instanceof SequenceGapException),
           "an actor fails only as the journal promises",
-          String.valueOf(failed.getCause()) + why);
+          why.toString());
       if (why instanceof WriterFencedException) {
         world.count("writers fenced");
         refused.add(writing);
