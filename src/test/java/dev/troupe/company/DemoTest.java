@@ -66,8 +66,8 @@ class DemoTest {
   void everyCountIsExactThoughTheLeaderDies() throws Exception {
     Outcome outcome = start(6_000).await().expect(0);
     assertThat(outcome.out())
-        .contains("SIGKILL to n2")
-        .contains("SIGKILL to n3")
+        .containsSubsequence(
+            "SIGKILL to n", "which has the master and the coordinator", "SIGKILL to n")
         .contains("IDENTICAL: all 8 words")
         .contains("SIGKILL to the leader")
         .contains("was elected leader of term")
@@ -93,7 +93,7 @@ class DemoTest {
   @Tag("soak")
   void brokenOffAfterTheKill() throws Exception {
     Running demo = start(12_000);
-    awaitLine(demo, "SIGKILL to n2");
+    awaitLine(demo, "SIGKILL to n");
     TestCluster.signal("INT", demo.process().pid());
     assertThat(demo.await().expect(INTERRUPTED).err()).contains("the demo is over");
     nothingIsLeft();

@@ -56,6 +56,7 @@ class FloorsTest {
   private static final DescribedPredicate<JavaClass> IN_RAFT_SIM = inModule("actors-raft-sim");
   private static final DescribedPredicate<JavaClass> IN_A_SIMULATION =
       IN_RAFT_SIM
+          .or(inModule("actors-raft-journal-sim"))
           .or(inModule("actors-net-sim"))
           .or(inModule("actors-gfs-sim"))
           .or(inModule("actors-mapreduce-sim"));
@@ -105,14 +106,23 @@ class FloorsTest {
           Floor.of("app"),
           Floor.simulation("mapreduce", "app"),
           Floor.simulation("gfs", "app"),
-          Floor.simulation("raft", "app"),
+          Floor.simulation("raft-journal", "app"),
+          Floor.simulation("raft", "app", "raft-journal-sim"),
+          Floor.of("replicated", "app", "raft-journal-sim"),
           Floor.of("mapreduce", "app", "mapreduce-sim"),
           Floor.of("gfs", "app", "gfs-sim", "mapreduce", "mapreduce-sim"),
-          Floor.of("raft", "app", "raft-sim"),
+          Floor.of("raft", "app", "raft-sim", "replicated", "raft-journal-sim"),
           Floor.simulation("net", "gfs-sim", "mapreduce-sim"),
           Floor.of("net", "app", "net-sim", "gfs", "gfs-sim", "mapreduce", "mapreduce-sim"),
-          Floor.of("testkit", "app", "net-sim", "raft-sim", "gfs-sim", "mapreduce-sim"),
-          Floor.of("journal", "app", "raft"),
+          Floor.of(
+              "testkit",
+              "app",
+              "net-sim",
+              "raft-sim",
+              "raft-journal-sim",
+              "gfs-sim",
+              "mapreduce-sim"),
+          Floor.of("journal", "app", "raft", "replicated", "raft-journal-sim"),
           Floor.of(
               "kryo",
               "app",
@@ -120,6 +130,8 @@ class FloorsTest {
               "net",
               "net-sim",
               "raft",
+              "replicated",
+              "raft-journal-sim",
               "gfs",
               "gfs-sim",
               "mapreduce",

@@ -2,6 +2,7 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.Waits;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class OperatorSoak {
   }
 
   @Test
-  void filesOutliveTheRemovalOfTheMastersNode() throws Exception {
+  void filesOutliveTheRemovalOfTheFirstNode() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, 3)) {
       int base = Ports.freeBase(4);
       String members = member(4, "127.0.0.1", base);
@@ -38,11 +39,16 @@ class OperatorSoak {
       cluster.up().expect(0);
       cluster.run("gfs", "put", text(), "/text").expect(0);
       cluster.execute("members", "add", "n4", "127.0.0.1:" + (base + 42)).expect(0);
-      assertThat(cluster.execute("members", "remove", "n1").expect(0).err())
-          .contains("master of GFS");
+      cluster.execute("members", "remove", "n1").expect(0);
+      cluster.await(
+          "the masters' group follows the store's",
+          status -> {
+            JsonNode voters = status.findValue("masters").path("voters");
+            return voters.has("n4") && !voters.has("n1");
+          });
       cluster.down();
 
-      assertThat(cluster.up().expect(0).err()).contains("n1 was removed");
+      assertThat(cluster.up().expect(0).err()).contains("removed from the cluster: n1");
       assertThat(cluster.run("gfs", "cat", "/text").expect(0).out()).isEqualTo("a b a\n");
       cluster.run("mr", "wordcount", "/text", "/counts").expect(0);
       cluster.execute("status").expect(0);

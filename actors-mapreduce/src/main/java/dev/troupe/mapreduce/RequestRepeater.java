@@ -7,10 +7,12 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.Iterator;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -60,7 +62,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   private final MapReduceSettings.Client settings;
   private final NodeClock clock;
   private final Network network;
-  private final Supplier<Address> registry;
+  private final Supplier<List<Address>> registry;
   private final String name;
   private final Address self;
   private final SortedMap<Long, Open> open = new TreeMap<>();
@@ -71,7 +73,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
       MapReduceSettings.Client settings,
       NodeClock clock,
       Network network,
-      Supplier<Address> registry,
+      Supplier<List<Address>> registry,
       String name) {
     super(context);
     this.settings = settings;
@@ -96,6 +98,17 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
       NodeClock clock,
       Network network,
       Supplier<Address> registry,
+      String name) {
+    return askingAll(
+        settings, clock, network, () -> Stream.ofNullable(registry.get()).toList(), name);
+  }
+
+  /** The same for a registry that moves: each request goes to all places where it may be. */
+  public static Behavior<Command> askingAll(
+      MapReduceSettings.Client settings,
+      NodeClock clock,
+      Network network,
+      Supplier<List<Address>> registry,
       String name) {
     return Behaviors.withTimers(
         timers -> {
@@ -124,10 +137,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   }
 
   private void send(ClientRequest request) {
-    Address to = registry.get();
-    if (to != null) {
-      network.send(to, request);
-    }
+    registry.get().forEach(to -> network.send(to, request));
   }
 
   private Behavior<Command> onAnswer(ToClient answer) {

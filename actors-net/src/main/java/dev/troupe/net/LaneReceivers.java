@@ -24,6 +24,7 @@ final class LaneReceivers {
   }
 
   private final Map<String, Receiver<?>> byName = new ConcurrentHashMap<>();
+  private final Map<String, Long> highestTokens = new ConcurrentHashMap<>();
 
   <M> void register(String name, Class<M> type, ActorRef<? super M> actor) {
     LaneText.check("the name of an actor", name);
@@ -36,6 +37,10 @@ final class LaneReceivers {
 
   /** False if there is nobody for it: not yet, no longer, or not for such a message. */
   boolean deliver(String name, Object message) {
+    if (message instanceof Fenced fenced) {
+      long highest = highestTokens.merge(fenced.sender(), fenced.token(), Math::max);
+      return fenced.token() == highest && deliver(name, fenced.message());
+    }
     Receiver<?> receiver = byName.get(name);
     return receiver != null && receiver.take(message);
   }

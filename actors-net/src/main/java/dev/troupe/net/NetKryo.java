@@ -19,5 +19,6 @@ public final class NetKryo implements KryoModule {
   @Override
   public void register(KryoTable table) {
     table.add(940, Address.class);
+    table.add(941, Fenced.class);
   }
 }

@@ -59,7 +59,7 @@ public record ReplicatedSettings(
         duration(config, "check-interval"),
         within(
             "part-bytes",
-            config.getBytes(PATH + "part-bytes"),
+            Math.min(config.getBytes(PATH + "part-bytes"), raft.maxCommandBytes() - ENVELOPE),
             64,
             raft.maxCommandBytes() - ENVELOPE),
         within("max-write-bytes", config.getBytes(PATH + "max-write-bytes"), 1 << 10, 48 << 20),

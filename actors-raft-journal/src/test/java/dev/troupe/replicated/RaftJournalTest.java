@@ -100,7 +100,7 @@ class RaftJournalTest {
     "troupe.raft.journal-plugin, troupe.replicated.journal",
     "troupe.raft.snapshot-plugin, ''",
     "troupe.replicated.members.n1, nowhere",
-    "troupe.replicated.part-bytes, 2 MiB"
+    "troupe.replicated.part-bytes, 10"
   })
   void aBadSettingEndsTheStartByName(String key, String value) {
     try (TestGroup group = new TestGroup(dir, 1, key + " = \"" + value + "\"")) {

@@ -67,6 +67,7 @@ final class Commands {
           () -> {
             JsonNode services = trio.status(node).path("services");
             return services.at("/gfs/ready").asBoolean()
+                && services.at("/masters/ready").asBoolean(true)
                 && services.at("/mapreduce/ready").asBoolean();
           });
     }

@@ -96,7 +96,9 @@ class GfsSoak {
   void aLongCountIsExactThoughAWorkerIsKilledEveryFewSeconds() throws Exception {
     Path file = folder.resolve("text");
     SortedMap<String, Long> expected = write(file);
-    try (Trio trio = new Trio(folder).withAllSystems().atFullSpeed().startAll()) {
+    // Nodes die faster than they start, so a group would seldom have a majority.
+    String pinned = "troupe.gfs.master-node = n1";
+    try (Trio trio = new Trio(folder).with(pinned).withAllSystems().atFullSpeed().startAll()) {
       Commands troupe = new Commands(trio);
       troupe.awaitServices();
       troupe.run("gfs", "put", "--chunk-size", 16 << 20, file, "/text").ok();
@@ -104,7 +106,7 @@ class GfsSoak {
       CompletableFuture<Commands.Outcome> job =
           CompletableFuture.supplyAsync(() -> troupe.run("mr", "wordcount", "/text", "/counted"));
       // The coordinator's node is a worker too, but is spared: the job waits while it is down.
-      // MapReduceFaultsTest kills it.
+      // MastersSoak kills it.
       String master = trio.status(0).at("/services/mapreduce/registry").asText();
       int kills = 0;
       Await.pause(KILLS);

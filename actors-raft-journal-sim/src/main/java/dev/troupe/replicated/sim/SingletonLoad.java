@@ -18,14 +18,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /** A persistent counter as a singleton, and its clients on all nodes. */
 final class SingletonLoad {
@@ -63,8 +65,28 @@ final class SingletonLoad {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(ON_ITS_OWN, Duration.ofMillis(150));
-          return new Counter(token);
+          return Behaviors.setup(context -> parent(context, token));
         });
+  }
+
+  /** A persistent actor that still waits for its recovery permit is not shown its own end. */
+  private Behavior<String> parent(ActorContext<String> context, long token) {
+    ActorRef<String> counter = context.spawn(new Counter(token), NAME);
+    context.watch(counter);
+    return Behaviors.receive(String.class)
+        .onAnyMessage(
+            command -> {
+              counter.tell(command);
+              return Behaviors.same();
+            })
+        .onSignal(Terminated.class, gone -> Behaviors.stopped())
+        .onSignal(
+            PostStop.class,
+            stop -> {
+              running.remove(token);
+              return Behaviors.same();
+            })
+        .build();
   }
 
   private List<SimNode> hosts() {
@@ -174,13 +196,6 @@ final class SingletonLoad {
                 answered.add(number);
                 request.operation().ok((long) state.length(), now());
               });
-    }
-
-    @Override
-    public SignalHandler<String> signalHandler() {
-      return newSignalHandlerBuilder()
-          .onSignal(PostStop.instance(), state -> running.remove(token))
-          .build();
     }
   }
 }

@@ -8,6 +8,8 @@ import dev.troupe.testkit.sim.SimSeeds;
 import java.io.IOException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SingletonSimulationTest {
   static final SingletonSimulation SIMULATION =
@@ -40,5 +42,11 @@ class SingletonSimulationTest {
     for (Mutant mutant : MutantHunt.MISTAKES.read()) {
       assertThat(mutant.source()).contains(mutant.instead());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {10, 57, 97})
+  void aRunMayEndBeforeItsRecoveryBegins(long seed) {
+    assertThat(SIMULATION.run(seed).answered()).isPositive();
   }
 }

@@ -30,7 +30,8 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * Counts the words of a text with MapReduce over GFS: the text goes into GFS, all nodes map and
- * reduce, and one node is killed in each of the two phases.
+ * reduce, and one node is killed in each of the two phases: first the one with the master and the
+ * coordinator.
  */
 final class JobCount {
 
@@ -126,7 +127,6 @@ final class JobCount {
 
   /** Returns when the job is done and both killed nodes are back. */
   private void watch(MapReduceConnection connection, JobStatus first) {
-    List<Place> places = cluster.file().places();
     NodeKill kill = new NodeKill(cluster, screen);
     CompletableFuture<Void> back = null;
     boolean mapKilled = false;
@@ -144,10 +144,10 @@ final class JobCount {
           && job.phase() == JobPhase.MAPPING
           && job.maps().done() * 3 >= job.maps().total()) {
         mapKilled = true;
-        back = CompletableFuture.runAsync(() -> kill.run(places.get(1), when));
+        back = CompletableFuture.runAsync(() -> kill.masters(when));
       } else if (!reduceKilled && job.phase() == JobPhase.REDUCING) {
         reduceKilled = true;
-        back = both(back, CompletableFuture.runAsync(() -> kill.run(places.get(2), when)));
+        back = both(back, CompletableFuture.runAsync(() -> kill.another(when)));
       }
     }
     screen.clear();

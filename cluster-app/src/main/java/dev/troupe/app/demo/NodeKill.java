@@ -10,6 +10,8 @@ import dev.troupe.app.ops.Processes;
 import dev.troupe.app.ops.Waits;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Kills a node's process while a job runs on it, and starts it again on its own data. */
 final class NodeKill {
@@ -19,10 +21,39 @@ final class NodeKill {
 
   private final LocalCluster cluster;
   private final Screen screen;
+  private final CompletableFuture<Place> first = new CompletableFuture<>();
 
   NodeKill(LocalCluster cluster, Screen screen) {
     this.cluster = cluster;
     this.screen = screen;
+  }
+
+  /** Kills the node with the master of GFS and the job's coordinator. */
+  void masters(String when) {
+    Waits.until(RETURN_LIMIT, POLL, () -> active().map(first::complete).isPresent());
+    first.completeExceptionally(new CommandFailure(ExitCode.FAILED, "no node has the master"));
+    run(first.join(), "which has the master and the coordinator; " + when);
+  }
+
+  /** Kills one of the other two, the one without them if that is known. */
+  void another(String when) {
+    Optional<Place> active = active();
+    Place victim =
+        cluster.file().places().stream()
+            .filter(
+                place -> !place.equals(first.getNow(null)) && !active.equals(Optional.of(place)))
+            .findFirst()
+            .orElseThrow();
+    active.ifPresent(
+        place -> screen.line("  " + place.name() + " has taken over the master and the job"));
+    run(victim, when);
+  }
+
+  private Optional<Place> active() {
+    return cluster.view().nodes().stream()
+        .filter(node -> node.services().at("/gfs/master").asText().equals(node.place().name()))
+        .map(NodeView::place)
+        .findFirst();
   }
 
   /**
@@ -30,7 +61,7 @@ final class NodeKill {
    *
    * @param when what the job is at, for the line that tells of it
    */
-  void run(Place victim, String when) {
+  private void run(Place victim, String when) {
     ProcessHandle process =
         LocalCluster.process(victim)
             .orElseThrow(() -> new CommandFailure(ExitCode.FAILED, victim.name() + " is gone"));
@@ -54,9 +85,9 @@ final class NodeKill {
             (System.nanoTime() - killed) / 1e9));
   }
 
-  /** The demo itself never kills the first node while a job runs: it coordinates the others. */
+  /** The demo itself never kills all nodes. */
   void failIfStopped() {
-    if (LocalCluster.process(cluster.file().places().get(0)).isEmpty()) {
+    if (cluster.file().places().stream().map(LocalCluster::process).allMatch(Optional::isEmpty)) {
       throw new CommandFailure(ExitCode.FAILED, "somebody has stopped all nodes of the demo");
     }
   }

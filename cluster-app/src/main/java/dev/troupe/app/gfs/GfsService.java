@@ -3,6 +3,7 @@ package dev.troupe.app.gfs;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.ClusterDirectory;
+import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +41,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -53,7 +56,6 @@ public final class GfsService implements NodeService {
   /** Its role. */
   public static final String NAME = "gfs";
 
-  private static final String MASTER_NODE = "troupe.gfs.master-node";
   private static final String DISK_DISPATCHER = "troupe.gfs.chunkserver.disk-dispatcher";
 
   /**
@@ -83,18 +85,19 @@ public final class GfsService implements NodeService {
 
   @Override
   public long heapBytes(Config config, NodeSettings node) {
-    boolean master = node.home(NAME, config, MASTER_NODE).equals(node.name());
+    boolean master =
+        !Masters.arePinned(config, node.data())
+            || node.home(NAME, config, Masters.SETTINGS.get(NAME)).equals(node.name());
     return heapBytes(config) + (master ? GfsSettings.of(config).master().heapBytes() : 0);
   }
 
   @Override
   public Running start(NodeContext node) throws Exception {
     Config config = node.system().settings().config();
-    String master = node.settings().keepHome(NAME, config, MASTER_NODE);
     Path folder = node.folder(this);
     Files.createDirectories(folder);
     ChunkServerSettings settings = ChunkServerSettings.of(config);
-    Part part = new Part(node, master);
+    Part part = new Part(node);
     part.server =
         node.system()
             .systemActorOf(
@@ -113,18 +116,8 @@ public final class GfsService implements NodeService {
                     .onFailure(SupervisorStrategy.resume()),
                 GfsActors.CHUNK_SERVER,
                 Props.empty());
-    if (master.equals(node.settings().name())) {
-      node.system()
-          .systemActorOf(
-              Master.create(
-                  GfsSettings.of(config),
-                  node.network(),
-                  NodeClock.system(),
-                  new SecureRandom(),
-                  part.files::set),
-              GfsActors.MASTER,
-              Props.empty());
-    }
+    part.actors.addAll(node.masters().host(NAME, GfsActors.MASTER, part::beginMaster));
+    node.masters().onChange(part::tell);
     part.tell =
         node.system()
             .scheduler()
@@ -139,7 +132,7 @@ public final class GfsService implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(Part.class);
 
     private final NodeContext node;
-    private final String master;
+    private final List<String> actors = new ArrayList<>(List.of(GfsActors.CHUNK_SERVER));
     private final AtomicReference<ChunkServerStatus> last =
         new AtomicReference<>(ChunkServerStatus.STARTING);
 
@@ -151,22 +144,33 @@ public final class GfsService implements NodeService {
     private ActorRef<ChunkServer.Command> server;
     private Cancellable tell;
 
-    Part(NodeContext node, String master) {
+    Part(NodeContext node) {
       this.node = node;
-      this.master = master;
+    }
+
+    private Behavior<?> beginMaster(Masters.Run run) {
+      run.atEnd(() -> files.set(MasterStatus.RECOVERING));
+      GfsSettings settings = GfsSettings.of(node.system().settings().config());
+      return Master.create(
+          settings, run.network(), NodeClock.system(), new SecureRandom(), files::set);
+    }
+
+    /** The name of its node; empty while that is not known. */
+    private String master() {
+      return node.masters().node(NAME).orElse("");
     }
 
     /** The chunkserver hears where the master is, and the master who seems to have failed. */
     private void tell() {
       SortedMap<String, ClusterDirectory.Node> nodes = node.cluster().nodes();
       ClusterDirectory.Node self = nodes.get(node.settings().name());
-      ClusterDirectory.Node there = nodes.get(master);
+      ClusterDirectory.Node there = nodes.get(master());
       if (self == null || there == null) {
         return;
       }
       Address address = there.address(GfsActors.MASTER);
       node.network().send(self.address(GfsActors.CHUNK_SERVER), new GfsMessage.MasterAt(address));
-      if (self.name().equals(master)) {
+      if (self.equals(there)) {
         nodes
             .values()
             .forEach(
@@ -186,6 +190,7 @@ public final class GfsService implements NodeService {
               ? ServiceStatus.ready()
               : ServiceStatus.unready("the chunkserver is " + now.state());
       ObjectNode details = Json.MAPPER.valueToTree(now);
+      String master = master();
       details.put("master", master);
       if (node.settings().name().equals(master)) {
         details.set("files", Json.MAPPER.valueToTree(files.get()));
@@ -196,17 +201,13 @@ public final class GfsService implements NodeService {
 
     @Override
     public List<String> actors() {
-      return node.settings().name().equals(master)
-          ? List.of(GfsActors.CHUNK_SERVER, GfsActors.MASTER)
-          : List.of(GfsActors.CHUNK_SERVER);
+      return actors;
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
       GfsMeters.bind(registry, last);
-      if (node.settings().name().equals(master)) {
-        GfsMasterMeters.bind(registry, files);
-      }
+      GfsMasterMeters.bind(registry, files);
     }
 
     /** Ends what others wait for, so that they need not find out that this node is gone. */

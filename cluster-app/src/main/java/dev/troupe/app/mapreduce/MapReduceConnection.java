@@ -23,13 +23,13 @@ public final class MapReduceConnection implements AutoCloseable {
   private final GfsConnection files;
   private final MapReduceClient jobs;
 
-  private MapReduceConnection(GfsConnection files, Address registry) {
+  private MapReduceConnection(GfsConnection files, List<Address> registry) {
     this.files = files;
     ActorSystem<?> system = files.system();
     this.jobs =
         new MapReduceClient(
             system.systemActorOf(
-                RequestRepeater.create(
+                RequestRepeater.askingAll(
                     MapReduceSettings.of(system.settings().config()).client(),
                     NodeClock.system(),
                     files.network(),
@@ -54,35 +54,25 @@ public final class MapReduceConnection implements AutoCloseable {
     }
   }
 
-  /** Any node with the role can tell where jobs are registered, also if that node is down now. */
-  private static Address registry(List<NodeView> nodes) {
-    String name =
-        nodes.stream()
-            .map(node -> node.services().path(MapReduceService.NAME).path("registry").asText())
-            .filter(told -> !told.isEmpty())
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.FAILED,
-                        "no node that answers has the role "
-                            + MapReduceService.NAME
-                            + " (troupe.node.roles)"));
+  /**
+   * Each node that may have the registry, also one that is down now. Only the active one answers.
+   */
+  private static List<Address> registry(List<NodeView> nodes) {
+    if (nodes.stream().noneMatch(node -> node.services().has(MapReduceService.NAME))) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "no node that answers has the role " + MapReduceService.NAME + " (troupe.node.roles)");
+    }
     return nodes.stream()
-        .filter(node -> node.place().name().equals(name))
-        .findFirst()
+        .filter(node -> node.ports().containsKey(NodePort.DATA))
         .map(
             node ->
                 new Address(
-                    name,
+                    node.place().name(),
                     node.place().host(),
                     node.ports().get(NodePort.DATA),
                     MapReduceActors.REGISTRY))
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCode.FAILED,
-                    "jobs are registered at " + name + ", which is not known here"));
+        .toList();
   }
 
   /** The file system. */

@@ -2,7 +2,6 @@ package dev.troupe.app.mapreduce;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
-import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
@@ -12,11 +11,8 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobFiles;
-import dev.troupe.mapreduce.JobRegistry;
 import dev.troupe.mapreduce.MapReduceActors;
-import dev.troupe.mapreduce.MapReduceMessage;
 import dev.troupe.mapreduce.MapReduceSettings;
-import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.Worker;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.WorkerStatus;
@@ -31,10 +27,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
@@ -46,29 +42,24 @@ final class MapReducePart implements NodeService.Running {
 
   private static final String RACK = "troupe.gfs.chunkserver.rack";
 
-  private final NodeContext node;
-  private final String registryNode;
+  private final RegistryHost registry;
   private final Gfs gfs;
   private final ProcessTaskRunner runner;
   private final AtomicReference<WorkerStatus> worker = new AtomicReference<>(WorkerStatus.STARTING);
-  private final AtomicReference<RegistryStatus> registry =
-      new AtomicReference<>(new RegistryStatus(0, 0));
 
-  private MapReducePart(NodeContext node, String registryNode, Gfs gfs, ProcessTaskRunner runner) {
-    this.node = node;
-    this.registryNode = registryNode;
+  private MapReducePart(NodeContext node, Gfs gfs, ProcessTaskRunner runner) {
+    this.registry = new RegistryHost(node);
     this.gfs = gfs;
     this.runner = runner;
   }
 
-  static MapReducePart start(
-      NodeContext node, Path folder, MapReduceSettings settings, int slots, String registryNode)
+  static MapReducePart start(NodeContext node, Path folder, MapReduceSettings settings, int slots)
       throws IOException {
     Config config = node.system().settings().config();
     ProcessTaskRunner runner =
         new ProcessTaskRunner(folder.resolve("children"), ChildSettings.of(config));
     Gfs gfs = Gfs.connect(node.system(), node.network(), List.of(chunkServer(node)));
-    MapReducePart part = new MapReducePart(node, registryNode, gfs, runner);
+    MapReducePart part = new MapReducePart(node, gfs, runner);
     JobFiles files = new GfsJobFiles(gfs, node.system());
     node.system()
         .systemActorOf(
@@ -81,7 +72,7 @@ final class MapReducePart implements NodeService.Running {
                         NodeClock.system(),
                         new SecureRandom(),
                         node.network(),
-                        part::registryAddress,
+                        part.registry::address,
                         files,
                         runner,
                         node.system().dispatchers().lookup(DispatcherSelector.blocking()),
@@ -89,21 +80,11 @@ final class MapReducePart implements NodeService.Running {
                         part.worker::set))),
             MapReduceActors.WORKER,
             Props.empty());
-    if (part.coordinates()) {
-      node.system()
-          .systemActorOf(
-              again(
-                  JobRegistry.create(
-                      settings, NodeClock.system(), node.network(), files, part.registry::set)),
-              MapReduceActors.REGISTRY,
-              Props.empty());
-      node.cluster().subscribe(part::onNodes);
-    }
     return part;
   }
 
   /** One failure, of a full disk for instance, must not end it until the node is started anew. */
-  private static <T> Behavior<T> again(Behavior<T> behavior) {
+  static <T> Behavior<T> again(Behavior<T> behavior) {
     return Behaviors.supervise(behavior)
         .onFailure(
             SupervisorStrategy.restartWithBackoff(
@@ -111,37 +92,12 @@ final class MapReducePart implements NodeService.Running {
   }
 
   /** This node's own: it knows where the master is. */
-  private static Address chunkServer(NodeContext node) {
+  static Address chunkServer(NodeContext node) {
     return new Address(
         node.settings().name(),
         node.settings().self().host(),
         node.settings().ports().get(NodePort.DATA),
         GfsActors.CHUNK_SERVER);
-  }
-
-  private boolean coordinates() {
-    return node.settings().name().equals(registryNode);
-  }
-
-  /** Null until the cluster knows the node. */
-  private Address registryAddress() {
-    ClusterDirectory.Node there = node.cluster().nodes().get(registryNode);
-    return there == null ? null : there.address(MapReduceActors.REGISTRY);
-  }
-
-  /** Coordinators hear who seems to have failed before they miss its reports. */
-  private void onNodes(SortedMap<String, ClusterDirectory.Node> nodes) {
-    Address self = registryAddress();
-    if (self != null) {
-      nodes
-          .values()
-          .forEach(
-              other ->
-                  node.network()
-                      .send(
-                          self,
-                          new MapReduceMessage.NodeReachable(other.name(), other.reachable())));
-    }
   }
 
   @Override
@@ -150,9 +106,9 @@ final class MapReducePart implements NodeService.Running {
     ServiceStatus status =
         now.slots() > 0 ? ServiceStatus.ready() : ServiceStatus.unready("the worker is starting");
     ObjectNode details = Json.MAPPER.valueToTree(now);
-    details.put("registry", registryNode);
-    if (coordinates()) {
-      details.set("coordinates", Json.MAPPER.valueToTree(registry.get()));
+    details.put("registry", registry.node().orElse(""));
+    if (registry.isHere()) {
+      details.set("coordinates", Json.MAPPER.valueToTree(registry.status.get()));
     }
     status.details().setAll(details);
     return CompletableFuture.completedFuture(status);
@@ -160,14 +116,12 @@ final class MapReducePart implements NodeService.Running {
 
   @Override
   public List<String> actors() {
-    return coordinates()
-        ? List.of(MapReduceActors.WORKER, MapReduceActors.REGISTRY)
-        : List.of(MapReduceActors.WORKER);
+    return Stream.concat(Stream.of(MapReduceActors.WORKER), registry.actors.stream()).toList();
   }
 
   @Override
   public void bindTo(MeterRegistry meters) {
-    MapReduceMeters.bind(meters, worker, registry);
+    MapReduceMeters.bind(meters, worker, registry.status);
   }
 
   @Override

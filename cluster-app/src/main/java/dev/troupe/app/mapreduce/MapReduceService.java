@@ -18,8 +18,6 @@ public final class MapReduceService implements NodeService {
   /** Its role. */
   public static final String NAME = "mapreduce";
 
-  private static final String REGISTRY_NODE = "troupe.mapreduce.registry-node";
-
   @Override
   public String name() {
     return NAME;
@@ -64,11 +62,11 @@ public final class MapReduceService implements NodeService {
   public Running start(NodeContext node) throws Exception {
     Config config = node.system().settings().config();
     MapReduceSettings settings = MapReduceSettings.of(config);
-    return MapReducePart.start(
-        node,
-        node.folder(this),
-        settings,
-        slots(settings, node.settings()),
-        node.settings().keepHome(NAME, config, REGISTRY_NODE));
+    return MapReducePart.start(node, node.folder(this), settings, slots(settings, node.settings()));
+  }
+
+  @Override
+  public void standBy(NodeContext node) {
+    new RegistryHost(node);
   }
 }

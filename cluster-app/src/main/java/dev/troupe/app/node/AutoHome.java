@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which node has a service's master if no setting names one: the first by name at a node's first
+ * Which node has a pinned master if no setting names one: the first by name at a node's first
  * start, and the same for as long as it is listed. A node that is added must not take its place, as
  * it would begin with an empty journal.
  */
@@ -34,15 +34,15 @@ final class AutoHome {
   static void store(NodeSettings node, String role, String home) {
     if (!stored(node, role).equals(Optional.of(home))) {
       try {
-        Disk.replace(file(node, role), home + "\n");
+        Disk.replace(file(node.data(), role), home + "\n");
       } catch (IOException e) { // a full disk ends no start; the next one tries again
-        LoggerFactory.getLogger(AutoHome.class).warn("cannot write {}", file(node, role), e);
+        LoggerFactory.getLogger(AutoHome.class).warn("cannot write {}", file(node.data(), role), e);
       }
     }
   }
 
   private static Optional<String> stored(NodeSettings node, String role) {
-    Path file = file(node, role);
+    Path file = file(node.data(), role);
     try {
       return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     } catch (IOException e) {
@@ -50,7 +50,7 @@ final class AutoHome {
     }
   }
 
-  private static Path file(NodeSettings node, String role) {
-    return node.data().resolve(role + ".home");
+  static Path file(Path data, String role) {
+    return data.resolve(role + ".home");
   }
 }

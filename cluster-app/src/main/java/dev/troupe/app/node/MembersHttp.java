@@ -89,10 +89,24 @@ final class MembersHttp {
     String store = ClusterView.STORE;
     return switch (wish.path("change").asText()) {
       case "add" -> raft.addMember(store, name(wish), address(wish), limit);
-      case "remove" -> raft.removeMember(store, name(wish), limit);
+      case "remove" ->
+          raft.removeMember(store, name(wish), limit)
+              .thenCompose(reply -> alsoFromMasters(reply, name(wish)));
       case "transfer" -> raft.transferLeadership(store, Optional.of(name(wish)), limit);
       default -> throw new IllegalArgumentException("change must be add, remove or transfer");
     };
+  }
+
+  /**
+   * The group of the masters would follow by itself, but the operator may stop the node at once,
+   * and of two voters both are needed for that.
+   */
+  private CompletionStage<GroupAdmin.Reply> alsoFromMasters(
+      GroupAdmin.Reply ofStore, String member) {
+    if (!(ofStore instanceof GroupAdmin.Done) || !MasterGroup.isOn(system.settings().config())) {
+      return CompletableFuture.completedFuture(ofStore);
+    }
+    return raft.removeMember(MasterGroup.NAME, member, READ_LIMIT).handle((reply, late) -> ofStore);
   }
 
   private static String name(JsonNode wish) {

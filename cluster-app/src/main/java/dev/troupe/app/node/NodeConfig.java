@@ -5,10 +5,13 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.net.tls.MutualTls;
+import dev.troupe.replicated.RaftJournal;
+import dev.troupe.replicated.RaftSnapshotStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +31,8 @@ public final class NodeConfig {
           "troupe.redis.password", "redis-password-file",
           "pekko.remote.artery.canonical.port", "ports.cluster",
           "pekko.cluster.seed-nodes", "members");
+
+  private static final String JOURNAL_PLUGIN = "pekko.persistence.journal.plugin";
 
   private NodeConfig() {}
 
@@ -81,7 +86,7 @@ public final class NodeConfig {
             .withValue("troupe.redis.host", text(settings.bindHost()))
             .withValue("troupe.redis.port", number(settings.redisPort()))
             .withValue("troupe.redis.password", text(password(settings)));
-    Config shared = withinHeap(withBoundedPlugins(all), settings);
+    Config shared = withinHeap(withBoundedPlugins(withMasters(all, settings)), settings);
     return settings.tls().map(tls -> withTls(shared, tls)).orElse(shared);
   }
 
@@ -103,6 +108,19 @@ public final class NodeConfig {
       }
     }
     return bounded;
+  }
+
+  /** The masters name no plugin, so the default decides where their state is. */
+  private static Config withMasters(Config config, NodeSettings settings) {
+    if (!settings.roles().contains(GfsService.NAME)
+        || Masters.arePinned(config, settings.data())
+        || !config.getString(JOURNAL_PLUGIN).equals("troupe.journal")) {
+      return config;
+    }
+    return config
+        .withValue(JOURNAL_PLUGIN, text(RaftJournal.IDENTIFIER))
+        .withValue("pekko.persistence.snapshot-store.plugin", text(RaftSnapshotStore.IDENTIFIER))
+        .withValue("troupe.replicated.group", text(MasterGroup.NAME));
   }
 
   private static boolean isTooLong(Config config, String key) {

@@ -52,6 +52,12 @@ public interface NodeService {
    */
   Running start(NodeContext node) throws Exception;
 
+  /**
+   * Called in place of {@link #start} on a node that does not play it, but may come to have the
+   * {@link Masters}.
+   */
+  default void standBy(NodeContext node) {}
+
   /** The part of one ActorSystem. */
   interface Running extends AutoCloseable {
 

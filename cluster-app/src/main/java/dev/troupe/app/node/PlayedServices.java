@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
 import dev.troupe.app.ops.NodePort;
@@ -50,19 +51,32 @@ final class PlayedServices implements NodeServices {
           .forEach(
               (section, files) ->
                   played.running.put(section, CertificateWatch.start(system, section, files)));
-      NodeContext node =
-          new NodeContext(system, settings, played.lane, MemberDirectory.start(system));
-      for (NodeService service : services) {
-        if (settings.roles().contains(service.name())) {
-          played.running.put(service.name(), service.start(node));
-        }
-      }
+      played.startAll(settings, services);
       played.parts.watch(
           played.running.values().stream().flatMap(it -> it.actors().stream()).toList());
       return played;
     } catch (Exception e) {
       played.close();
       throw e;
+    }
+  }
+
+  private void startAll(NodeSettings settings, List<NodeService> services) throws Exception {
+    ClusterDirectory cluster = MemberDirectory.start(system);
+    Masters masters =
+        MasterGroup.isOn(system.settings().config())
+            ? new MasterGroup(system, settings, lane, cluster)
+            : new PinnedMasters(system, settings, lane);
+    NodeContext node = new NodeContext(system, settings, lane, cluster, masters);
+    for (NodeService service : services) {
+      if (masters instanceof MasterGroup group && service.name().equals(GfsService.NAME)) {
+        running.put(MasterGroup.NAME, group.start());
+      }
+      if (settings.roles().contains(service.name())) {
+        running.put(service.name(), service.start(node));
+      } else if (running.containsKey(MasterGroup.NAME)) {
+        service.standBy(node);
+      }
     }
   }
 
@@ -86,14 +100,18 @@ final class PlayedServices implements NodeServices {
 
   @Override
   public CompletionStage<List<RaftStatus>> status(Duration limit) {
-    return Raft.get(system).status(limit);
+    return Raft.get(system).status(limit).thenApply(PlayedServices::withoutMasters);
+  }
+
+  private static List<RaftStatus> withoutMasters(List<RaftStatus> groups) {
+    return groups.stream().filter(member -> !member.group().equals(MasterGroup.NAME)).toList();
   }
 
   /** Raft's members first, once for all; services mostly know at once how they stand. */
   @Override
   public CompletionStage<NodeStatus> stand(Duration limit) {
     Duration rest = limit.dividedBy(4);
-    return status(limit.minus(rest)).thenCompose(groups -> stand(groups, rest));
+    return Raft.get(system).status(limit.minus(rest)).thenCompose(groups -> stand(groups, rest));
   }
 
   private CompletionStage<NodeStatus> stand(List<RaftStatus> groups, Duration limit) {
@@ -104,7 +122,8 @@ final class PlayedServices implements NodeServices {
             done -> {
               SortedMap<String, ServiceStatus> services = new TreeMap<>();
               asked.forEach((name, status) -> services.put(name, status.join()));
-              return new NodeStatus(groups, services, parts.allLive() && ready(services));
+              return new NodeStatus(
+                  withoutMasters(groups), services, parts.allLive() && ready(services));
             });
   }
 

@@ -86,7 +86,8 @@ final class Relocation {
           .whenComplete(
               (reply, failure) -> {
                 LOG.info(
-                    "new addresses for the store's log: {}",
+                    "new addresses for the log of {}: {}",
+                    store.group(),
                     failure == null ? reply : failure.toString());
                 underWay.set(false);
               });

@@ -4,18 +4,15 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.node.Masters;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Nodes of {@code up} that the store's group has removed, and that {@code up} starts all the same,
- * without the store: only their journal has the names of GFS's files, or the jobs of MapReduce.
+ * without the store: the masters are pinned to them, so only their journal has the names of GFS's
+ * files, or the jobs of MapReduce.
  */
 public final class KeptNodes {
-  /** The roles that have a part on one node alone, and the setting that names this node. */
-  private static final Map<String, String> HOMES =
-      Map.of("gfs", "troupe.gfs.master-node", "mapreduce", "troupe.mapreduce.registry-node");
-
   private KeptNodes() {}
 
   /** Those of a cluster, by the settings in its folder. */
@@ -34,7 +31,7 @@ public final class KeptNodes {
       List<String> roles = configuredRoles(config, place);
       boolean isHome =
           roles.stream()
-              .filter(HOMES::containsKey)
+              .filter(Masters.SETTINGS::containsKey)
               .anyMatch(role -> home(cluster, config, role).equals(place.name()));
       return isHome ? roles.stream().filter(role -> !role.equals("store")).toList() : List.of();
     } catch (ConfigException e) {
@@ -42,7 +39,7 @@ public final class KeptNodes {
     }
   }
 
-  /** True for the node with the master of GFS. */
+  /** True for the node to which the master of GFS is pinned. */
   static boolean hasMaster(ClusterFile cluster, Place place) {
     try {
       Config config = settings(cluster);
@@ -59,8 +56,13 @@ public final class KeptNodes {
         .resolve();
   }
 
+  /** Empty unless the masters are pinned. */
   private static String home(ClusterFile cluster, Config config, String role) {
-    String named = config.getString(HOMES.get(role));
+    if (cluster.firstPlaces().stream()
+        .noneMatch(place -> Masters.arePinned(config, place.data()))) {
+      return "";
+    }
+    String named = config.getString(Masters.SETTINGS.get(role));
     if (!named.equals("auto")) {
       return named;
     }

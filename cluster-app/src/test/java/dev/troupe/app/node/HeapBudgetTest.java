@@ -61,7 +61,7 @@ class HeapBudgetTest {
   }
 
   @Test
-  void theNamesOfAllFilesAreInTheHeapOfTheMastersNodeAlone() {
+  void theNamesOfAllFilesAreInTheHeapOfAPinnedMastersNodeAlone() {
     assertThat(services("n1") - services("n2")).isEqualTo(1_000 * 1_024);
   }
 
@@ -69,6 +69,7 @@ class HeapBudgetTest {
     Config config =
         ConfigFactory.parseString(
                 """
+                troupe.gfs.master-node = n1
                 troupe.gfs.master.files = 1000
                 troupe.node {
                   name = %s

@@ -52,6 +52,8 @@ class NodeConfigWriterTest {
         new ClusterFile(folder, 4, 9000, Optional.empty())
             .with(LaterNodes.NONE.remove("n1").remove("n2"));
     Place first = cluster.firstPlaces().get(0);
+    assertThat(KeptNodes.of(cluster)).as("with replicated masters").isEmpty();
+    Files.writeString(Files.createDirectories(first.data()).resolve("gfs.home"), "n1\n");
     assertThat(KeptNodes.of(cluster)).containsExactly(first);
     NodeConfigWriter.write(cluster, first);
     assertThat(NodeSettings.of(NodeConfig.load(first.configFile())).roles())

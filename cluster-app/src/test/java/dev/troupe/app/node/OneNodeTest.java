@@ -163,7 +163,11 @@ class OneNodeTest {
   void healthNamesThePartsThatHaveDied() {
     assertThat(ask("GET", "/health").statusCode()).isEqualTo(200);
     for (String part :
-        List.of("gfs-master", "mapreduce-worker", "raft-kv-client", "cluster-formation")) {
+        List.of(
+            "replicated-host-gfs-master",
+            "mapreduce-worker",
+            "raft-kv-client",
+            "cluster-formation")) {
       node.system(0)
           .classicSystem()
           .actorSelection("/system/" + part)

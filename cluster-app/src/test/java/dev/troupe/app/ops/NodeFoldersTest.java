@@ -29,7 +29,10 @@ class NodeFoldersTest {
         .doesNotContain("GFS");
     Disk.deleteTree(folder.resolve("n1"));
     assertThat(NodeFolders.losses(cluster()).toString())
-        .contains("n1 is missing", "master of GFS", "no majority");
+        .contains("n1 is missing", "no majority")
+        .doesNotContain("GFS");
+    Files.writeString(folder.resolve("troupe.conf"), "troupe.gfs.master-node = n1");
+    assertThat(NodeFolders.losses(cluster()).toString()).contains("master of GFS");
   }
 
   @Test

@@ -1,0 +1,140 @@
+package dev.troupe.app.node;
+
+import dev.troupe.app.gfs.GfsService;
+import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.Json;
+import dev.troupe.raft.Configuration;
+import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.RaftStatus.RoleName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Who votes in the {@link MasterGroup}: the nodes that play GFS. Of those that play the store too,
+ * its log says who is in the cluster, so {@code troupe members} changes both groups.
+ */
+final class MasterVoters {
+  private static final Duration STORE_RECOVERY = Duration.ofMinutes(2);
+
+  private MasterVoters() {}
+
+  /**
+   * The first voters with their addresses; this node joins if it is none of them. They are chosen
+   * at the node's first start with the group, when the store may long have other members than the
+   * settings.
+   */
+  static SortedMap<String, String> first(NodeSettings node, Raft raft) throws IOException {
+    Path file = node.data().resolve(MasterGroup.NAME + ".founders");
+    SortedMap<String, String> voters = new TreeMap<>();
+    if (Files.exists(file)) {
+      Json.MAPPER
+          .readTree(file.toFile())
+          .properties()
+          .forEach(one -> voters.put(one.getKey(), one.getValue().asText()));
+    } else {
+      List<RaftStatus> groups = raft.status(STORE_RECOVERY).toCompletableFuture().join();
+      voters.putAll(
+          founders(
+              node,
+              MasterGroup.find(groups, ClusterView.STORE)
+                  .map(RaftStatus::configuration)
+                  .orElse(Configuration.NONE)));
+      try {
+        Disk.replace(file, Json.MAPPER.writeValueAsString(voters) + "\n");
+      } catch (IOException e) { // a full disk ends no start; the next one tries again
+        LoggerFactory.getLogger(MasterVoters.class).warn("cannot write {}", file, e);
+      }
+    }
+    SortedMap<String, String> current = node.addresses().asConfigured(voters);
+    if (!voters.containsKey(node.name())) { // only where to find the others
+      node.members().forEach((name, member) -> current.put(name, member.address()));
+      current.remove(node.name());
+    }
+    return current;
+  }
+
+  static SortedMap<String, String> founders(NodeSettings node, Configuration store) {
+    SortedMap<String, String> voters = new TreeMap<>(store.voters());
+    for (Member member : node.members().values()) {
+      boolean joins = node.joins() && member.name().equals(node.name());
+      if (!member.roles().contains(GfsService.NAME)) {
+        voters.remove(member.name());
+      } else if (!joins && (store.isEmpty() || !member.roles().contains(StoreService.NAME))) {
+        voters.put(member.name(), member.address());
+      }
+    }
+    return voters;
+  }
+
+  /**
+   * The voters that this node should ask for now; empty if all is right, or another node decides.
+   */
+  static Optional<SortedMap<String, String>> next(
+      NodeSettings node,
+      RaftStatus own,
+      Optional<RaftStatus> store,
+      Map<String, ClusterDirectory.Node> seen) {
+    if (!decides(own, store) || node.addresses().hasMoved(own.configuration().members())) {
+      return Optional.empty();
+    }
+    SortedMap<String, String> now = own.configuration().voters();
+    SortedMap<String, String> wanted = new TreeMap<>(now);
+    for (Member member : node.members().values()) {
+      if (!member.roles().contains(StoreService.NAME)) {
+        wanted.put(member.name(), member.address());
+      }
+    }
+    if (store.isPresent()) {
+      wanted.keySet().removeIf(name -> plays(node, seen, name, StoreService.NAME));
+      wanted.putAll(node.addresses().resolve(store.get().configuration().voters()));
+    }
+    wanted.keySet().removeIf(name -> !plays(node, seen, name, GfsService.NAME));
+    wanted
+        .keySet()
+        .removeIf(
+            name ->
+                !now.containsKey(name) && !(seen.containsKey(name) && seen.get(name).reachable()));
+    return wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : Optional.of(wanted);
+  }
+
+  /**
+   * The store's leader knows its members best; where it has no say here, this group's leader acts.
+   */
+  private static boolean decides(RaftStatus own, Optional<RaftStatus> store) {
+    if (own.leader().isEmpty()
+        || own.configuration().isJoint()
+        || store.filter(it -> it.configuration().isJoint()).isPresent()) {
+      return false;
+    }
+    boolean leads = own.role() == RoleName.LEADER;
+    if (store.isEmpty()) {
+      return leads;
+    }
+    Optional<String> storeLeader = store.get().leader();
+    if (storeLeader.isEmpty()) { // as a node sees it that the store has just removed
+      return leads && store.get().term() > 0 && !store.get().configuration().isMember(own.member());
+    }
+    return own.configuration().isVoter(storeLeader.get())
+        ? storeLeader.get().equals(own.member())
+        : leads;
+  }
+
+  /** By what a node says of itself, else by the settings; a node that neither knows plays all. */
+  private static boolean plays(
+      NodeSettings node, Map<String, ClusterDirectory.Node> seen, String name, String role) {
+    if (seen.containsKey(name)) {
+      return seen.get(name).roles().contains(role);
+    }
+    return !node.members().containsKey(name) || node.members().get(name).roles().contains(role);
+  }
+}
