@@ -60,6 +60,10 @@ public final class Diary {
         diary -> diary.deleteSnapshots(SnapshotSelectionCriteria.create(to, Long.MAX_VALUE)));
   }
 
+  public void stop() {
+    order(diary -> diary.getContext().stop(actor));
+  }
+
   private Diary await(Consumer<Actor> work) {
     TestStores.await(order(work));
     return this;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.company.QuickStart;
@@ -76,7 +77,9 @@ final class Trio implements AutoCloseable {
 
   /** With {@link #links} between the nodes that can be cut. */
   Trio linked() {
-    links = new Links(List.of(this::clusterPort, this::lanePort));
+    links =
+        new Links(
+            List.of(this::clusterPort, this::lanePort, i -> place(i).ports().get(NodePort.DATA)));
     return this;
   }
 
@@ -196,14 +199,14 @@ final class Trio implements AutoCloseable {
   }
 
   private int lanePort(int i) {
-    return clusterPort(i) + 1;
+    return clusterPort(i) + 2;
   }
 
   private int httpPort(int i) {
     return place(i).http();
   }
 
-  private Place place(int i) {
+  Place place(int i) {
     return Place.of(folder, basePort, i + 1);
   }
 

@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
       RedisCommand.class,
       GfsCommand.class,
       MapReduceCommand.class,
+      JournalCommand.class,
       FailoverCommand.class,
       RecoveryCommand.class,
       SnapshotCommand.class,

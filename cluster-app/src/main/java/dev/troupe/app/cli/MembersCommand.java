@@ -90,6 +90,7 @@ final class MembersCommand implements Callable<Integer> {
 
   private void warnOfMaster(String name, ClusterView view) {
     if (view.nodes().stream()
+        .filter(node -> !node.services().has("masters")) // those move by themselves
         .anyMatch(node -> node.services().at("/gfs/master").asText().equals(name))) {
       spec.commandLine()
           .getErr()

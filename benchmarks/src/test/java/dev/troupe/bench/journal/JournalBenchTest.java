@@ -1,0 +1,18 @@
+package dev.troupe.bench.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JournalBenchTest {
+
+  @Test
+  void measuresBothJournalsAndLeavesNothing(@TempDir Path dir) throws Exception {
+    assertThat(new JournalBench(1, 3, 1, dir.resolve("data"), line -> {}).run().samples())
+        .extracting(sample -> sample.get("system") + " " + sample.get("work"))
+        .containsExactly("replicated 1 id", "local 1 id", "replicated 64 ids", "local 64 ids");
+    assertThat(dir).isEmptyDirectory();
+  }
+}

@@ -1,0 +1,80 @@
+package dev.troupe.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.raft.Configuration;
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.RaftStatus.RoleName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class MasterVotersTest {
+
+  private static NodeSettings n1(String more) {
+    String settings =
+        """
+        troupe.node { name = n1, data = data, ports.cluster = 9001 }
+        troupe.node.members {
+          n1 { host = "127.0.0.1", cluster-port = 9001 }
+          n2 { host = "127.0.0.1", cluster-port = 9002 }
+          n3 { host = "127.0.0.1", cluster-port = 9003 }
+        }
+        """;
+    return NodeSettings.of(
+        ConfigFactory.parseString(settings + more).withFallback(ConfigFactory.defaultReference()));
+  }
+
+  private static Configuration voters(Integer... nodes) {
+    return Configuration.of(
+        Stream.of(nodes)
+            .collect(Collectors.toMap(i -> "n" + i, i -> "pekko://troupe@127.0.0.1:900" + i)));
+  }
+
+  private static RaftStatus ledBy(String leader, Configuration voters) {
+    RoleName role = leader.equals("n1") ? RoleName.LEADER : RoleName.FOLLOWER;
+    return new RaftStatus("g", "n1", role, 1, Optional.of(leader), 1, 1, 1, 0, voters);
+  }
+
+  private static Optional<Configuration> next(
+      String settings, RaftStatus store, boolean reachable, String... rolesOfN4) {
+    ClusterDirectory.Node n4 =
+        new ClusterDirectory.Node("n4", new TreeSet<>(List.of(rolesOfN4)), "", 0, reachable);
+    return MasterVoters.next(
+            n1(settings), ledBy("n1", voters(1, 2, 3)), Optional.of(store), Map.of("n4", n4))
+        .map(Configuration::of);
+  }
+
+  @Test
+  void theFoundersAreTheStoresVotersOfTodayThatPlayGfs() {
+    assertThat(MasterVoters.founders(n1(""), voters(1, 4, 5))).containsOnlyKeys("n1", "n4", "n5");
+    NodeSettings mixed = n1("troupe.node.members { n2.roles = [store], n3.roles = [gfs] }");
+    assertThat(MasterVoters.founders(mixed, voters(1, 2))).containsOnlyKeys("n1", "n3");
+    assertThat(MasterVoters.founders(n1("troupe.node.joins = on"), Configuration.NONE))
+        .doesNotContainKey("n1");
+  }
+
+  @Test
+  void theGroupFollowsTheStoreAsItsLeaderKnowsIt() {
+    assertThat(next("", ledBy("n1", voters(1, 2, 4)), true, "store", "gfs"))
+        .contains(voters(1, 2, 4));
+    assertThat(next("", ledBy("n2", voters(1, 2, 4)), true, "store", "gfs")).isEmpty();
+  }
+
+  @Test
+  void aNodeIsAddedOnlyIfItIsThereAndPlaysGfs() {
+    assertThat(next("", ledBy("n1", voters(1, 2, 3, 4)), false, "store", "gfs")).isEmpty();
+    assertThat(next("", ledBy("n1", voters(1, 2, 3, 4)), true, "store")).isEmpty();
+  }
+
+  @Test
+  void aNodeWithoutTheStoreStays() {
+    assertThat(next("troupe.node.members.n3.roles = [gfs]", ledBy("n1", voters(1, 2)), true))
+        .isEmpty();
+  }
+}
