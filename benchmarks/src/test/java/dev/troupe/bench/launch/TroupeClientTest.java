@@ -15,4 +15,11 @@ class TroupeClientTest {
         .extracting(row -> row.type().getPackageName())
         .contains("dev.troupe.gfs", "dev.troupe.mapreduce");
   }
+
+  @Test
+  void norDoThoseOfTheMeasuredMembers() {
+    assertThat(KryoCodec.of(ConfigFactory.defaultReference()).rows())
+        .extracting(row -> row.type().getPackageName())
+        .contains("dev.troupe.raft");
+  }
 }
