@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 
 /** The streams of an ActorSystem's data folder. Reads block, on the replay dispatcher. */
@@ -36,17 +36,17 @@ final class FolderStreams implements StreamStore {
   }
 
   @Override
-  public CompletionStage<Void> write(ActorPath actor, String writer, List<Operation.Write> writes) {
+  public CompletionStage<Void> write(ActorRef actor, String writer, List<Operation.Write> writes) {
     return store.write(writes);
   }
 
   @Override
-  public CompletionStage<Void> deleteTo(ActorPath actor, String persistenceId, long to) {
+  public CompletionStage<Void> deleteTo(ActorRef actor, String persistenceId, long to) {
     return snapshots.deleteEvents(persistenceId, to);
   }
 
   @Override
-  public CompletionStage<Long> highest(String persistenceId, long known) {
+  public CompletionStage<Long> highest(ActorRef actor, String persistenceId, long known) {
     return store
         .highest(persistenceId)
         .thenApplyAsync(

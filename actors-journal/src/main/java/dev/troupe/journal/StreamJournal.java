@@ -95,7 +95,7 @@ public abstract class StreamJournal extends AsyncWriteJournal {
     CompletionStage<Void> stored =
         writes.isEmpty()
             ? CompletableFuture.completedFuture(null)
-            : store.write(writing.path(), writer, writes);
+            : store.write(writing, writer, writes);
     return Stages.toScala(stored.thenApply(done -> rejections));
   }
 
@@ -114,7 +114,7 @@ public abstract class StreamJournal extends AsyncWriteJournal {
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
-    return Stages.toScala(store.deleteTo(writing.path(), persistenceId, toSequenceNr));
+    return Stages.toScala(store.deleteTo(writing, persistenceId, toSequenceNr));
   }
 
   /** The plugin interface does not say which actor asks; the request does. */
@@ -144,7 +144,7 @@ public abstract class StreamJournal extends AsyncWriteJournal {
     long known = request.toSequenceNr() <= 0 ? Long.MAX_VALUE : fromSequenceNr;
     return Stages.toScala(
         store
-            .highest(persistenceId, known)
+            .highest(request.persistentActor(), persistenceId, known)
             .thenApply(
                 highest -> {
                   if (fromSequenceNr > highest) {

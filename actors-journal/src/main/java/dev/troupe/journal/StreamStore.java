@@ -2,7 +2,7 @@ package dev.troupe.journal;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 
 /** Where a {@link StreamJournal} keeps its events: in a data folder, or in a replicated group. */
 public interface StreamStore extends StreamReader {
@@ -22,17 +22,17 @@ public interface StreamStore extends StreamReader {
    * @param writer the UUID of the actor's incarnation
    * @param writes for each atomic write its events, followed by their index entries
    */
-  CompletionStage<Void> write(ActorPath actor, String writer, List<Operation.Write> writes);
+  CompletionStage<Void> write(ActorRef actor, String writer, List<Operation.Write> writes);
 
   /** Deletes the events up to and including {@code to}; the highest number stays. */
-  CompletionStage<Void> deleteTo(ActorPath actor, String persistenceId, long to);
+  CompletionStage<Void> deleteTo(ActorRef actor, String persistenceId, long to);
 
   /**
    * The highest sequence number ever stored, for an actor that recovers.
    *
    * @param known up to where the actor needs no events, as it has a snapshot or wants no state
    */
-  CompletionStage<Long> highest(String persistenceId, long known);
+  CompletionStage<Long> highest(ActorRef actor, String persistenceId, long known);
 
   /** As {@link #read}, for an actor that recovers; may refuse to pass over deleted events. */
   default CompletionStage<Page> readForRecovery(byte[] stream, long from, long to, int most) {

@@ -10,6 +10,7 @@ import dev.troupe.replicated.GroupMessage.Done;
 import dev.troupe.replicated.GroupMessage.Entries;
 import dev.troupe.replicated.GroupMessage.Event;
 import dev.troupe.replicated.GroupMessage.Events;
+import dev.troupe.replicated.GroupMessage.OfWriter;
 import dev.troupe.replicated.GroupMessage.ReadEvents;
 import dev.troupe.replicated.GroupMessage.Refused;
 import java.nio.ByteBuffer;
@@ -130,6 +131,16 @@ final class EventTable {
   private static byte[] fenceOf(Entries write, String writer) {
     return Table.FENCED_WRITERS.key(
         new String(write.stream(), StandardCharsets.UTF_8) + '\0' + writer);
+  }
+
+  Optional<GroupMessage> refusalOf(OfWriter delete) {
+    Head head = head(delete.stream());
+    if (head.highest() <= delete.known() || head.writer().equals(delete.writer())) {
+      return Optional.empty();
+    }
+    String id = new String(delete.stream(), StandardCharsets.UTF_8);
+    return Optional.of(
+        new Refused(true, id + " has the later writer " + head.writer() + "; refused to delete"));
   }
 
   GroupMessage delete(DeleteEvents delete) {

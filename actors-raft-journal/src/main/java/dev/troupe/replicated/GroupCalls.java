@@ -29,6 +29,9 @@ final class GroupCalls {
   private final RaftClock clock;
   private final GroupAccess access;
 
+  /** The group has been silent for the whole operation timeout, and ever since. */
+  private volatile boolean outage;
+
   GroupCalls(ActorSystem<?> system, GroupSetup setup, GroupAccess access) {
     this.system = system;
     this.settings = setup.settings();
@@ -43,7 +46,10 @@ final class GroupCalls {
 
   /** An answer of this type; a refusal is a {@link JournalException}. */
   <T> CompletionStage<T> expect(Class<T> type, GroupMessage request) {
-    return ask(request, settings.operationTimeout()).thenApply(reply -> type.cast(granted(reply)));
+    // During an outage recoveries fail soon: they hold the permits that a restarting member needs.
+    boolean brief = outage && request instanceof Query;
+    return ask(request, brief ? settings.checkInterval() : settings.operationTimeout())
+        .thenApply(reply -> type.cast(granted(reply)));
   }
 
   /** Carries out a command of any size. */
@@ -125,6 +131,7 @@ final class GroupCalls {
     private void onOutcome(GroupAccess.Outcome outcome) {
       CallFailure why = outcome.failure();
       if (why == null) {
+        outage = false;
         reply.complete(outcome.reply());
       } else if (why == CallFailure.TOO_LARGE || why == CallFailure.QUERY_FAILED) {
         reply.completeExceptionally(
@@ -133,6 +140,9 @@ final class GroupCalls {
       } else if (nanosLeft() > PAUSE.toNanos()) {
         system.scheduler().scheduleOnce(PAUSE, this, system.executionContext());
       } else {
+        if (limit.compareTo(settings.operationTimeout()) >= 0) {
+          outage = true;
+        }
         reply.completeExceptionally(
             new GroupUnavailableException(
                 "no majority of the group %s has answered within %s ms (%s)"

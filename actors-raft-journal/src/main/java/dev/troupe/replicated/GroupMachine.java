@@ -12,6 +12,7 @@ import dev.troupe.replicated.GroupMessage.Expire;
 import dev.troupe.replicated.GroupMessage.FindActive;
 import dev.troupe.replicated.GroupMessage.FindSnapshots;
 import dev.troupe.replicated.GroupMessage.ListLeases;
+import dev.troupe.replicated.GroupMessage.OfWriter;
 import dev.troupe.replicated.GroupMessage.PutPart;
 import dev.troupe.replicated.GroupMessage.ReadEvents;
 import dev.troupe.replicated.GroupMessage.ReadPart;
@@ -63,6 +64,8 @@ public final class GroupMachine {
       return events.append(append);
     } else if (command instanceof WithToken fenced) {
       return claims.refusalOf(fenced).orElseGet(() -> run(fenced.request(), index, timeMillis));
+    } else if (command instanceof OfWriter own) {
+      return events.refusalOf(own).orElseGet(() -> run(own.request(), index, timeMillis));
     } else if (command instanceof DeleteEvents delete) {
       return events.delete(delete);
     } else if (command instanceof BeginBlob begin) {

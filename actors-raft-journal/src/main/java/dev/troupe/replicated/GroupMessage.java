@@ -30,6 +30,10 @@ sealed interface GroupMessage extends KryoMessage {
   record Entries(byte[] stream, long first, long skipped, List<byte[]> entries)
       implements KryoMessage {}
 
+  /** A delete of an incarnation; refused once another has written beyond what this one knows. */
+  record OfWriter(byte[] stream, String writer, long known, GroupMessage request)
+      implements GroupMessage {}
+
   record DeleteEvents(byte[] stream, long to) implements GroupMessage {}
 
   /** If {@code recovers}, it is refused where it would pass over events that a snapshot has. */

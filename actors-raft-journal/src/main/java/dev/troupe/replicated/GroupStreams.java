@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 
 /**
@@ -45,8 +45,9 @@ final class GroupStreams implements StreamStore {
   }
 
   @Override
-  public CompletionStage<Void> write(ActorPath actor, String writer, List<Operation.Write> writes) {
+  public CompletionStage<Void> write(ActorRef actor, String writer, List<Operation.Write> writes) {
     String persistenceId = new String(writes.get(0).id(), StandardCharsets.UTF_8);
+    group.incarnations.writes(actor, persistenceId, writer, writes.get(0).first());
     if (Operation.encodedBytes(writes) <= largestWrite()) {
       return inOrder.submit(persistenceId, () -> append(actor, writer, writes));
     }
@@ -64,31 +65,39 @@ final class GroupStreams implements StreamStore {
   }
 
   private CompletionStage<Void> append(
-      ActorPath actor, String writer, List<Operation.Write> writes) {
+      ActorRef actor, String writer, List<Operation.Write> writes) {
     List<Entries> all = new ArrayList<>(writes.size());
     for (Operation.Write write : writes) {
       List<byte[]> entries = new ArrayList<>(write.events().size());
       write.events().forEach(event -> entries.add(event.whole()));
       all.add(new Entries(write.id(), write.first(), write.skipped(), entries));
     }
-    return group.calls.run(SingletonPaths.withToken(actor, new Append(writer, all)));
+    return group.calls.run(SingletonPaths.withToken(actor.path(), new Append(writer, all)));
   }
 
   /** Only up to what is there now: a repeat that comes late must not take newer events. */
   @Override
-  public CompletionStage<Void> deleteTo(ActorPath actor, String persistenceId, long to) {
+  public CompletionStage<Void> deleteTo(ActorRef actor, String persistenceId, long to) {
     byte[] stream = Streams.events(persistenceId);
     return inOrder.submit(
         persistenceId,
         () ->
             highestOf(stream)
                 .thenApply(highest -> new DeleteEvents(stream, Math.min(to, highest)))
-                .thenCompose(delete -> group.calls.run(SingletonPaths.withToken(actor, delete))));
+                .thenCompose(
+                    delete ->
+                        group.calls.run(group.incarnations.fence(actor, persistenceId, delete))));
   }
 
   @Override
-  public CompletionStage<Long> highest(String persistenceId, long known) {
-    return inOrder.submit(persistenceId, () -> highestOf(Streams.events(persistenceId)));
+  public CompletionStage<Long> highest(ActorRef actor, String persistenceId, long known) {
+    return inOrder
+        .submit(persistenceId, () -> highestOf(Streams.events(persistenceId)))
+        .thenApply(
+            highest -> {
+              group.incarnations.recovers(actor, persistenceId, highest);
+              return highest;
+            });
   }
 
   private CompletionStage<Long> highestOf(byte[] stream) {

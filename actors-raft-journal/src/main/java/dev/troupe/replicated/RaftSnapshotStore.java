@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.japi.pf.ReceiveBuilder;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -36,6 +36,7 @@ public final class RaftSnapshotStore extends SnapshotStore {
   private static final int DELETED_AT_ONCE = 100;
 
   private final GroupCalls calls = ReplicatedGroup.get(context().system()).calls;
+  private final Incarnations incarnations = ReplicatedGroup.get(context().system()).incarnations;
   private final EventCodec codec = new EventCodec(context().system());
   private final KeyedSequencer inOrder = new KeyedSequencer();
   private final Executor serializing;
@@ -77,7 +78,7 @@ public final class RaftSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
-    ActorPath actor = sender().path();
+    ActorRef actor = sender();
     byte[] stream = Streams.events(metadata.persistenceId());
     byte[] about =
         metadata.metadata().isDefined() ? codec.object(metadata.metadata().get()) : new byte[0];
@@ -91,7 +92,8 @@ public final class RaftSnapshotStore extends SnapshotStore {
                 .thenCompose(
                     saved ->
                         calls.run(
-                            SingletonPaths.withToken(actor, new SaveSnapshot(stream, saved)))));
+                            SingletonPaths.withToken(
+                                actor.path(), new SaveSnapshot(stream, saved)))));
   }
 
   /** Pekko shows a failed save just before it asks to delete the same metadata. */
@@ -118,19 +120,21 @@ public final class RaftSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
-    ActorPath actor = sender().path();
+    ActorRef actor = sender();
     return inOrder(persistenceId, () -> delete(actor, persistenceId, criteria));
   }
 
   private CompletionStage<Void> delete(
-      ActorPath actor, String persistenceId, SnapshotSelectionCriteria criteria) {
+      ActorRef actor, String persistenceId, SnapshotSelectionCriteria criteria) {
     return find(persistenceId, criteria, DELETED_AT_ONCE)
         .thenCompose(
             found -> {
               CompletionStage<Void> deleted =
                   calls.run(
-                      SingletonPaths.withToken(
-                          actor, new DeleteSnapshots(Streams.events(persistenceId), found)));
+                      incarnations.fence(
+                          actor,
+                          persistenceId,
+                          new DeleteSnapshots(Streams.events(persistenceId), found)));
               return found.size() < DELETED_AT_ONCE
                   ? deleted
                   : deleted.thenCompose(done -> delete(actor, persistenceId, criteria));

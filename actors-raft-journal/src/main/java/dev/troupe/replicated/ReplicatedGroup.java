@@ -26,6 +26,7 @@ public final class ReplicatedGroup {
   final ActorSystem<?> system;
   final GroupSetup setup;
   final GroupCalls calls;
+  final Incarnations incarnations = new Incarnations();
   final Map<String, ActorRef<ProxyActor.Command>> proxies = new ConcurrentHashMap<>();
 
   /** By name, the lease that this node was granted last. */

@@ -2,6 +2,7 @@ package dev.troupe.replicated;
 
 import dev.troupe.journal.Disk;
 import java.io.IOException;
+import java.io.StreamCorruptedException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Status;
 import org.rocksdb.WriteOptions;
 
 /** RocksDB without a log of its own: Raft's log has all that came after the last checkpoint. */
@@ -141,6 +143,10 @@ final class RocksStore implements KeyValueStore {
   }
 
   private UncheckedIOException failure(RocksDBException cause) {
-    return new UncheckedIOException(new IOException(folder + ": " + cause.getMessage(), cause));
+    String message = folder + ": " + cause.getMessage();
+    boolean damage =
+        cause.getStatus() != null && cause.getStatus().getCode() == Status.Code.Corruption;
+    return new UncheckedIOException(
+        damage ? new StreamCorruptedException(message) : new IOException(message, cause));
   }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -113,8 +114,11 @@ class LargeJournalTest {
       say.accept("recovered one");
       String address = "pekko://app@127.0.0.1:" + args[4];
       Raft raft = Raft.get(Adapter.toTyped(system));
+      CompletableFuture<Void> added = new CompletableFuture<>();
+      new Thread(() -> loadUntil(system, added)).start();
       assertThat(raft.addMember("replicated", "n1", address, LIMIT).toCompletableFuture().join())
           .isInstanceOf(GroupAdmin.Done.class);
+      added.complete(null);
       say.accept("added");
       await(raft.transferLeadership("replicated", Optional.of("n1"), LIMIT));
     } else {
@@ -123,6 +127,16 @@ class LargeJournalTest {
       leads.acquireUninterruptibly();
       eachId(system, LargeJournalTest::check);
       say.accept("recovered all");
+    }
+  }
+
+  /** Some 5 MB a second, so that newer checkpoints overtake the one that is being sent. */
+  private static void loadUntil(ActorSystem system, CompletableFuture<Void> end) {
+    for (int id = 0; !end.isDone(); id++) {
+      Diary diary = new Diary(system, "load" + id);
+      write(diary, id);
+      diary.stop();
+      end.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join();
     }
   }
 

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.journal.Diary;
 import dev.troupe.raft.RaftNotice;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -53,6 +55,10 @@ class RaftJournalTest {
               .toList();
       new Diary(group.node(3), "a").add(large).snapshot().deleteEvents(2).add(large, "4");
       taken.forEach(probe -> probe.receiveMessage(WAIT));
+      assertThatThrownBy(() -> first.deleteEvents(Long.MAX_VALUE))
+          .isInstanceOf(WriterFencedException.class);
+      assertThatThrownBy(() -> first.deleteSnapshots(Long.MAX_VALUE))
+          .isInstanceOf(WriterFencedException.class);
       assertThatThrownBy(() -> first.add("stale")).isInstanceOf(WriterFencedException.class);
 
       List<Object> all = List.of("1", large, large, "4");
@@ -83,6 +89,29 @@ class RaftJournalTest {
       TestProbe<RaftNotice.Stopped> stopped = notices(group.node(0), RaftNotice.Stopped.class);
       ReplicatedGroup.get(group.node(0));
       assertThat(stopped.receiveMessage(WAIT).why()).contains(".checkpoint", ".sst is missing");
+    }
+  }
+
+  @Test
+  void aFlippedBitStopsTheMemberByName() throws IOException {
+    try (TestGroup group = new TestGroup(dir, 1, SHORT_LOG)) {
+      TestProbe<RaftNotice.SnapshotTaken> taken =
+          notices(group.node(0), RaftNotice.SnapshotTaken.class);
+      TestProbe<RaftNotice.Stopped> stopped = notices(group.node(0), RaftNotice.Stopped.class);
+      Diary diary = new Diary(group.node(0), "a").add(noise(400_000));
+      taken.receiveMessage(WAIT);
+      diary.add("after it");
+      File table =
+          group
+              .folder(0)
+              .resolve("raft/replicated/n0/state")
+              .toFile()
+              .listFiles((in, name) -> name.endsWith(".sst"))[0];
+      byte[] bytes = Files.readAllBytes(table.toPath());
+      bytes[bytes.length / 2] ^= 1;
+      Files.write(table.toPath(), bytes, StandardOpenOption.WRITE);
+      new Diary(group.node(0), "a");
+      assertThat(stopped.receiveMessage(WAIT).why()).contains(table.getName() + " is damaged");
     }
   }
 

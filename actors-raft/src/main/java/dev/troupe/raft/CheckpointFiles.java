@@ -11,6 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * The snapshots of a {@link DiskStateMachine}: a folder for each, read and received as if it were
@@ -26,6 +28,10 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CheckpointFiles implements SnapshotFiles {
   private static final String SUFFIX = ".checkpoint";
   private static final String DRAFT = ".draft";
+  private static final String KEPT = "received";
+
+  /** Damage was seen: the next start of the member reads every file. */
+  volatile boolean suspect;
 
   private final Path dir;
   private final AtomicLong drafts = new AtomicLong();
@@ -54,18 +60,39 @@ final class CheckpointFiles implements SnapshotFiles {
   Path emptyState() throws IOException {
     Path state = dir.resolve("state");
     Disk.real().createFolders(dir);
+    deleteLeftovers();
     delete(state);
     return Files.createDirectory(state);
   }
 
-  /** An empty folder; what a crash has left of others goes. */
-  Path beginDraft() throws IOException {
-    Disk.real().createFolders(dir);
+  /** Where a part that was received whole waits for the next transfer. */
+  Path kept(Part part) {
+    return dir.resolve(KEPT)
+        .resolve(part.name() + "-" + part.size() + "-" + Integer.toHexString(part.checksum()));
+  }
+
+  void keepOnly(List<Part> parts) throws IOException {
+    Set<Path> wanted = parts.stream().map(this::kept).collect(Collectors.toSet());
+    for (Path file : Disk.real().list(Files.createDirectories(dir.resolve(KEPT)))) {
+      if (!wanted.contains(file)) {
+        delete(file);
+      }
+    }
+  }
+
+  /** Drafts that a crash has left. */
+  private void deleteLeftovers() throws IOException {
     for (Path other : Disk.real().list(dir)) {
       if (other.toString().endsWith(DRAFT) && !openDrafts.contains(other)) {
         delete(other);
       }
     }
+  }
+
+  /** An empty folder. */
+  Path beginDraft() throws IOException {
+    Disk.real().createFolders(dir);
+    deleteLeftovers();
     Path draft = dir.resolve(drafts.incrementAndGet() + DRAFT);
     openDrafts.add(draft);
     return Files.createDirectory(draft);

@@ -69,6 +69,7 @@ final class Checkpoints {
       for (Part part : head.parts()) {
         place(part, part.in(files.folder(snapshot)), state.resolve(part.name()));
       }
+      files.suspect = false;
       open(state, snapshot.index());
       sessions.restore(new DataInputStream(new ByteArrayInputStream(head.sessions())));
     } catch (NoSuchFileException e) {
@@ -80,7 +81,8 @@ final class Checkpoints {
 
   private void place(Part part, Path from, Path to) throws IOException {
     boolean immutable = machine.isImmutable(part.name());
-    if (Files.size(from) != part.size() || (!immutable && Crc32c.of(from) != part.checksum())) {
+    if (Files.size(from) != part.size()
+        || ((!immutable || files.suspect) && Crc32c.of(from) != part.checksum())) {
       throw new StreamCorruptedException("the file " + part.name() + " is damaged");
     }
     if (immutable) {
@@ -146,6 +148,7 @@ final class Checkpoints {
     SnapshotMeta snapshot =
         new SnapshotMeta(at.index(), at.term(), at.timeMillis(), size, checksum);
     files.commit(draft, head, snapshot);
+    files.keepOnly(List.of()); // the member follows the log again
     return snapshot;
   }
 

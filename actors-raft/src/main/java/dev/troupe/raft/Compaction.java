@@ -102,6 +102,11 @@ final class Compaction {
 
   /** The last one cannot be read: takes another one, as soon as more than that is applied. */
   void replaceLast() {
+    if (me.setup().snapshots()
+        instanceof CheckpointFiles files) { // the next would share the damage
+      files.suspect = true;
+      throw new RaftNode.StorageFailed(me.self() + " (its checkpoint is damaged)");
+    }
     lastIsDamaged = true;
     startIfDue(Transfer.NONE);
   }

@@ -13,8 +13,10 @@ import java.nio.file.Path;
  * checkpoint are streamed only to a member that needs them. The machine need sync nothing: after a
  * crash it gets its last checkpoint, and the log behind it.
  *
- * <p>Where its disk fails, {@link #apply} throws {@link java.io.UncheckedIOException}. The member
- * then starts again from that checkpoint, until the disk is well.
+ * <p>Where its disk fails, a command or query throws {@link java.io.UncheckedIOException}. The
+ * member then starts again from that checkpoint. If the cause is a {@link
+ * java.io.StreamCorruptedException}, it checks all files first, and stops for good if one is
+ * damaged.
  */
 public interface DiskStateMachine extends StateMachine {
 

@@ -1,5 +1,7 @@
 package dev.troupe.raft;
 
+import java.io.StreamCorruptedException;
+import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /** Whose fault it is that a state machine, or its maker, has thrown. */
@@ -24,6 +26,18 @@ final class MachineFaults {
     } catch (Throwable e) {
       requireOwn(e);
       throw new StopsForGood.NoStateMachine(setup, e);
+    }
+  }
+
+  /**
+   * Throws what the disk of a {@link DiskStateMachine} has reported. The member then starts again
+   * from its checkpoint, so that another one can lead meanwhile.
+   */
+  static void requireWorkingDisk(RaftSetup setup, Throwable thrown) {
+    if (setup.snapshots() instanceof CheckpointFiles files
+        && thrown instanceof UncheckedIOException failed) {
+      files.suspect = failed.getCause() instanceof StreamCorruptedException;
+      throw failed;
     }
   }
 

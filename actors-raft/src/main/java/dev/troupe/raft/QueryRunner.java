@@ -105,6 +105,7 @@ final class QueryRunner {
   /** A query that is too much for the state machine harms whoever asks it, and nobody else. */
   private void failed(ClientMessage.Read read, int place, Throwable failure) {
     MachineFaults.requireOwn(failure);
+    MachineFaults.requireWorkingDisk(setup, failure);
     context.getLog().error("a query of {} bytes failed", read.queries().get(place).length, failure);
     setup
         .network()

@@ -202,9 +202,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       return apply(index, entry);
     } catch (Throwable e) {
       MachineFaults.requireOwn(e);
-      if (onDisk.isPresent() && e instanceof UncheckedIOException ofTheDisk) {
-        throw ofTheDisk; // the member starts again, until its disk is well
-      }
+      MachineFaults.requireWorkingDisk(setup, e);
       throw new StopsForGood.ApplyFailed(setup, index, entry, e);
     }
   }

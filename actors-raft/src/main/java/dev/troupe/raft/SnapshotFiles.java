@@ -17,6 +17,16 @@ interface SnapshotFiles {
     /** Appends so many bytes, from this offset of the array on. */
     void write(byte[] bytes, int offset, int length) throws IOException;
 
+    /** Passes over the next bytes if it has them from an earlier transfer; never the last ones. */
+    default long skipKnown() throws IOException {
+      return 0;
+    }
+
+    /** Of all its bytes, given the CRC-32C of those that were written. */
+    default int checksum(int ofWritten) {
+      return ofWritten;
+    }
+
     /** Makes it durable and visible. */
     void commit(SnapshotMeta snapshot) throws IOException;
   }

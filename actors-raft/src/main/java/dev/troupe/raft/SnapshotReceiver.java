@@ -25,13 +25,16 @@ final class SnapshotReceiver {
       String leader,
       long term,
       long round,
-      int bytes,
+      long bytes,
       boolean whole,
       String failure)
       implements RaftNode.Command {}
 
   /** How far the transfer is; complete: the snapshot is on disk, and its checksum is right. */
   record Progress(long nextOffset, boolean complete) {}
+
+  /** By how many bytes a chunk has brought the transfer on. */
+  private record Step(long bytes, boolean whole) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
@@ -68,25 +71,25 @@ final class SnapshotReceiver {
     }
     boolean next = chunk.offset() == received;
     busy = true;
-    CompletableFuture<Boolean> job =
+    CompletableFuture<Step> job =
         lastJob.handleAsync((done, failed) -> write(chunk, another, next), blocking);
     lastJob = job;
     context.pipeToSelf(
         job,
-        (whole, failure) ->
+        (step, failure) ->
             member.wrap(
                 new Written(
                     chunk.snapshot(),
                     chunk.from(),
                     chunk.term(),
                     chunk.round(),
-                    failure == null && next ? chunk.data().length : 0,
-                    failure == null && whole,
+                    failure == null ? step.bytes() : 0,
+                    failure == null && step.whole(),
                     failure == null ? null : failure.toString())));
   }
 
   /** On the blocking dispatcher, one call at a time. */
-  private boolean write(InstallSnapshot chunk, boolean fresh, boolean next) {
+  private Step write(InstallSnapshot chunk, boolean fresh, boolean next) {
     try {
       if (fresh) {
         close();
@@ -94,19 +97,19 @@ final class SnapshotReceiver {
         checksum = new CRC32C();
       }
       if (!next) {
-        return false;
+        return new Step(0, false);
       }
       draft.write(chunk.data(), 0, chunk.data().length);
       checksum.update(chunk.data());
       if (!chunk.done()) {
-        return false;
+        return new Step(chunk.data().length + draft.skipKnown(), false);
       }
-      if ((int) checksum.getValue() != chunk.snapshot().checksum()) {
+      if (draft.checksum((int) checksum.getValue()) != chunk.snapshot().checksum()) {
         throw new IOException("the checksum of the received snapshot is wrong");
       }
       draft.commit(chunk.snapshot());
       close();
-      return true;
+      return new Step(chunk.data().length, true);
     } catch (IOException e) {
       throw new UncheckedIOException(abandoned(e));
     }

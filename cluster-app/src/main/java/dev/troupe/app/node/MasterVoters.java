@@ -34,7 +34,7 @@ final class MasterVoters {
    * settings.
    */
   static SortedMap<String, String> first(NodeSettings node, Raft raft) throws IOException {
-    Path file = node.data().resolve(MasterGroup.NAME + ".founders");
+    Path file = file(node);
     SortedMap<String, String> voters = new TreeMap<>();
     if (Files.exists(file)) {
       Json.MAPPER
@@ -50,7 +50,9 @@ final class MasterVoters {
                   .map(RaftStatus::configuration)
                   .orElse(Configuration.NONE)));
       try {
-        Disk.replace(file, Json.MAPPER.writeValueAsString(voters) + "\n");
+        if (!voters.isEmpty()) {
+          Disk.replace(file, Json.MAPPER.writeValueAsString(voters) + "\n");
+        }
       } catch (IOException e) { // a full disk ends no start; the next one tries again
         LoggerFactory.getLogger(MasterVoters.class).warn("cannot write {}", file, e);
       }
@@ -61,6 +63,10 @@ final class MasterVoters {
       current.remove(node.name());
     }
     return current;
+  }
+
+  static Path file(NodeSettings node) {
+    return node.data().resolve(MasterGroup.NAME + ".founders");
   }
 
   static SortedMap<String, String> founders(NodeSettings node, Configuration store) {
@@ -97,6 +103,10 @@ final class MasterVoters {
     if (store.isPresent()) {
       wanted.keySet().removeIf(name -> plays(node, seen, name, StoreService.NAME));
       wanted.putAll(node.addresses().resolve(store.get().configuration().voters()));
+    } else {
+      wanted
+          .keySet()
+          .removeIf(name -> !node.members().containsKey(name) && !seen.containsKey(name));
     }
     wanted.keySet().removeIf(name -> !plays(node, seen, name, GfsService.NAME));
     wanted

@@ -9,6 +9,7 @@ import dev.troupe.app.ops.MembersClient;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
+import dev.troupe.replicated.ReplicatedGroup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
+import org.apache.pekko.pattern.Patterns;
 
 /**
  * {@code POST /members}: changes who is in the store's group, or who leads it, for whoever may
@@ -33,6 +35,8 @@ import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 final class MembersHttp {
 
   private static final int MOST_BYTES = 4096;
+  private static final int MASTERS_TRIES = 10;
+  private static final Duration MASTERS_PAUSE = Duration.ofMillis(300);
   private static final Duration READ_LIMIT = Duration.ofSeconds(2);
 
   private final ActorSystem<?> system;
@@ -91,7 +95,7 @@ final class MembersHttp {
       case "add" -> raft.addMember(store, name(wish), address(wish), limit);
       case "remove" ->
           raft.removeMember(store, name(wish), limit)
-              .thenCompose(reply -> alsoFromMasters(reply, name(wish)));
+              .thenCompose(reply -> alsoFromMasters(reply, name(wish), MASTERS_TRIES));
       case "transfer" -> raft.transferLeadership(store, Optional.of(name(wish)), limit);
       default -> throw new IllegalArgumentException("change must be add, remove or transfer");
     };
@@ -102,11 +106,32 @@ final class MembersHttp {
    * and of two voters both are needed for that.
    */
   private CompletionStage<GroupAdmin.Reply> alsoFromMasters(
-      GroupAdmin.Reply ofStore, String member) {
+      GroupAdmin.Reply ofStore, String member, int tries) {
     if (!(ofStore instanceof GroupAdmin.Done) || !MasterGroup.isOn(system.settings().config())) {
       return CompletableFuture.completedFuture(ofStore);
     }
-    return raft.removeMember(MasterGroup.NAME, member, READ_LIMIT).handle((reply, late) -> ofStore);
+    if (tries == 0) {
+      return CompletableFuture.completedFuture(
+          new GroupAdmin.Unknown(
+              member
+                  + " has left the store's group, but still votes in that of the masters: let it run, and ask again"));
+    }
+    return leavesMasters(member)
+        .thenCompose(
+            left ->
+                left
+                    ? CompletableFuture.completedFuture(ofStore)
+                    : Patterns.after(
+                        MASTERS_PAUSE, system, () -> alsoFromMasters(ofStore, member, tries - 1)));
+  }
+
+  /** True also if no leader is known here: then there is nobody to ask, as during an upgrade. */
+  private CompletionStage<Boolean> leavesMasters(String member) {
+    if (ReplicatedGroup.get(system).leadership().leader().isEmpty()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    return raft.removeMember(MasterGroup.NAME, member, READ_LIMIT)
+        .handle((reply, late) -> reply instanceof GroupAdmin.Done);
   }
 
   private static String name(JsonNode wish) {

@@ -6,6 +6,7 @@ import dev.troupe.app.ops.Ports;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -147,8 +148,11 @@ final class NodeHttp {
   }
 
   private static HttpResponse health(NodeStatus status) {
-    return health(
-        status.ready(), status.services().values().stream().flatMap(it -> it.problem().stream()));
+    Stream<String> storeFirst =
+        status.services().entrySet().stream()
+            .sorted(Comparator.comparing(service -> !service.getKey().equals(StoreService.NAME)))
+            .flatMap(service -> service.getValue().problem().stream());
+    return health(status.ready(), storeFirst);
   }
 
   private static HttpResponse health(boolean ready, Stream<String> problems) {

@@ -78,6 +78,15 @@ final class PlayedServices implements NodeServices {
         service.standBy(node);
       }
     }
+    boolean ofOthers =
+        settings.members().values().stream()
+            .anyMatch(other -> other.roles().contains(GfsService.NAME));
+    if (ofOthers
+        && !settings.roles().contains(GfsService.NAME)
+        && !Masters.arePinned(system.settings().config(), settings.data())) {
+      // Should this node get the role later, it must join the group, and not found a second one.
+      MasterVoters.first(settings, Raft.get(system));
+    }
   }
 
   private static DataLane openLane(ActorSystem<?> system, NodeSettings settings) throws Exception {

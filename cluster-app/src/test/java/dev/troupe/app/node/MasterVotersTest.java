@@ -1,11 +1,16 @@
 package dev.troupe.app.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MasterVotersTest {
 
@@ -76,5 +82,23 @@ class MasterVotersTest {
   void aNodeWithoutTheStoreStays() {
     assertThat(next("troupe.node.members.n3.roles = [gfs]", ledBy("n1", voters(1, 2)), true))
         .isEmpty();
+  }
+
+  @Test
+  void withoutAStoreANodeGoesThatIsNeitherListedNorSeen() {
+    NodeSettings node = n1("troupe.node.roles = [gfs]");
+    assertThat(MasterVoters.next(node, ledBy("n1", voters(1, 2, 3, 4)), Optional.empty(), Map.of()))
+        .contains(voters(1, 2, 3).voters());
+  }
+
+  @Test
+  void aPinIsRefusedWhereTheMastersAreReplicated(@TempDir Path data) throws IOException {
+    NodeSettings node = n1("troupe.node.data = \"" + data + "\"");
+    Files.writeString(MasterVoters.file(node), "{}");
+    Config pinned =
+        ConfigFactory.parseString("troupe.gfs.master-node = n1")
+            .withFallback(ConfigFactory.defaultReference());
+    assertThatThrownBy(() -> NodeConfig.complete(pinned, node))
+        .hasMessageContaining("would know no file");
   }
 }

@@ -38,7 +38,7 @@ class RolesTest {
     JsonNode third = json(2);
     assertThat(third.path("ready").asBoolean()).isTrue();
     assertThat(third.path("groups")).isEmpty();
-    assertThat(third.path("services").fieldNames()).toIterable().containsExactly("gfs");
+    assertThat(third.path("services").fieldNames()).toIterable().containsExactly("gfs", "masters");
     assertThat(get(2, "/health").statusCode()).isEqualTo(200);
     assertThat(get(2, "/health/store").statusCode()).isEqualTo(404);
     assertThat(get(0, "/health/store").statusCode()).isEqualTo(200);
