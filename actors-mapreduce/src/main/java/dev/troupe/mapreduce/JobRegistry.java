@@ -94,6 +94,7 @@ public final class JobRegistry
   private final Map<Integer, ActorRef<Coordinator.Command>> coordinators = new TreeMap<>();
   private final Map<String, JobStatus> standing = new HashMap<>();
   private final Set<String> planning = new TreeSet<>();
+  private List<String> resumed = List.of();
   private int spawned;
 
   private JobRegistry(
@@ -166,7 +167,14 @@ public final class JobRegistry
   public SignalHandler<RegistryState> signalHandler() {
     return newSignalHandlerBuilder()
         .onSignal(
-            RecoveryCompleted.class, (state, signal) -> context.getSelf().tell(Recovered.INSTANCE))
+            RecoveryCompleted.class,
+            (state, signal) -> {
+              resumed =
+                  state.jobs().keySet().stream()
+                      .filter(job -> !state.jobs().get(job).waits())
+                      .toList();
+              context.getSelf().tell(Recovered.INSTANCE);
+            })
         .build();
   }
 
@@ -200,7 +208,7 @@ public final class JobRegistry
     } else if (message instanceof KillJob kill) {
       return onKill(state, kill);
     } else if (message instanceof AskJob ask) {
-      answer(state, ask, ask.job());
+      onAsk(state, ask);
     } else if (message instanceof ListJobs list) {
       network.send(list.replyTo(), new Jobs(list.id(), all(state)));
     }
@@ -384,6 +392,17 @@ public final class JobRegistry
   }
 
   // ---- what clients ask
+
+  /** Until its coordinator has recovered, a job would look as if it began anew. */
+  private void onAsk(RegistryState state, AskJob ask) {
+    if (resumed.contains(ask.job())
+        && state.jobs().containsKey(ask.job())
+        && !standing.containsKey(ask.job())) {
+      refuse(ask, true, "the job's coordinator is recovering");
+    } else {
+      answer(state, ask, ask.job());
+    }
+  }
 
   private Effect<OfRegistry, RegistryState> onKill(RegistryState state, KillJob kill) {
     RegisteredJob job = state.jobs().get(kill.job());

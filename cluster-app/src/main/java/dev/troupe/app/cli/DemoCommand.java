@@ -5,10 +5,12 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.demo.Demo;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.LocalCluster;
+import dev.troupe.app.ops.NodeLauncher;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,7 +79,7 @@ final class DemoCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     DemoStage stage = new DemoStage(keep);
-    LocalCluster cluster = stage.open(javaOptions.given());
+    LocalCluster cluster = stage.open(javaOptions.given().or(this::forFewProcessors));
     boolean terminal = System.console() != null;
     int verdict = Demo.of(cluster, files, megabytes * MEGA, increments, seed, out, terminal).run();
     if (verdict == ExitCode.OK) {
@@ -85,6 +87,16 @@ final class DemoCommand implements Callable<Integer> {
     }
     stage.played();
     return verdict;
+  }
+
+  /**
+   * Nodes that live for a minute and share two processors lose more to the better compiler than
+   * they win.
+   */
+  private Optional<String> forFewProcessors() {
+    return !keep && Runtime.getRuntime().availableProcessors() <= 2
+        ? Optional.of(NodeLauncher.DEFAULT_JAVA_OPTIONS + " -XX:TieredStopAtLevel=1")
+        : Optional.empty();
   }
 
   private void whatNext(PrintWriter out, ClusterFile file) {
