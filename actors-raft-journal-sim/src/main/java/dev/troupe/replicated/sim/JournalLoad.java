@@ -2,24 +2,18 @@ package dev.troupe.replicated.sim;
 
 import dev.troupe.journal.JournalException;
 import dev.troupe.journal.SequenceGapException;
-import dev.troupe.journal.TroupeReadJournal;
-import dev.troupe.replicated.RaftReadJournal;
 import dev.troupe.replicated.WriterFencedException;
 import dev.troupe.testkit.sim.SimNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -96,24 +90,9 @@ final class JournalLoad {
         event ->
             world.require(
                 !history.contains(event), "a write that is refused is not stored", event));
-    List<String> tagged = new ArrayList<>();
-    world.until(
-        "a query ends",
-        () ->
-            world.on(
-                world.sim.anyNode(), context -> byTag(context.getSystem()).thenAccept(tagged::add)),
-        () -> !tagged.isEmpty());
+    String tagged = ReplicatedText.tagged(world, id);
     world.require(
-        tagged.get(0).startsWith(history),
-        "a tag has each of its events once",
-        tagged.get(0) + " of " + history);
-  }
-
-  private CompletionStage<String> byTag(ActorSystem<?> system) {
-    return PersistenceQuery.get(system)
-        .getReadJournalFor(TroupeReadJournal.class, RaftReadJournal.IDENTIFIER)
-        .currentEventsByTag(id, Offset.noOffset())
-        .runFold("", (all, next) -> all + next.event().toString().strip(), system);
+        tagged.startsWith(history), "a tag has each of its events once", tagged + " of " + history);
   }
 
   private final class Incarnation extends ReplicatedText {

@@ -1,7 +1,15 @@
 package dev.troupe.replicated.sim;
 
+import dev.troupe.journal.TroupeReadJournal;
 import dev.troupe.replicated.RaftJournal;
+import dev.troupe.replicated.RaftReadJournal;
 import dev.troupe.replicated.RaftSnapshotStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
@@ -44,5 +52,25 @@ abstract class ReplicatedText extends EventSourcedBehavior<String, String, Strin
     return deletes
         ? RetentionCriteria.snapshotEvery(3, 1).withDeleteEventsOnSnapshot()
         : RetentionCriteria.snapshotEvery(30, 1);
+  }
+
+  /** The events with this tag, one after the other; for the quiet end. */
+  static String tagged(GroupWorld world, String tag) {
+    List<String> found = new ArrayList<>();
+    world.until(
+        "a query ends",
+        () ->
+            world.on(
+                world.sim.anyNode(),
+                context -> byTag(context.getSystem(), tag).thenAccept(found::add)),
+        () -> !found.isEmpty());
+    return found.get(0);
+  }
+
+  private static CompletionStage<String> byTag(ActorSystem<?> system, String tag) {
+    return PersistenceQuery.get(system)
+        .getReadJournalFor(TroupeReadJournal.class, RaftReadJournal.IDENTIFIER)
+        .currentEventsByTag(tag, Offset.noOffset())
+        .runFold("", (all, next) -> all + next.event().toString().strip(), system);
   }
 }

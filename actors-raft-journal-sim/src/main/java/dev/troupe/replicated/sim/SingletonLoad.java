@@ -1,5 +1,6 @@
 package dev.troupe.replicated.sim;
 
+import dev.troupe.replicated.Activation;
 import dev.troupe.replicated.RaftSingleton;
 import dev.troupe.replicated.ReplicatedGroup;
 import dev.troupe.replicated.SingletonReply;
@@ -27,12 +28,12 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 
 /** A persistent counter as a singleton, and its clients on all nodes. */
 final class SingletonLoad {
   private static final String NAME = "counter";
-  private static final String ON_ITS_OWN = "write";
+  private static final String ON_ITS_OWN = "on its own";
+  private static final String STALE = "stale";
   private static final Duration TIMEOUT = Duration.ofMillis(800);
 
   /** {@code token} is the highest of a run that had begun when the request was made. */
@@ -54,29 +55,36 @@ final class SingletonLoad {
   }
 
   void host(SimNode node, ActorSystem<?> system) {
-    RaftSingleton.<String>start(system, NAME, activation -> begin(node, activation.token()));
+    RaftSingleton.<String>start(system, NAME, activation -> begin(node, activation));
   }
 
-  private Behavior<String> begin(SimNode node, long token) {
+  private Behavior<String> begin(SimNode node, Activation activation) {
+    long token = activation.token();
     world.count("runs of the singleton");
     world.require(tokens.add(token), "each run has a token of its own", "token " + token);
     world.require(!hosts().contains(node), "a node has one run at a time", node.name());
     running.put(token, new Run(node, GroupWorld.lifeOf(node)));
     return Behaviors.withTimers(
         timers -> {
-          timers.startTimerWithFixedDelay(ON_ITS_OWN, Duration.ofMillis(150));
-          return Behaviors.setup(context -> parent(context, token));
+          timers.startTimerWithFixedDelay(ON_ITS_OWN, Duration.ofMillis(50));
+          return Behaviors.setup(context -> parent(context, activation));
         });
   }
 
   /** A persistent actor that still waits for its recovery permit is not shown its own end. */
-  private Behavior<String> parent(ActorContext<String> context, long token) {
+  private Behavior<String> parent(ActorContext<String> context, Activation activation) {
+    long token = activation.token();
+    ActorRef<String> witness = context.spawn(new Witness(token), "witness");
     ActorRef<String> counter = context.spawn(new Counter(token), NAME);
     context.watch(counter);
     return Behaviors.receive(String.class)
         .onAnyMessage(
             command -> {
-              counter.tell(command);
+              if (!command.equals(ON_ITS_OWN)) {
+                counter.tell(command);
+              } else if (token < tokens.last()) {
+                actThoughReplaced(activation, witness);
+              }
               return Behaviors.same();
             })
         .onSignal(Terminated.class, gone -> Behaviors.stopped())
@@ -87,6 +95,13 @@ final class SingletonLoad {
               return Behaviors.same();
             })
         .build();
+  }
+
+  private void actThoughReplaced(Activation activation, ActorRef<String> witness) {
+    world.count("acts of replaced runs");
+    String what = "token " + activation.token() + " after " + tokens.last();
+    witness.tell(what);
+    activation.whenConfirmed(() -> world.sim.found("a replaced run is not confirmed", what));
   }
 
   private List<SimNode> hosts() {
@@ -135,6 +150,8 @@ final class SingletonLoad {
         "one run is left, on the leader's node",
         () -> {},
         () -> hosts().size() == 1 && leads(hosts().get(0)));
+    String stale = ReplicatedText.tagged(world, STALE);
+    world.require(stale.isEmpty(), "the journal refuses an old token", stale);
     saidUndelivered.retainAll(delivered);
     world.require(
         saidUndelivered.isEmpty(),
@@ -155,6 +172,23 @@ final class SingletonLoad {
     return world.sim.now().toNanos();
   }
 
+  /** Has a persistence id of its own, so that only the token can keep its writes out. */
+  private static final class Witness extends ReplicatedText {
+    Witness(long token) {
+      super("witness-" + token, false);
+    }
+
+    @Override
+    public Set<String> tagsFor(String event) {
+      return Set.of(STALE);
+    }
+
+    @Override
+    public CommandHandler<String, String, String> commandHandler() {
+      return (state, event) -> Effect().persist(event);
+    }
+  }
+
   private final class Counter extends ReplicatedText {
     private final long token;
 
@@ -165,20 +199,7 @@ final class SingletonLoad {
 
     @Override
     public CommandHandler<String, String, String> commandHandler() {
-      return (state, command) ->
-          command.equals(ON_ITS_OWN) ? write("") : onRequest(Integer.parseInt(command));
-    }
-
-    private EffectBuilder<String, String> write(String event) {
-      long latest = tokens.last();
-      return Effect()
-          .persist(event)
-          .thenRun(
-              () ->
-                  world.require(
-                      latest == token,
-                      "the journal refuses an old token",
-                      token + " after " + latest));
+      return (state, command) -> onRequest(Integer.parseInt(command));
     }
 
     private Effect<String, String> onRequest(int number) {
@@ -189,7 +210,7 @@ final class SingletonLoad {
           request.token() <= token,
           "a run that was replaced gets no new request",
           token + " after " + request.token());
-      return (request.adds() ? write("+") : Effect().none())
+      return (request.adds() ? Effect().persist("+") : Effect().none())
           .thenRun(
               (String state) -> {
                 world.count("answers");
