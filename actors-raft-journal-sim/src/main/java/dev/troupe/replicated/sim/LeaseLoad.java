@@ -47,7 +47,7 @@ final class LeaseLoad {
     }
   }
 
-  private void acquire(SimNode node) {
+  void acquire(SimNode node) {
     world.count("calls");
     world.on(
         node,
@@ -69,7 +69,7 @@ final class LeaseLoad {
     believers.remove(own);
   }
 
-  private void release(SimNode node) {
+  void release(SimNode node) {
     world.on(
         node,
         context -> {

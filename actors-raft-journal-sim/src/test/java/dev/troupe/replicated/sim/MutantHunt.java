@@ -23,8 +23,9 @@ class MutantHunt {
     assertThat(MISTAKES.hunt(scratch)).isEmpty();
   }
 
-  /** In the JVM of one mutant: plays so many seeds. */
+  /** In the JVM of one mutant: the scripted case, then so many seeds. */
   public static void main(String[] args) {
+    Probe.tests("dev.troupe.replicated.sim", ".*SimulationTest");
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim singleton", seed, SingletonSimulationTest.SIMULATION::run);
     }
