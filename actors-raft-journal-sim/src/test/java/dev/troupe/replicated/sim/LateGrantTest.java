@@ -17,10 +17,10 @@ class LateGrantTest {
       LeaseLoad lease = new LeaseLoad(world);
       world.start(lease::join);
       sim.runFor(Duration.ofSeconds(2));
-      SimNode late = sim.node("n1");
+      SimNode late = sim.node(GroupWorld.CLIENT);
       late.slowDown("pekko.actor.default-dispatcher", Duration.ofSeconds(1));
       lease.acquire(late);
-      sim.runFor(Duration.ofSeconds(8));
+      sim.runFor(Duration.ofSeconds(12));
       assertThat(world.counts().of("leases granted")).isZero();
 
       late.slowDown("pekko.actor.default-dispatcher", Duration.ZERO);
