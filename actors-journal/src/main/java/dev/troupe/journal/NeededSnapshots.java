@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Remembers in the journal which snapshot stood for events when they were deleted, so that a
@@ -16,6 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * its snapshots on purpose: then none is needed. Any thread may call.
  */
 final class NeededSnapshots {
+  private static final long WAIT_SECONDS = 120;
+
   private final EventStore store;
   private final SnapshotFolder folder;
   private final Set<SnapshotFolder.Entry> beingDeleted = new HashSet<>();
@@ -73,12 +76,12 @@ final class NeededSnapshots {
   }
 
   private void forgetIfAmong(String persistenceId, List<SnapshotFolder.Entry> entries) {
-    store.submit(List.of()).join(); // a delete of events may be under way that counts on them
+    await(store.submit(List.of())); // a delete of events may be under way that counts on them
     Need need = need(persistenceId);
     if (need != null
         && covering(need, entries) != null
         && covering(need, kept(persistenceId)) == null) {
-      store.submit(List.of(forget(persistenceId))).join();
+      await(store.submit(List.of(forget(persistenceId))));
     }
   }
 
@@ -128,15 +131,20 @@ final class NeededSnapshots {
   /** An actor may delete events while their snapshot is still being saved; blocks. */
   void saved(String persistenceId) {
     try {
-      store.submit(List.of()).join();
+      await(store.submit(List.of()));
       long deleted = store.deleted(persistenceId);
       Need need = need(persistenceId);
       if (deleted > (need == null ? 0 : need.upTo())) {
-        deleteEvents(persistenceId, deleted).join();
+        await(deleteEvents(persistenceId, deleted));
       }
     } catch (CompletionException | JournalException e) {
       JournalLog.needNotNoted(persistenceId, e); // the snapshot itself is safe
     }
+  }
+
+  /** A disk that hangs must not keep the snapshot store's threads for ever. */
+  private static void await(CompletableFuture<Void> write) {
+    write.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
   }
 
   private static Operation forget(String persistenceId) {

@@ -24,8 +24,7 @@ final class Replay {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
 
   /** What all replays of a journal share. */
-  record Source(
-      StreamReader reader, EventCodec codec, int batch, Executor executor, ActorRef plugin) {}
+  record Source(StreamReader reader, EventCodec codec, int batch, Executor executor) {}
 
   private final Source source;
   private final String persistenceId;
@@ -34,8 +33,6 @@ final class Replay {
   private final Consumer<PersistentRepr> callback;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private CompletionStage<Void> lastPageHandled = CompletableFuture.completedFuture(null);
-  private boolean paced;
-  private boolean cancelled;
 
   /** Events pass the mailboxes of {@code receivers} in this order. */
   Replay(
@@ -60,16 +57,6 @@ final class Replay {
     return done;
   }
 
-  /** Sends nothing more, not even an end, which the actor would take for its next recovery's. */
-  synchronized boolean cancel() {
-    cancelled = true;
-    return !done.isDone();
-  }
-
-  List<ActorRef> receivers() {
-    return receivers;
-  }
-
   private void read(long from, long left, CompletionStage<Void> after) {
     int most = (int) Math.min(left, source.batch());
     after
@@ -78,32 +65,22 @@ final class Replay {
         .exceptionally(this::end);
   }
 
-  private synchronized void send(StreamReader.Page page, long from, long left) {
-    if (cancelled) {
-      return;
-    }
+  private void send(StreamReader.Page page, long from, long left) {
     Gaps.check(persistenceId, from, to, page);
     page.entries().forEach(event -> callback.accept(source.codec().decode(persistenceId, event)));
     if (!page.entries().isEmpty() && page.last() < to && page.entries().size() < left) {
       CompletionStage<Void> before = lastPageHandled;
       lastPageHandled = allHandled();
-      paced = true;
       read(page.last() + 1, left - page.entries().size(), before);
-    } else if (paced) {
-      // If the actor has restarted meanwhile, its new request is before this in the plugin's
-      // mailbox.
-      allHandled()
-          .thenCompose(all -> handledBy(source.plugin()))
-          .handle((all, failure) -> end(failure));
     } else {
       end(null);
     }
   }
 
-  private synchronized Void end(Throwable failure) {
-    if (!cancelled && failure == null) {
+  private Void end(Throwable failure) {
+    if (failure == null) {
       done.complete(null);
-    } else if (!cancelled) {
+    } else {
       done.completeExceptionally(failure);
     }
     return null;

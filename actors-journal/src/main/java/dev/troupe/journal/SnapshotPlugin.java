@@ -46,6 +46,7 @@ public final class SnapshotPlugin extends SnapshotStore {
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String persistenceId, SnapshotSelectionCriteria criteria) {
+    Replays.get(context().system()).cancel(sender(), persistenceId);
     journal.neededSnapshots().loading(persistenceId);
     return blocking(
         persistenceId,

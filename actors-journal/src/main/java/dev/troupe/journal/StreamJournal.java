@@ -36,10 +36,11 @@ public abstract class StreamJournal extends AsyncWriteJournal {
   private final WriteEncoder encoder;
   private final Replay.Source source;
   private final SkippedNumbers skipped = new SkippedNumbers();
-  private final Map<ActorRef, Replay> replays = new ConcurrentHashMap<>();
+  private final Replays replays = Replays.get(context().system());
 
   /** The request that Pekko is handling at this moment, and the children before it. */
-  private record Asked(JournalProtocol.ReplayMessages request, Set<ActorRef> children) {}
+  private record Asked(
+      JournalProtocol.ReplayMessages request, ActorRef relay, Set<ActorRef> children) {}
 
   private Asked asked;
   private ActorRef writing;
@@ -56,11 +57,7 @@ public abstract class StreamJournal extends AsyncWriteJournal {
         context().system().dispatchers().lookup(config.getString("replay-dispatcher"));
     source =
         new Replay.Source(
-            store::readForRecovery,
-            codec,
-            Math.max(1, config.getInt("replay-batch")),
-            executor,
-            self());
+            store::readForRecovery, codec, Math.max(1, config.getInt("replay-batch")), executor);
   }
 
   /** Pekko rejects a batch whose event adapter throws, and does not show it to the plugin. */
@@ -120,16 +117,33 @@ public abstract class StreamJournal extends AsyncWriteJournal {
   /** The plugin interface does not say which actor asks; the request does. */
   @Override
   public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-    asked =
-        message instanceof JournalProtocol.ReplayMessages request
-            ? new Asked(request, children())
-            : null;
+    if (message instanceof JournalProtocol.ReplayMessages request) {
+      replay(request, relayed -> super.aroundReceive(receive, relayed));
+      return;
+    }
     if (message instanceof JournalProtocol.WriteMessages write) {
       writing = write.persistentActor();
     } else if (message instanceof JournalProtocol.DeleteMessagesTo delete) {
       writing = delete.persistentActor();
     }
     super.aroundReceive(receive, message);
+  }
+
+  private void replay(JournalProtocol.ReplayMessages request, Consumer<Object> pekko) {
+    ActorRef actor = request.persistentActor();
+    String id = request.persistenceId();
+    if (replays.cancel(actor, id)) {
+      // Its snapshot store is none of ours, so this incarnation may have events of the old replay.
+      String why = id + " restarted during its recovery, and has to recover once more";
+      actor.tell(
+          new JournalProtocol.ReplayMessagesFailure(new JournalUnavailableException(why)), self());
+      return;
+    }
+    ActorRef relay = context().actorOf(ReplayRelay.props(replays.begin(actor, id)));
+    asked = new Asked(request, relay, children());
+    pekko.accept(
+        new JournalProtocol.ReplayMessages(
+            request.fromSequenceNr(), request.toSequenceNr(), request.max(), id, relay));
   }
 
   private Set<ActorRef> children() {
@@ -139,7 +153,6 @@ public abstract class StreamJournal extends AsyncWriteJournal {
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
     JournalProtocol.ReplayMessages request = asked.request();
-    refuseIfReplaying(request);
     List<ActorRef> way = wayOfEvents();
     long known = request.toSequenceNr() <= 0 ? Long.MAX_VALUE : fromSequenceNr;
     return Stages.toScala(
@@ -156,22 +169,15 @@ public abstract class StreamJournal extends AsyncWriteJournal {
                 }));
   }
 
-  /** Pekko's replay filter, which is the one new child if it is switched on, and the actor. */
+  /**
+   * Pekko's replay filter, which is the one new child if it is switched on, the relay, the actor.
+   */
   private List<ActorRef> wayOfEvents() {
     List<ActorRef> way = new ArrayList<>(children());
     way.removeAll(asked.children());
+    way.add(asked.relay());
     way.add(asked.request().persistentActor());
     return way;
-  }
-
-  /** An actor that restarts during a replay keeps its mailbox, and the old replay's events. */
-  private void refuseIfReplaying(JournalProtocol.ReplayMessages request) {
-    Replay earlier = replays.remove(request.persistentActor());
-    if (earlier != null && earlier.cancel()) {
-      earlier.receivers().stream().filter(asked.children()::contains).forEach(context()::stop);
-      throw new JournalUnavailableException(
-          request.persistenceId() + " restarted during its recovery, and has to recover once more");
-    }
   }
 
   @Override
@@ -184,14 +190,6 @@ public abstract class StreamJournal extends AsyncWriteJournal {
     // Of two actors that recover one persistence id at the same moment, one may go unpaced.
     List<ActorRef> way = Objects.requireNonNullElse(receivers.remove(persistenceId), List.of());
     Replay replay = new Replay(source, persistenceId, toSequenceNr, way, callback);
-    if (way.isEmpty()) {
-      return Stages.toScala(replay.run(fromSequenceNr, max));
-    }
-    ActorRef actor = way.get(way.size() - 1);
-    replays.put(actor, replay);
-    return Stages.toScala(
-        replay
-            .run(fromSequenceNr, max)
-            .whenComplete((done, failure) -> replays.remove(actor, replay)));
+    return Stages.toScala(replay.run(fromSequenceNr, max));
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -12,10 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -23,6 +29,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +74,34 @@ class BoundedReplayTest {
         assertThat(run(node, 0, 8, failOnce)).as("failed at " + at).isEqualTo(BATCH);
         assertThat(failed).isTrue();
       }
+    }
+  }
+
+  @Test
+  void nothingOfAnOldReplayFollowsTheSnapshotOfTheNextRecovery() {
+    try (TestNode node = new TestNode(dir, Disk.real(), "troupe.journal.replay-batch = 1")) {
+      run(node, BATCH, 8, count -> {});
+      Persistence plugins = Persistence.get(node.system);
+      ActorRef journal = plugins.journalFor("", ConfigFactory.empty());
+      ActorRef snapshots = plugins.snapshotStoreFor("", ConfigFactory.empty());
+      TestKit actor = new TestKit(node.system);
+      Duration limit = Duration.ofMinutes(1);
+      var replay = new JournalProtocol.ReplayMessages(1, BATCH, BATCH, "long", actor.getRef());
+      actor.send(journal, replay);
+      actor.expectMsgClass(limit, JournalProtocol.ReplayedMessage.class);
+
+      actor.send(
+          snapshots,
+          new SnapshotProtocol.LoadSnapshot("long", SnapshotSelectionCriteria.latest(), BATCH));
+      actor.fishForMessage(
+          limit, "the snapshot", SnapshotProtocol.LoadSnapshotResult.class::isInstance);
+      actor.send(journal, replay);
+
+      for (int number = 1; number <= BATCH; number++) {
+        var event = actor.expectMsgClass(limit, JournalProtocol.ReplayedMessage.class);
+        assertThat(event.persistent().sequenceNr()).isEqualTo(number);
+      }
+      actor.expectMsg(limit, new JournalProtocol.RecoverySuccess(BATCH));
     }
   }
 

@@ -68,8 +68,7 @@ class FailingDiskTest {
       for (int i = 0; i < 20; i++) {
         all.add(store.write(List.of(event("id" + i, 1, "x"))));
       }
-      disk.holdSyncs = null;
-      disk.failingSyncs.set(2);
+      disk.failingSyncs.set(Integer.MAX_VALUE);
       hold.countDown();
       int failed = 0;
       for (CompletableFuture<Void> one : all) {
@@ -80,6 +79,7 @@ class FailingDiskTest {
         }
       }
       assertThat(failed).isEqualTo(20);
+      disk.failingSyncs.set(0);
       Eventually.until("open again", () -> store.metrics().state() == JournalMetrics.State.OPEN);
     }
   }

@@ -3,6 +3,7 @@ package dev.troupe.replicated;
 import com.typesafe.config.Config;
 import dev.troupe.journal.EventCodec;
 import dev.troupe.journal.KeyedSequencer;
+import dev.troupe.journal.Replays;
 import dev.troupe.journal.Stages;
 import dev.troupe.journal.Streams;
 import dev.troupe.replicated.GroupMessage.DeleteSnapshots;
@@ -51,6 +52,7 @@ public final class RaftSnapshotStore extends SnapshotStore {
   @Override
   public Future<Optional<SelectedSnapshot>> doLoadAsync(
       String persistenceId, SnapshotSelectionCriteria criteria) {
+    Replays.get(context().system()).cancel(sender(), persistenceId);
     return inOrder(
         persistenceId,
         () -> find(persistenceId, criteria, 1).thenCompose(found -> load(persistenceId, found)));
