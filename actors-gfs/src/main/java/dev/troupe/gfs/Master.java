@@ -110,7 +110,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     if (turn.changesNothing()) {
       return Effect().none().thenRun(now -> finish(turn, batch.tick()));
     }
-    return Effect().persist(turn.batch()).thenRun(now -> finish(turn, batch.tick()));
+    return Effect().persist(turn.batches()).thenRun(now -> finish(turn, batch.tick()));
   }
 
   private void finish(MasterTurn turn, boolean tick) {

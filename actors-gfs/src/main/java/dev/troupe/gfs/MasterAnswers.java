@@ -4,6 +4,7 @@ import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import org.pcollections.TreePMap;
 
 /**
@@ -54,11 +55,14 @@ final class MasterAnswers {
   }
 
   static MasterAnswers of(List<Given> given) {
-    MasterAnswers all = EMPTY;
+    TreeMap<Key, GfsMessage.Answer> answers = new TreeMap<>();
+    TreeMap<Long, Given> oldestFirst = new TreeMap<>();
     for (Given one : given) {
-      all = all.with(one);
+      answers.put(one.key(), one.answer());
+      oldestFirst.put(oldestFirst.size() + 1L, one);
     }
-    return all;
+    return new MasterAnswers(
+        TreePMap.fromSortedMap(answers), TreePMap.fromSortedMap(oldestFirst), given.size());
   }
 
   /** Null if the request was not answered yet. */

@@ -4,6 +4,7 @@ import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.pcollections.TreePMap;
 
@@ -221,25 +222,27 @@ final class MasterState {
         lastHandle);
   }
 
+  /** Clients wait for this when the master moves; an immutable tree is built fastest at once. */
   static MasterState of(Checkpoint checkpoint) {
-    TreePMap<NamespacePath, Namespace.Entry> entries = TreePMap.empty();
+    TreeMap<NamespacePath, Namespace.Entry> entries = new TreeMap<>();
     for (Checkpoint.Folder folder : checkpoint.folders()) {
-      entries = entries.plus(folder.path(), new Namespace.Entry(0, folder.madeMillis()));
+      entries.put(folder.path(), new Namespace.Entry(0, folder.madeMillis()));
     }
-    TreePMap<Long, MasterFile> files = TreePMap.empty();
+    TreeMap<Long, MasterFile> files = new TreeMap<>();
     for (MasterFile file : checkpoint.files()) {
-      files = files.plus(file.id(), file);
+      files.put(file.id(), file);
       if (file.path() != null) {
-        entries = entries.plus(file.path(), new Namespace.Entry(file.id(), 0));
+        entries.put(file.path(), new Namespace.Entry(file.id(), 0));
       }
     }
-    TreePMap<Long, MasterChunk> chunks = TreePMap.empty();
-    for (MasterChunk chunk : checkpoint.chunks()) {
-      chunks = chunks.plus(chunk.handle(), chunk);
-    }
+    TreeMap<Long, MasterChunk> chunks = new TreeMap<>();
+    checkpoint.chunks().forEach(chunk -> chunks.put(chunk.handle(), chunk));
     return new MasterState(
-        new Namespace(entries, files, checkpoint.folders().size()),
-        chunks,
+        new Namespace(
+            TreePMap.fromSortedMap(entries),
+            TreePMap.fromSortedMap(files),
+            checkpoint.folders().size()),
+        TreePMap.fromSortedMap(chunks),
         MasterAnswers.of(checkpoint.answers()),
         checkpoint.lastFileId(),
         checkpoint.lastHandle());

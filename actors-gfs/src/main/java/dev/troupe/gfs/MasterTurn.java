@@ -8,9 +8,12 @@ import java.util.List;
 
 /**
  * What the master does with all that it takes at once: each message sees what those before it have
- * changed, the events become one, and nothing is sent before that one is durable.
+ * changed, the events are written together, and nothing is sent before they are durable.
  */
 final class MasterTurn {
+
+  /** Checkpoints are taken by the number of batches, so this bounds what a recovery replays. */
+  private static final int BATCH_EVENTS = 8;
 
   private record Letter(Address to, KryoMessage message) {}
 
@@ -57,8 +60,14 @@ final class MasterTurn {
     return events.isEmpty();
   }
 
-  GfsEvent.Batch batch() {
-    return new GfsEvent.Batch(millis, List.copyOf(events));
+  /** For one atomic write. */
+  List<GfsEvent.Batch> batches() {
+    List<GfsEvent.Batch> batches = new ArrayList<>();
+    for (int from = 0; from < events.size(); from += BATCH_EVENTS) {
+      int to = Math.min(from + BATCH_EVENTS, events.size());
+      batches.add(new GfsEvent.Batch(millis, List.copyOf(events.subList(from, to))));
+    }
+    return batches;
   }
 
   void sendAll(Network network) {

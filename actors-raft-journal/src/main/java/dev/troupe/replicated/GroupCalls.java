@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Asks the group, again and again until it answers or the time is over. Any thread may call. */
@@ -28,6 +29,7 @@ final class GroupCalls {
   private final ReplicatedSettings settings;
   private final RaftClock clock;
   private final GroupAccess access;
+  private final GroupCommit writes;
 
   /** The group has been silent for the whole operation timeout, and ever since. */
   private volatile boolean outage;
@@ -37,11 +39,15 @@ final class GroupCalls {
     this.settings = setup.settings();
     this.clock = setup.clock();
     this.access = access;
+    this.writes = new GroupCommit(access, clock, settings.partBytes());
   }
 
   /** The answer, which may be a refusal; or {@link GroupUnavailableException}. */
   CompletionStage<GroupMessage> ask(GroupMessage request, Duration limit) {
-    return send(request instanceof Query, Wire.bytes(request), limit);
+    return send(
+        (bytes, nanos, then) -> access.ask(request instanceof Query, bytes, nanos, then),
+        Wire.bytes(request),
+        limit);
   }
 
   /** An answer of this type; a refusal is a {@link JournalException}. */
@@ -56,7 +62,7 @@ final class GroupCalls {
   CompletionStage<Void> run(GroupMessage command) {
     byte[] bytes = Wire.bytes(command);
     if (bytes.length <= settings.partBytes()) {
-      return send(false, bytes, settings.operationTimeout()).thenAccept(GroupCalls::granted);
+      return send(writes::ask, bytes, settings.operationTimeout()).thenAccept(GroupCalls::granted);
     }
     return upload(bytes)
         .thenCompose(
@@ -100,21 +106,25 @@ final class GroupCalls {
     return reply;
   }
 
-  private CompletionStage<GroupMessage> send(boolean query, byte[] request, Duration limit) {
-    Asking asking = new Asking(query, request, limit);
+  private CompletionStage<GroupMessage> send(Attempt attempt, byte[] request, Duration limit) {
+    Asking asking = new Asking(attempt, request, limit);
     asking.run();
     return asking.reply.thenApply(bytes -> Wire.read(GroupMessage.class, bytes));
+  }
+
+  private interface Attempt {
+    void make(byte[] request, long nanos, Consumer<GroupAccess.Outcome> onOutcome);
   }
 
   private final class Asking implements Runnable {
     private final CompletableFuture<byte[]> reply = new CompletableFuture<>();
     private final long began = clock.monotonicNanos();
-    private final boolean query;
+    private final Attempt attempt;
     private final byte[] request;
     private final Duration limit;
 
-    Asking(boolean query, byte[] request, Duration limit) {
-      this.query = query;
+    Asking(Attempt attempt, byte[] request, Duration limit) {
+      this.attempt = attempt;
       this.request = request;
       this.limit = limit;
     }
@@ -125,7 +135,7 @@ final class GroupCalls {
 
     @Override
     public void run() {
-      access.ask(query, request, Math.max(1, nanosLeft()), this::onOutcome);
+      attempt.make(request, Math.max(1, nanosLeft()), this::onOutcome);
     }
 
     private void onOutcome(GroupAccess.Outcome outcome) {

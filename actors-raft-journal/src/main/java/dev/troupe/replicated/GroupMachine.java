@@ -2,6 +2,7 @@ package dev.troupe.replicated;
 
 import dev.troupe.replicated.GroupMessage.Acquire;
 import dev.troupe.replicated.GroupMessage.Append;
+import dev.troupe.replicated.GroupMessage.Batch;
 import dev.troupe.replicated.GroupMessage.BeginBlob;
 import dev.troupe.replicated.GroupMessage.Claim;
 import dev.troupe.replicated.GroupMessage.DeleteEvents;
@@ -23,6 +24,8 @@ import dev.troupe.replicated.GroupMessage.RunBlob;
 import dev.troupe.replicated.GroupMessage.SaveSnapshot;
 import dev.troupe.replicated.GroupMessage.WithToken;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What the group replicates, over any {@link KeyValueStore}: RocksDB on a node, a map in a
@@ -62,6 +65,10 @@ public final class GroupMachine {
   private GroupMessage run(GroupMessage command, long index, long timeMillis) {
     if (command instanceof Append append) {
       return events.append(append);
+    } else if (command instanceof Batch batch) {
+      List<byte[]> replies = new ArrayList<>(batch.messages().size());
+      batch.messages().forEach(one -> replies.add(apply(index, timeMillis, one)));
+      return new Batch(replies);
     } else if (command instanceof WithToken fenced) {
       return claims.refusalOf(fenced).orElseGet(() -> run(fenced.request(), index, timeMillis));
     } else if (command instanceof OfWriter own) {

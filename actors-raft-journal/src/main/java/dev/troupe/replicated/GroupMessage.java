@@ -21,6 +21,9 @@ sealed interface GroupMessage extends KryoMessage {
   /** Nothing was done. If {@code fenced}, another writer has taken over. */
   record Refused(boolean fenced, String why) implements GroupMessage {}
 
+  /** Commands that share an entry of the log, each judged by itself; or their answers. */
+  record Batch(List<byte[]> messages) implements GroupMessage {}
+
   // ---- events
 
   /** Atomic writes of one incarnation of an actor: for each its events, then its index entries. */

@@ -22,17 +22,24 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /** RocksDB without a log of its own: Raft's log has all that came after the last checkpoint. */
 final class RocksStore implements KeyValueStore {
   private static final long WRITE_BUFFER = 16L << 20;
+  private static final long BATCH_BYTES = 256L << 10;
   private static final long BLOCK_CACHE = 16L << 20;
 
   private final Path folder;
   private final LRUCache cache = new LRUCache(BLOCK_CACHE, 1);
   private final BloomFilter filter = new BloomFilter();
   private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
+
+  /** One call of RocksDB for many rows. It is written before anything is read. */
+  private final WriteBatch pending = new WriteBatch();
+
+  private long pendingBytes;
   private final Options options;
   private final RocksDB database;
 
@@ -73,6 +80,7 @@ final class RocksStore implements KeyValueStore {
 
   @Override
   public byte[] get(byte[] key) {
+    writePending();
     try {
       return database.get(key);
     } catch (RocksDBException e) {
@@ -82,21 +90,36 @@ final class RocksStore implements KeyValueStore {
 
   @Override
   public void put(byte[] key, byte[] value) {
-    run(() -> database.put(unlogged, key, value));
+    run(() -> pending.put(key, value));
+    pendingBytes += key.length + value.length;
+    if (pendingBytes >= BATCH_BYTES) {
+      writePending();
+    }
+  }
+
+  private void writePending() {
+    if (pendingBytes > 0) {
+      run(() -> database.write(unlogged, pending));
+      pending.clear();
+      pendingBytes = 0;
+    }
   }
 
   @Override
   public void delete(byte[] key) {
+    writePending();
     run(() -> database.delete(unlogged, key));
   }
 
   @Override
   public void deleteRange(byte[] from, byte[] to) {
+    writePending();
     run(() -> database.deleteRange(unlogged, from, to));
   }
 
   @Override
   public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor) {
+    writePending();
     try (Slice upper = new Slice(to);
         ReadOptions read = new ReadOptions().setIterateUpperBound(upper);
         RocksIterator at = database.newIterator(read)) {
@@ -110,6 +133,7 @@ final class RocksStore implements KeyValueStore {
 
   /** Writes out what is in memory, and links the tables into a new folder. */
   void checkpoint(Path to) {
+    writePending();
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
         Checkpoint checkpoint = Checkpoint.create(database)) {
       run(() -> database.flush(flush));
@@ -126,6 +150,7 @@ final class RocksStore implements KeyValueStore {
   private void closeOptions() {
     options.close();
     unlogged.close();
+    pending.close();
     filter.close();
     cache.close();
   }

@@ -1,5 +1,7 @@
 package dev.troupe.bench.journal;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.bench.drive.Folders;
@@ -22,6 +24,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.LoggerFactory;
 
 /**
  * The two journals take turns on the leader's node. All members are in this JVM, each with its own
@@ -47,6 +50,8 @@ public record JournalBench(
 
   /** Measures, and deletes what it has written. */
   public Stints run() throws IOException, InterruptedException {
+    // Four nodes that start and stop would bury the progress under their logs.
+    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.ERROR);
     Folders.empty(folder);
     List<ActorSystem<?>> systems = new ArrayList<>();
     try {
