@@ -144,6 +144,7 @@ class UpStatusDownTest {
   }
 
   @Test
+  @Tag("soak")
   void upInTheForegroundTellsHowItsNodesEnded() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 1).storeOnly()) {
       Cli.Running failed = startInTheForeground(cluster);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.testkit.process.JavaProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class SameSeedTest {
   }
 
   @Test
+  @Tag("soak")
   void aSeedIsTheSameRunInAnotherJvm(@TempDir Path folder) throws Exception {
     try (JavaProcess other =
         JavaProcess.of(Player.class)

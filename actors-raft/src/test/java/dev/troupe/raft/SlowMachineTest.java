@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,7 @@ class SlowMachineTest {
 
   /** The leader cuts its log past what the follower has: a snapshot is no way round the bounds. */
   @Test
+  @Tag("soak")
   void aFollowerThatStandsStillTakesNoSnapshotAfterSnapshot() throws Exception {
     start("128 KiB");
     String leader = roles.awaitLeader(THREE, Duration.ofSeconds(30));

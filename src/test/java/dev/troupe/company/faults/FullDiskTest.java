@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader's disk, a real small one, is filled by somebody else; then there is room again. */
+@Tag("soak")
 class FullDiskTest {
   private static final String SMALL_DISK =
       """

@@ -257,6 +257,7 @@ class MapReduceFaultsTest {
   }
 
   @Test
+  @Tag("soak")
   void appendedRecordsCountOnceThoughTheCoordinatorsNodeIsKilled() throws IOException {
     SortedMap<String, Long> expected = appendRecords("/log", 520);
     long chunks =

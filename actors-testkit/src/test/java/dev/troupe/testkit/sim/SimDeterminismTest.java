@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same seed, the same trace to the letter, whatever goes wrong in it. */
+@Tag("soak")
 class SimDeterminismTest {
   private static final int SEEDS = 2;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,6 +20,7 @@ class FormationTest {
   private static final long LIMIT = 120_000;
 
   @Test
+  @Tag("soak")
   void everyOrderOfStartsMakesOneCluster() {
     for (int size = 1; size <= 4; size++) {
       for (List<String> order : orders(new ModelWorld(size, 1, false).names())) {
@@ -37,6 +39,7 @@ class FormationTest {
 
   /** One is cut off for a while and one removed for good, at any point of all restarts. */
   @Test
+  @Tag("soak")
   void everyOrderOfRestartsACutAndARemovalEndsInOneCluster() {
     for (int size = 3; size <= 4; size++) {
       List<String> names = new ModelWorld(size, 1, false).names();

@@ -14,6 +14,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -55,6 +56,7 @@ class OneClusterTest {
   }
 
   @Test
+  @Tag("soak")
   void whoIsAwayKeepsNobodyOutAndWhoBreaksWithAllStartsAgain() throws Exception {
     start(2, 1); // the first by name is not needed
     awaitOne(1, 2);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class StoreRestartTest {
   }
 
   @Test
+  @Tag("soak")
   void aQuarantinedFollowerServesAgainWithItsData() {
     int follower = 1 - nodes.leader();
     nodes.quarantine(1 - follower, follower);
