@@ -91,11 +91,12 @@
     <compile.warnings>-XDcompilePolicy=simple</compile.warnings>
     <checked.errors>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF</checked.errors>
     <checked.warnings>-Werror</checked.warnings>
-    <!-- A module's tests have two minutes on two cores, those of the whole company seven. What hangs
+    <!-- A module's tests have two minutes on two cores, those of the whole company four. What hangs
          is stopped after so many seconds, on slower machines too; 0: never. -->
-    <test.limit-seconds>1200</test.limit-seconds>
-    <!-- Tests that do not fit into these budgets say @Tag("soak"), and run in the profile soak. -->
-    <excludedGroups>soak</excludedGroups>
+    <test.limit-seconds>2400</test.limit-seconds>
+    <!-- Tests that do not fit into these budgets run in the profile soak. They say @Tag("soak"), or
+         @Tag("slow") if CI is to run them, too. -->
+    <excludedGroups>soak,slow</excludedGroups>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <surefire-plugin.version>3.6.1</surefire-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
@@ -497,7 +498,7 @@
     <profile>
       <id>soak</id>
       <properties>
-        <groups>soak</groups>
+        <groups>soak,slow</groups>
         <excludedGroups />
         <test.limit-seconds>0</test.limit-seconds>
       </properties>

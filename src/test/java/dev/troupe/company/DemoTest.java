@@ -80,6 +80,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("slow")
   void brokenOffWhileNodesStart() throws Exception {
     Running demo = start(12_000);
     awaitLine(demo, "Starting 3 nodes in ");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes as processes: started, seen, stopped, by the command line alone. */
+@Tag("slow")
 class UpStatusDownTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -144,7 +145,6 @@ class UpStatusDownTest {
   }
 
   @Test
-  @Tag("soak")
   void upInTheForegroundTellsHowItsNodesEnded() throws IOException {
     try (TestCluster cluster = new TestCluster(folder, 1).storeOnly()) {
       Cli.Running failed = startInTheForeground(cluster);

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.disk.Checksums;
 import dev.troupe.gfs.disk.SimulatedFolder;
@@ -27,6 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Simulated chunkservers, and one node that plays master and client as the test tells it. */
 final class ChunkServerSim implements AutoCloseable {
+  private static final Config DEFAULTS = ConfigFactory.load();
   static final long CHUNK = 1 << 19;
   static final long HANDLE = 7;
   private static final long DISK_BYTES = 1L << 40;
@@ -76,7 +78,7 @@ final class ChunkServerSim implements AutoCloseable {
         context -> {
           drainers.put(world.nodeName(), context.spawn(drainer(world.nodeName()), "drainer"));
           return ChunkServer.create(
-              ChunkServerSettings.of(ConfigFactory.load()),
+              ChunkServerSettings.of(DEFAULTS),
               net,
               net,
               world.random(),

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same seed is the same run, message by message, wherever it is played. */
+@Tag("slow")
 class SameSeedTest {
 
   private static final long SEED = 7;
@@ -27,7 +28,6 @@ class SameSeedTest {
   }
 
   @Test
-  @Tag("soak")
   void aSeedIsTheSameRunInAnotherJvm(@TempDir Path folder) throws Exception {
     try (JavaProcess other =
         JavaProcess.of(Player.class)

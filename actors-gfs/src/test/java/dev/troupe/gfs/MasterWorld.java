@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.AskLease;
@@ -21,6 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The real master in a simulation, with scripted chunkservers and one client. */
 final class MasterWorld implements AutoCloseable {
+  private static final Config DEFAULTS = ConfigFactory.load();
 
   static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Address CLIENT = SimulatedNetwork.address("client", "client");
@@ -45,8 +47,7 @@ final class MasterWorld implements AutoCloseable {
    */
   MasterWorld(long seed, int chunkServers, String settings) {
     sim = Sim.seeded(seed);
-    GfsSettings gfs =
-        GfsSettings.of(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()));
+    GfsSettings gfs = GfsSettings.of(ConfigFactory.parseString(settings).withFallback(DEFAULTS));
     sim.node(
         "master",
         world -> {

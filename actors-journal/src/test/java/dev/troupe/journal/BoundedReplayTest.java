@@ -43,6 +43,7 @@ class BoundedReplayTest {
   @TempDir Path dir;
 
   @Test
+  @Tag("slow")
   void largeEvents() throws Exception {
     recover(30_000, 12_000);
   }

@@ -37,6 +37,7 @@ class EveryFileTest {
   private final List<Object> events = new ArrayList<>();
 
   @Test
+  @Tag("slow")
   void afterACrash() throws Exception {
     write(true, 40);
     harmEach("after-a-crash");

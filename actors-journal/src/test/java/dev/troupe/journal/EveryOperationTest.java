@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ class EveryOperationTest {
     "syncFolder, Input/output error",
     "rename, Input/output error"
   })
+  @Tag("slow")
   void whatIsStoredIsABeginningOfEachBatch(String operation, String error) throws Exception {
     int nth = 0;
     do {

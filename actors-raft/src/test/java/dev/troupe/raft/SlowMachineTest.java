@@ -116,7 +116,7 @@ class SlowMachineTest {
 
   /** The leader cuts its log past what the follower has: a snapshot is no way round the bounds. */
   @Test
-  @Tag("soak")
+  @Tag("slow")
   void aFollowerThatStandsStillTakesNoSnapshotAfterSnapshot() throws Exception {
     start("128 KiB");
     String leader = roles.awaitLeader(THREE, Duration.ofSeconds(30));

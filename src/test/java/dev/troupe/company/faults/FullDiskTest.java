@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader's disk, a real small one, is filled by somebody else; then there is room again. */
-@Tag("soak")
+@Tag("slow")
 class FullDiskTest {
   private static final String SMALL_DISK =
       """

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** GFS as its users meet it, with odd files, damaged ones, full disks and nodes that fail. */
+@Tag("slow")
 class GfsFaultsTest {
 
   private static final int CHUNK = 64 << 10;

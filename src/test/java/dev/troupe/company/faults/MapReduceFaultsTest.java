@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** MapReduce as its users meet it, with odd text, jobs that misbehave and nodes that fail. */
+@Tag("slow")
 class MapReduceFaultsTest {
 
   private static final String TEXT =
@@ -257,7 +258,6 @@ class MapReduceFaultsTest {
   }
 
   @Test
-  @Tag("soak")
   void appendedRecordsCountOnceThoughTheCoordinatorsNodeIsKilled() throws IOException {
     SortedMap<String, Long> expected = appendRecords("/log", 520);
     long chunks =

@@ -48,7 +48,16 @@ final class NodeConfig {
           "throughput",
           1);
 
+  /** The library keeps what it has parsed for one class loader only, and nodes have their own. */
+  private static final Config FILES =
+      ConfigFactory.defaultApplication().withFallback(ConfigFactory.defaultReferenceUnresolved());
+
   private NodeConfig() {}
+
+  /** As {@link ConfigFactory#load()}. */
+  static Config defaults() {
+    return ConfigFactory.defaultOverrides().withFallback(FILES).resolve();
+  }
 
   private record Prepared(Config user, Config config) {}
 
@@ -67,7 +76,7 @@ final class NodeConfig {
   }
 
   private static Config merge(Config user) {
-    Config base = user.withFallback(ConfigFactory.load()).resolve();
+    Config base = user.withFallback(defaults()).resolve();
     Map<String, Object> dispatchers = new LinkedHashMap<>();
     for (String path : dispatcherPaths(base)) {
       dispatchers.put(path, SIMULATED_DISPATCHER);

@@ -1,7 +1,6 @@
 package dev.troupe.testkit.sim;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
 
@@ -61,7 +60,7 @@ public record Shrinker(int maxRuns, Duration maxTime) {
 
   /** With the bounds of {@code reference.conf} and {@code application.conf}. */
   public static Shrinker defaults() {
-    Config config = ConfigFactory.load().getConfig("troupe.testkit.sim.shrink");
+    Config config = NodeConfig.defaults().getConfig("troupe.testkit.sim.shrink");
     return new Shrinker(config.getInt("max-runs"), config.getDuration("max-time"));
   }
 

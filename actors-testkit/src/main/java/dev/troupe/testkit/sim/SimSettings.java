@@ -58,7 +58,7 @@ public record SimSettings(
 
   /** The settings of {@code reference.conf} and {@code application.conf}. */
   public static SimSettings defaults() {
-    return from(ConfigFactory.load().getConfig("troupe.testkit.sim"));
+    return from(NodeConfig.defaults().getConfig("troupe.testkit.sim"));
   }
 
   /**

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same seed, the same trace to the letter, whatever goes wrong in it. */
-@Tag("soak")
+@Tag("slow")
 class SimDeterminismTest {
   private static final int SEEDS = 2;
 

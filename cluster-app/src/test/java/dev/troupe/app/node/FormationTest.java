@@ -20,7 +20,7 @@ class FormationTest {
   private static final long LIMIT = 120_000;
 
   @Test
-  @Tag("soak")
+  @Tag("slow")
   void everyOrderOfStartsMakesOneCluster() {
     for (int size = 1; size <= 4; size++) {
       for (List<String> order : orders(new ModelWorld(size, 1, false).names())) {
@@ -39,7 +39,7 @@ class FormationTest {
 
   /** One is cut off for a while and one removed for good, at any point of all restarts. */
   @Test
-  @Tag("soak")
+  @Tag("slow")
   void everyOrderOfRestartsACutAndARemovalEndsInOneCluster() {
     for (int size = 3; size <= 4; size++) {
       List<String> names = new ModelWorld(size, 1, false).names();

@@ -14,6 +14,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Two nodes in this JVM: what ends an ActorSystem does not end the node. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("slow")
 class NodeRuntimeTest {
 
   @TempDir Path folder;

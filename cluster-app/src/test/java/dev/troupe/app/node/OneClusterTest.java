@@ -56,7 +56,7 @@ class OneClusterTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("slow")
   void whoIsAwayKeepsNobodyOutAndWhoBreaksWithAllStartsAgain() throws Exception {
     start(2, 1); // the first by name is not needed
     awaitOne(1, 2);

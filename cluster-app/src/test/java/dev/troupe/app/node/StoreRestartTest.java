@@ -50,7 +50,7 @@ class StoreRestartTest {
   }
 
   @Test
-  @Tag("soak")
+  @Tag("slow")
   void aQuarantinedFollowerServesAgainWithItsData() {
     int follower = 1 - nodes.leader();
     nodes.quarantine(1 - follower, follower);
