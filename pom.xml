@@ -33,6 +33,9 @@
     <module>actors-gfs-sim</module>
     <module>actors-mapreduce</module>
     <module>actors-mapreduce-sim</module>
+    <module>actors-2pc</module>
+    <module>actors-shards</module>
+    <module>actors-2pc-sim</module>
     <module>cluster-app</module>
     <module>benchmarks</module>
     <module>src/test</module>
@@ -70,6 +73,7 @@
     <ratis.version>3.3.0</ratis.version>             <!-- Apache Ratis, likewise -->
     <zookeeper.version>3.9.5</zookeeper.version>     <!-- ZooKeeper, likewise -->
     <snappy.version>1.1.10.5</snappy.version>        <!-- its servers do not start without; of its own release -->
+    <postgresql.version>42.7.13</postgresql.version> <!-- its PREPARE TRANSACTION, to compare with -->
 
     <!-- tests -->
     <junit.version>6.1.3</junit.version>
@@ -77,6 +81,7 @@
     <archunit.version>1.5.0</archunit.version>       <!-- the floors between modules -->
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
     <lettuce.version>7.7.0.RELEASE</lettuce.version> <!-- a real Redis client -->
+    <h2.version>2.3.232</h2.version>                 <!-- a real XAResource -->
     <shedlock.version>6.10.0</shedlock.version>      <!-- a lock over it, in scripts/client-trial -->
 
     <!-- build -->
@@ -174,6 +179,21 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-raft-journal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-2pc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-shards</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-2pc-sim</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -357,6 +377,16 @@
         <groupId>org.scalatest</groupId>
         <artifactId>scalatest_${scala.binary.version}</artifactId>
         <version>${scalatest.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.h2database</groupId>
+        <artifactId>h2</artifactId>
+        <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -32,6 +32,18 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-2pc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-shards</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-2pc-sim</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-gfs</artifactId>
     </dependency>
     <dependency>

@@ -58,6 +58,7 @@ class FloorsTest {
       IN_RAFT_SIM
           .or(inModule("actors-raft-journal-sim"))
           .or(inModule("actors-net-sim"))
+          .or(inModule("actors-2pc-sim"))
           .or(inModule("actors-gfs-sim"))
           .or(inModule("actors-mapreduce-sim"));
 
@@ -106,17 +107,31 @@ class FloorsTest {
           Floor.of("app"),
           Floor.simulation("mapreduce", "app"),
           Floor.simulation("gfs", "app"),
-          Floor.simulation("raft-journal", "app"),
-          Floor.simulation("raft", "app", "raft-journal-sim"),
-          Floor.of("replicated", "app", "raft-journal-sim"),
+          Floor.simulation("2pc", "app"),
+          Floor.of("tx", "app", "2pc-sim"),
+          Floor.of("shards", "app", "2pc-sim"),
+          Floor.simulation("raft-journal", "app", "2pc-sim"),
+          Floor.simulation("raft", "app", "2pc-sim", "raft-journal-sim"),
+          Floor.of("replicated", "app", "tx", "raft-journal-sim"),
           Floor.of("mapreduce", "app", "mapreduce-sim"),
           Floor.of("gfs", "app", "gfs-sim", "mapreduce", "mapreduce-sim"),
-          Floor.of("raft", "app", "raft-sim", "replicated", "raft-journal-sim"),
-          Floor.simulation("net", "gfs-sim", "mapreduce-sim"),
-          Floor.of("net", "app", "net-sim", "gfs", "gfs-sim", "mapreduce", "mapreduce-sim"),
+          Floor.of(
+              "raft", "app", "shards", "2pc-sim", "raft-sim", "replicated", "raft-journal-sim"),
+          Floor.simulation("net", "2pc-sim", "gfs-sim", "mapreduce-sim"),
+          Floor.of(
+              "net",
+              "app",
+              "tx",
+              "2pc-sim",
+              "net-sim",
+              "gfs",
+              "gfs-sim",
+              "mapreduce",
+              "mapreduce-sim"),
           Floor.of(
               "testkit",
               "app",
+              "2pc-sim",
               "net-sim",
               "raft-sim",
               "raft-journal-sim",
@@ -126,6 +141,9 @@ class FloorsTest {
           Floor.of(
               "kryo",
               "app",
+              "tx",
+              "shards",
+              "2pc-sim",
               "testkit",
               "net",
               "net-sim",

@@ -131,4 +131,15 @@ class GroupMachineTest {
     assertThat(ask(new ReadPart(saved.number(), 0))).isInstanceOf(Part.class);
     assertRefused(new ReadEvents(ID, 1, 1, 1, true), false);
   }
+
+  @Test
+  void eachWriteOfABatchIsJudgedByItself() {
+    List<byte[]> writes =
+        Stream.of(write("A", 1, "x"), write("B", 1, "y"), write("A", 2, "z"))
+            .map(Wire::bytes)
+            .toList();
+    assertThat(((GroupMessage.Batch) ask(new GroupMessage.Batch(writes))).messages())
+        .map(reply -> Wire.read(GroupMessage.class, reply))
+        .hasExactlyElementsOfTypes(Done.class, Refused.class, Done.class);
+  }
 }

@@ -6,10 +6,21 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /** Snapshot files on a simulated disk, with the same steps as on a real one. */
-record SimSnapshots(SimFiles files) implements SnapshotFiles {
+record SimSnapshots(SimFiles files, String prefix) implements SnapshotFiles {
 
-  private static String name(SnapshotMeta snapshot) {
-    return snapshot.index() + "-" + snapshot.term() + "-" + snapshot.checksum() + ".snapshot";
+  /** For the only group of a node. */
+  SimSnapshots(SimFiles files) {
+    this(files, "");
+  }
+
+  private String name(SnapshotMeta snapshot) {
+    return prefix
+        + snapshot.index()
+        + "-"
+        + snapshot.term()
+        + "-"
+        + snapshot.checksum()
+        + ".snapshot";
   }
 
   private String unused(String purpose) {
@@ -59,8 +70,9 @@ record SimSnapshots(SimFiles files) implements SnapshotFiles {
   @Override
   public void deleteBefore(long index) throws IOException {
     for (String file : files.list()) {
-      if (file.endsWith(".snapshot")
-          && Long.parseLong(file.substring(0, file.indexOf('-'))) < index) {
+      if (file.startsWith(prefix)
+          && file.endsWith(".snapshot")
+          && Long.parseLong(file.substring(prefix.length(), file.indexOf('-'))) < index) {
         files.delete(file);
       }
     }

@@ -1,7 +1,10 @@
 package dev.troupe.raft;
 
 import dev.troupe.testkit.sim.SimNodeContext;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
@@ -25,13 +28,21 @@ public final class SimulatedMember {
 
   /** As {@link Raft#start}, with its notices. The members are named as their nodes are. */
   public static GroupClient start(ActorContext<?> parent, SimNodeContext world, GroupSpec spec) {
-    RaftSettings settings = RaftSettings.of(parent.getSystem().settings().config());
-    RaftNetwork network = RaftWorld.network(world);
+    return start(parent.getSystem(), world, spec, () -> true);
+  }
+
+  /** One of several groups of a node. While it is not connected, all its messages are lost. */
+  public static GroupClient start(
+      ActorSystem<?> system, SimNodeContext world, GroupSpec spec, BooleanSupplier connected) {
+    RaftSettings settings = RaftSettings.of(system.settings().config());
+    String prefix = spec.group().replace('-', '_') + ".";
+    RaftNetwork network = new GroupNetwork(world, prefix, connected);
     ClientBounds bounds = new ClientBounds(settings.client());
     ClientSetup ofClient =
         new ClientSetup(
             spec.group(), spec.self(), settings, clock(world), world.random(), network, bounds);
-    ActorRef<RaftClient.Command> client = parent.spawn(RaftClient.create(ofClient), "client");
+    ActorRef<RaftClient.Command> client =
+        system.systemActorOf(RaftClient.create(ofClient), prefix + "client", Props.empty());
     RaftSetup setup =
         new RaftSetup(
             spec.group(),
@@ -41,12 +52,36 @@ public final class SimulatedMember {
             clock(world),
             world.random(),
             network,
-            new SimSnapshots(world.files()),
+            new SimSnapshots(world.files(), prefix),
             spec.stateMachine(),
             client,
-            new NoticePublisher(parent.getSystem(), spec.group(), () -> {}));
-    world.network().register("member", parent.spawn(Raft.supervised(setup, settings), "member"));
-    world.network().register("client", client);
+            new NoticePublisher(system, spec.group(), () -> {}));
+    world
+        .network()
+        .register(
+            prefix + "member",
+            system.systemActorOf(
+                Raft.supervised(setup, settings), prefix + "member", Props.empty()));
+    world.network().register(prefix + "client", client);
     return new LocalGroupClient(spec.group(), client, bounds);
+  }
+
+  private record GroupNetwork(SimNodeContext world, String prefix, BooleanSupplier connected)
+      implements RaftNetwork {
+    @Override
+    public void toMember(String node, Object message) {
+      send(node, "member", message);
+    }
+
+    @Override
+    public void toClient(String node, Object message) {
+      send(node, "client", message);
+    }
+
+    private void send(String node, String addressee, Object message) {
+      if (connected.getAsBoolean()) {
+        world.network().send(node, prefix + addressee, message);
+      }
+    }
   }
 }

@@ -1,11 +1,6 @@
 package dev.troupe.replicated.sim;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.raft.GroupSpec;
-import dev.troupe.raft.SimulatedMember;
-import dev.troupe.replicated.GroupSetup;
-import dev.troupe.replicated.ReplicatedGroup;
-import dev.troupe.replicated.ReplicatedSettings;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
@@ -14,12 +9,10 @@ import dev.troupe.testkit.sim.SimSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -29,34 +22,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Three members of the group, and a node without one. */
 final class GroupWorld implements AutoCloseable {
-  static final List<String> MEMBERS = List.of("n1", "n2", "n3");
+  static final List<String> MEMBERS = SimulatedGroup.MEMBERS;
   static final String CLIENT = "c1";
 
   private static final SimSettings SETTINGS =
-      SimSettings.defaults()
-          .withNodeConfig(
-              SimulatedMember.SETTINGS
-                  + """
-                  troupe.kryo.modules.sim = "dev.troupe.replicated.sim.SimTransports"
-                  troupe.raft {
-                    heartbeat-interval = 50 ms
-                    election-timeout-min = 150 ms
-                    election-timeout-max = 300 ms
-                    client { request-timeout = 400 ms, retry-interval = 150 ms }
-                    storage.max-backoff = 1 s
-                    membership.founding-wait = forever
-                    read.max-clock-drift = 0.25
-                    snapshot { log-bytes = 24 KiB, keep-bytes = 2 KiB, chunk-bytes = 8000 }
-                  }
-                  troupe.replicated {
-                    operation-timeout = 2 s
-                    member-timeout = 250 ms
-                    check-interval = 100 ms
-                    part-bytes = 400
-                    journal.replay-batch = 8
-                    lease { heartbeat-timeout = 600 ms, heartbeat-interval = 150 ms, lease-operation-timeout = 1 s }
-                  }
-                  """);
+      SimSettings.defaults().withNodeConfig(SimulatedGroup.SETTINGS);
 
   private static final SimSettings READ_BY_LEASE =
       SETTINGS.withNodeConfig(
@@ -66,7 +36,7 @@ final class GroupWorld implements AutoCloseable {
   private record Work(Consumer<ActorContext<Work>> work) {}
 
   final Sim sim;
-  private final SimTransports transports = new SimTransports();
+  private final SimulatedGroup group = new SimulatedGroup();
   private final Map<String, Long> counts = new TreeMap<>();
 
   GroupWorld(long seed, String replay) {
@@ -82,7 +52,7 @@ final class GroupWorld implements AutoCloseable {
   private Behavior<Work> root(SimNodeContext world, BiConsumer<SimNode, ActorSystem<?>> atStart) {
     return Behaviors.setup(
         context -> {
-          ReplicatedGroup.start(context.getSystem(), setup(context, world));
+          group.start(context, world);
           atStart.accept(sim.node(world.nodeName()), context.getSystem());
           return Behaviors.receiveMessage(
               next -> {
@@ -90,21 +60,6 @@ final class GroupWorld implements AutoCloseable {
                 return Behaviors.same();
               });
         });
-  }
-
-  private GroupSetup setup(ActorContext<?> context, SimNodeContext world) {
-    Map<String, String> members =
-        MEMBERS.stream().collect(Collectors.toMap(name -> name, name -> name));
-    Optional<String> self = Optional.of(world.nodeName()).filter(MEMBERS::contains);
-    ReplicatedSettings settings =
-        ReplicatedSettings.of(context.getSystem()).withMembers(self, members, false);
-    return new GroupSetup(
-        settings,
-        SimulatedMember.clock(world),
-        world.random(),
-        transports.of(world),
-        self.map(name -> new GroupSpec(settings.group(), name, members, HeapMachine::new))
-            .map(spec -> () -> SimulatedMember.start(context, world, spec)));
   }
 
   /** Runs something as a task of the node, if it is up. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * The states that this member holds fast for backups under way, to be read page by page. They are
@@ -36,7 +37,7 @@ final class BackupViews {
   private final Map<Long, View> views = new HashMap<>();
 
   /** See {@link KvOp#BACKUP}. */
-  byte[] answer(Store store, long id, long cursor, long now) {
+  byte[] answer(Store store, IntPredicate slots, long id, long cursor, long now) {
     dropIdle(now);
     if (cursor < 0) {
       views.remove(id);
@@ -46,7 +47,7 @@ final class BackupViews {
       if (views.size() == MOST) {
         return TOO_MANY;
       }
-      views.put(id, new View(store, now));
+      views.put(id, new View(store, slots, now));
     }
     View view = views.get(id);
     return view == null ? GONE : view.page(cursor, now);
@@ -64,9 +65,9 @@ final class BackupViews {
     private final long time;
     private long used;
 
-    View(Store store, long now) {
-      slots = store.freeze();
-      keys = store.size();
+    View(Store store, IntPredicate wanted, long now) {
+      slots = store.freeze(wanted);
+      keys = store.size(wanted);
       time = now;
     }
 

@@ -21,7 +21,7 @@ public final class KvStateMachine implements StateMachine {
   private final KeyFetch keys = new KeyFetch();
   private final BackupViews backups = new BackupViews();
   private final Scripts scripts = new Scripts();
-  private Store store = new Store();
+  private Store store;
   private long time;
 
   /** A store that grows as long as it is given more. */
@@ -36,6 +36,33 @@ public final class KvStateMachine implements StateMachine {
    */
   public KvStateMachine(KvUsage usage) {
     this.usage = usage;
+    this.store = new Store();
+  }
+
+  KvStateMachine(Store store) {
+    this.usage = new KvUsage();
+    this.store = store;
+  }
+
+  Store store() {
+    return store;
+  }
+
+  Scripts scripts() {
+    return scripts;
+  }
+
+  BackupViews backups() {
+    return backups;
+  }
+
+  long time() {
+    return time;
+  }
+
+  /** Sets the time of an empty store, also back. */
+  void standAt(long timeMillis) {
+    time = timeMillis;
   }
 
   @Override
@@ -44,9 +71,13 @@ public final class KvStateMachine implements StateMachine {
     store.versions().at(index);
     scripts.beginEntry(index);
     byte[] reply = read(command) ? apply() : KvErrors.MALFORMED;
+    changedAt(index);
+    return reply;
+  }
+
+  void changedAt(long index) {
     usage.set(store);
     store.versions().at(index + 1); // where keys expire that do so before the next command
-    return reply;
   }
 
   /** False if these bytes are no command. */
@@ -92,7 +123,7 @@ public final class KvStateMachine implements StateMachine {
 
   private byte[] answer(long now) {
     if (reader.op() == KvOp.BACKUP) {
-      return backups.answer(store, reader.number(), reader.second(), now);
+      return backups.answer(store, slot -> true, reader.number(), reader.second(), now);
     }
     return reader.op() == KvOp.EXEC_QUERIES
         ? new Transaction(store, reader, inner, now, scripts).run()

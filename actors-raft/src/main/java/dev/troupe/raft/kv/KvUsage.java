@@ -1,6 +1,9 @@
 package dev.troupe.raft.kv;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 
 /**
  * How much this node's member of a group holds, for the node's front to see: it refuses commands
@@ -16,38 +19,54 @@ public final class KvUsage {
   private final AtomicLong misses = new AtomicLong();
   private final AtomicLong expired = new AtomicLong();
   private final AtomicLong scripts = new AtomicLong();
+  private final List<KvUsage> parts = new CopyOnWriteArrayList<>();
+
+  /** For another machine of this node, whose keys count here, too. */
+  public KvUsage newPart() {
+    KvUsage part = new KvUsage();
+    parts.add(part);
+    return part;
+  }
+
+  private long ofParts(ToLongFunction<KvUsage> figure) {
+    long sum = 0;
+    for (int i = 0; i < parts.size(); i++) {
+      sum += figure.applyAsLong(parts.get(i));
+    }
+    return sum;
+  }
 
   /**
    * What keys, values and deadlines take, in bytes of memory: their own bytes, 96 for each key and
    * 64 for each deadline. As of the last command that this member has applied.
    */
   public long bytes() {
-    return bytes.get();
+    return bytes.get() + ofParts(KvUsage::bytes);
   }
 
   /** The most that {@link #bytes} has been. */
   public long peakBytes() {
-    return peakBytes.get();
+    return peakBytes.get() + ofParts(KvUsage::peakBytes);
   }
 
   /** How many keys have a deadline, as of the same command. */
   public long expiring() {
-    return expiring.get();
+    return expiring.get() + ofParts(KvUsage::expiring);
   }
 
   /** Keys that reads have found at this member. */
   public long hits() {
-    return hits.get();
+    return hits.get() + ofParts(KvUsage::hits);
   }
 
   /** Keys that reads have not found at this member. */
   public long misses() {
-    return misses.get();
+    return misses.get() + ofParts(KvUsage::misses);
   }
 
   /** Keys that this member has removed for their deadline. */
   public long expired() {
-    return expired.get();
+    return expired.get() + ofParts(KvUsage::expired);
   }
 
   /** Scripts in the cache. */

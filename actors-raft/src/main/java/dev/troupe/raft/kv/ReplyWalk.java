@@ -1,5 +1,9 @@
 package dev.troupe.raft.kv;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
 /** Steps through a reply in version 3 of the protocol, from one element to the next. */
 public final class ReplyWalk {
 
@@ -8,6 +12,18 @@ public final class ReplyWalk {
 
   public ReplyWalk(byte[] reply) {
     this.reply = reply;
+  }
+
+  /** The elements of an array. */
+  public static List<byte[]> elements(byte[] array) {
+    ReplyWalk walk = new ReplyWalk(array);
+    List<byte[]> elements = new ArrayList<>();
+    for (long left = walk.step(); left > 0; left--) {
+      int from = walk.at;
+      walk.skip();
+      elements.add(Arrays.copyOfRange(array, from, walk.at));
+    }
+    return elements;
   }
 
   public int position() {

@@ -18,15 +18,16 @@ final class ScriptCache {
   static final int MOST_SCRIPTS = 4096;
   static final int MOST_BYTES = 8 << 20;
 
-  private final Map<String, byte[]> sources = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, byte[]> sources = new LinkedHashMap<>();
   private long bytes;
 
   /** Returns the digest. */
   String add(byte[] source) {
     String digest = ScriptEngine.sha1(source);
-    if (sources.put(digest, source) == null) {
+    if (sources.remove(digest) == null) {
       bytes += source.length;
     }
+    sources.put(digest, source);
     Iterator<byte[]> oldest = sources.values().iterator();
     while (sources.size() > MOST_SCRIPTS || bytes > MOST_BYTES && sources.size() > 1) {
       bytes -= oldest.next().length;
@@ -37,6 +38,16 @@ final class ScriptCache {
 
   /** Null if it is not there. Changes the order, so it is not for queries. */
   byte[] use(byte[] digest) {
+    String name = name(digest);
+    byte[] source = sources.remove(name);
+    if (source != null) {
+      sources.put(name, source);
+    }
+    return source;
+  }
+
+  /** The same for queries. */
+  byte[] peek(byte[] digest) {
     return sources.get(name(digest));
   }
 

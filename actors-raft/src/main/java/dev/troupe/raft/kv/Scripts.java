@@ -8,14 +8,20 @@ import java.util.stream.IntStream;
 final class Scripts {
 
   private static final int RESP3 = 3;
-  private static final int FIRST_KEY = 2;
+  static final int FIRST_KEY = 2;
 
   private final ScriptEngine engine = new ScriptEngine();
+  private boolean confined;
   private long index;
   private ScriptShare share; // null until the entry runs a script
 
   static boolean handles(KvOp op) {
     return op == KvOp.EVAL || op == KvOp.SCRIPT_LOAD || op == KvOp.SCRIPT_FLUSH;
+  }
+
+  /** Other keys than the declared ones may be in another group, or locked. */
+  void confine() {
+    confined = true;
   }
 
   void beginEntry(long entryIndex) {
@@ -65,6 +71,9 @@ final class Scripts {
     }
     ScriptCalls calls = new ScriptCalls(store, access(ask, script), limits, time, share);
     int args = FIRST_KEY + (int) ask.number();
+    if (confined) {
+      calls.confineTo(copies(ask, FIRST_KEY, args));
+    }
     byte[] reply =
         engine.run(
             source,

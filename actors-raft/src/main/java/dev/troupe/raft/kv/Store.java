@@ -4,6 +4,8 @@ import dev.troupe.raft.kv.SlotTable.Entry;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The keys, by slot, and the queue of their deadlines. A capture costs one array of 16,384
@@ -41,13 +43,29 @@ final class Store {
   private final TreeSet<Deadline> deadlines = new TreeSet<>();
   private final Key expired = new Key();
   private final Versions versions = new Versions();
-  private final ScriptCache scripts = new ScriptCache();
+  private final ScriptCache scripts;
   private final KeyCounts counts = new KeyCounts();
   private long hiddenUntil = HIDE_NOTHING;
   private long keyBytes;
   private long size;
   private long bytes;
   private int epoch;
+
+  Store() {
+    this(new ScriptCache());
+  }
+
+  Store(ScriptCache scripts) {
+    this.scripts = scripts;
+  }
+
+  /** The number of keys in some slots. */
+  long size(IntPredicate wanted) {
+    return IntStream.range(0, slots.length)
+        .filter(slot -> slots[slot] != null && wanted.test(slot))
+        .mapToLong(slot -> slots[slot].size())
+        .sum();
+  }
 
   /** The number of keys. */
   long size() {
@@ -92,6 +110,12 @@ final class Store {
   /** How many such keys there are; takes time for each. */
   long hidden() {
     return deadlines.headSet(after(hiddenUntil)).size();
+  }
+
+  long hidden(IntPredicate inSlots) {
+    return deadlines.headSet(after(hiddenUntil)).stream()
+        .filter(due -> inSlots.test(Slots.of(due.key())))
+        .count();
   }
 
   /** The keys that are not hidden, and whose deadline is this time or before it. */
@@ -176,6 +200,21 @@ final class Store {
     bytes = 0;
   }
 
+  /** Removes the keys of a slot; the caller sees to their versions. */
+  void clear(int slot) {
+    SlotTable table = slots[slot];
+    slots[slot] = null;
+    for (Entry e = table == null ? null : table.first(); e != null; e = table.after(e)) {
+      size--;
+      keyBytes -= e.key.length;
+      bytes -= KEY_OVERHEAD + e.key.length + e.value.length;
+      if (e.deadline != NEVER) {
+        deadlines.remove(new Deadline(e.deadline, e.key));
+        bytes -= DEADLINE_OVERHEAD;
+      }
+    }
+  }
+
   /** The earliest deadline of any key, or {@link #NEVER}. */
   long nextDeadline() {
     return deadlines.isEmpty() ? NEVER : deadlines.first().at();
@@ -201,6 +240,12 @@ final class Store {
   SlotTable[] freeze() {
     epoch++;
     return slots.clone();
+  }
+
+  SlotTable[] freeze(IntPredicate wanted) {
+    SlotTable[] frozen = freeze();
+    Arrays.setAll(frozen, slot -> wanted.test(slot) ? frozen[slot] : null);
+    return frozen;
   }
 
   private SlotTable forChange(int slot) {

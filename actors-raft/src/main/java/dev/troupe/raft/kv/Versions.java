@@ -4,6 +4,7 @@ import dev.troupe.raft.kv.SlotTable.Entry;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.function.ToLongFunction;
 
 /**
  * When keys were last changed, for WATCH and EXEC: the log index of the change. A key that is there
@@ -23,6 +24,12 @@ final class Versions {
   private long[] removed; // null before the first WATCH
   private long flushed;
   private long now;
+  private ToLongFunction<Key> elsewhere;
+
+  /** The keys are those of other stores, which know their versions. */
+  void takeFrom(ToLongFunction<Key> versions) {
+    elsewhere = versions;
+  }
 
   /** True from the first WATCH on. */
   boolean areKept() {
@@ -52,6 +59,11 @@ final class Versions {
     }
   }
 
+  /** When a key of this hash's range was last removed. */
+  long removedAt(int hash) {
+    return removed[range(hash)];
+  }
+
   /** All keys are there no more. */
   void flush() {
     flushed = now();
@@ -63,6 +75,9 @@ final class Versions {
    * @param entry null if the key is not there
    */
   long of(Key key, Entry entry) {
+    if (elsewhere != null) {
+      return elsewhere.applyAsLong(key);
+    }
     return entry != null ? entry.version : -1 - Math.max(flushed, removed[range(key.hash())]);
   }
 

@@ -18,6 +18,8 @@ final class ClientState {
   final long openedNanos;
   int protocol = RESP2;
   boolean authenticated;
+  boolean followsRedirects;
+  boolean asking;
   String name = "";
   String libraryName = "";
   String libraryVersion = "";
@@ -47,6 +49,8 @@ final class ClientState {
     authenticated = isAuthenticated;
     name = "";
     channels.clear();
+    followsRedirects = false;
+    asking = false;
     session = 0;
     lastSequence = 0;
     window = 1;

@@ -64,7 +64,10 @@ final class CommandTable {
     local("info", -1, "loading stale admin", "About this node", ServerCommands::info);
     local("config", -2, "admin", "GET, RESETSTAT", ServerCommands::config);
     local("troupe.backup", 3, "noscript troupe", "A page of a backup", BackupCommands::page);
-    immediate("cluster", -2, "This is no Redis Cluster", ServerCommands::cluster);
+    local("cluster", -2, "fast", "Where the slots are", ClusterCommands::cluster);
+    local("asking", 1, "fast", "The next command is not redirected", ClusterCommands::mode);
+    local("readonly", 1, "fast", "Reads are never stale", ClusterCommands::mode);
+    local("readwrite", 1, "fast", "Reads are never stale", ClusterCommands::mode);
     immediate("wait", 3, "Each write has waited for a majority", ServerCommands::waitForReplicas);
   }
 
@@ -180,6 +183,7 @@ final class CommandTable {
   private static void execute(RedisConnection connection, CommandSpec spec, RespCommand command)
       throws CommandException {
     if (spec.body() instanceof OnKeys onKeys) {
+      ClusterCommands.redirect(connection, spec, command);
       connection.request(encode(connection.front(), spec, onKeys, command));
     } else if (spec.body() instanceof Immediate immediate) {
       connection.reply(immediate.reply(command));

@@ -82,7 +82,7 @@ final class ConnectionCommands {
     }
     client.protocol = protocol;
     client.name = name == null ? client.name : name;
-    connection.reply(greeting(client));
+    connection.reply(greeting(client, connection.front().mode()));
   }
 
   private static int protocol(RespCommand c) throws CommandException {
@@ -98,7 +98,7 @@ final class ConnectionCommands {
     return (int) asked;
   }
 
-  private static byte[] greeting(ClientState client) {
+  private static byte[] greeting(ClientState client, String mode) {
     return Resp.map(
         List.of(
             Resp.bulk("server"),
@@ -110,7 +110,7 @@ final class ConnectionCommands {
             Resp.bulk("id"),
             Resp.integer(client.id),
             Resp.bulk("mode"),
-            Resp.bulk("standalone"),
+            Resp.bulk(mode),
             Resp.bulk("role"),
             Resp.bulk("master"),
             Resp.bulk("modules"),

@@ -104,6 +104,15 @@ final class Front {
     return command;
   }
 
+  Optional<SlotMap> slotMap() {
+    return group instanceof SlotMap.Source source ? source.slotMap() : Optional.empty();
+  }
+
+  /** As HELLO and INFO say it. */
+  String mode() {
+    return slotMap().isPresent() ? "cluster" : "standalone";
+  }
+
   boolean needsPassword() {
     return !settings.password().isEmpty();
   }

@@ -58,7 +58,7 @@ final class InfoSections {
   private void server() {
     long up = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - front.startedNanos);
     line("redis_version", InfoReply.COMPATIBLE_VERSION);
-    line("redis_mode", "standalone");
+    line("redis_mode", front.mode());
     line("os", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
     line("arch_bits", Integer.getInteger("sun.arch.data.model", Long.SIZE));
     line("process_id", ProcessHandle.current().pid());
@@ -135,7 +135,7 @@ final class InfoSections {
   }
 
   private void cluster() {
-    line("cluster_enabled", 0);
+    line("cluster_enabled", front.slotMap().isPresent() ? 1 : 0);
   }
 
   private void troupe() {

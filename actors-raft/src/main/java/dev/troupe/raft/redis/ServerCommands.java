@@ -75,10 +75,6 @@ final class ServerCommands {
     return name -> glob.matches(name.getBytes(ISO_8859_1));
   }
 
-  static byte[] cluster(RespCommand c) throws CommandException {
-    throw new CommandException("ERR This instance has cluster support disabled");
-  }
-
   /** The group looks like one Redis without replicas, and there is nothing left to wait for. */
   static byte[] waitForReplicas(RespCommand c) throws CommandException {
     c.integer(1);

@@ -91,6 +91,8 @@ final class TransactionCommands {
         transaction.queue(request, spec.hasFlag("denyoom"));
       } else if (spec.body() instanceof Immediate immediate) {
         transaction.queue(immediate.reply(c));
+      } else if (spec.name().equals("cluster")) {
+        transaction.queue(ClusterCommands.answer(connection, c));
       } else if (spec.name().equals("unwatch")) {
         transaction.queue(Resp.OK); // EXEC ends all watching anyway
       } else {

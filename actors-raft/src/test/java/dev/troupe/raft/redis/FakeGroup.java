@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -28,7 +29,8 @@ import java.util.function.Function;
  * answer reads late as the contract allows, keeps sessions, and fails what it is told to fail. What
  * it promises to calls of one source is what a real group promises.
  */
-final class FakeGroup implements GroupClient, AutoCloseable {
+final class FakeGroup implements GroupClient, SlotMap.Source, AutoCloseable {
+  volatile SlotMap slots;
 
   private static final class Session {
     final long number;
@@ -235,5 +237,10 @@ final class FakeGroup implements GroupClient, AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
+  }
+
+  @Override
+  public Optional<SlotMap> slotMap() {
+    return Optional.ofNullable(slots);
   }
 }

@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
       GfsCommand.class,
       MapReduceCommand.class,
       JournalCommand.class,
+      TxCommand.class,
       FailoverCommand.class,
       RecoveryCommand.class,
       SnapshotCommand.class,

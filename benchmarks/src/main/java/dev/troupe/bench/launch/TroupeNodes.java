@@ -62,6 +62,11 @@ public final class TroupeNodes {
     processes = pids(status()).stream().map(ProcessHandle::of).flatMap(Optional::stream).toList();
   }
 
+  /** Lets their store grow to so many groups. */
+  public void grow(int groups) throws IOException, InterruptedException {
+    troupe("up", "--detach", "--groups", Integer.toString(groups));
+  }
+
   /** What {@code ./troupe status --json} tells. */
   public JsonNode status() throws IOException, InterruptedException {
     return JSON.readTree(troupe("status", "--json"));

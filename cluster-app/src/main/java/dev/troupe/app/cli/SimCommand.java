@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
       SimGfsCommand.class,
       SimMapReduceCommand.class,
       SimSingletonCommand.class,
+      SimTxCommand.class,
       SimCommand.Listing.class
     })
 final class SimCommand implements Runnable {

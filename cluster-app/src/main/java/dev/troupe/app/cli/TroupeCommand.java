@@ -28,6 +28,8 @@ import picocli.CommandLine.Spec;
       DownCommand.class,
       StatusCommand.class,
       MembersCommand.class,
+      ShardsCommand.class,
+      TxCommand.class,
       KvCommand.class,
       BackupCommands.Save.class,
       BackupCommands.Load.class,

@@ -11,7 +11,9 @@ import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeFolders;
 import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.app.ops.StatusTable;
+import dev.troupe.shards.Shards;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
@@ -56,6 +58,13 @@ final class UpCommand implements Callable<Integer> {
   private Integer nodes;
 
   @Option(
+      names = "--groups",
+      paramLabel = "N",
+      description =
+          "Let the store grow to so many Raft groups, 1 to 16, as `shards join` does (default: as it is; a new store has one).")
+  private Integer groups;
+
+  @Option(
       names = "--detach",
       description =
           "Return when every node is up and its services are ready. Without it the command stays, "
@@ -81,6 +90,9 @@ final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     TimeLimit.check(timeoutSeconds, 1);
+    if (groups != null && (groups < 1 || groups > Shards.MOST_GROUPS)) {
+      throw CommandFailure.usage("--groups must be 1 to " + Shards.MOST_GROUPS + ", not " + groups);
+    }
     ClusterFile file = cluster();
     LocalCluster cluster =
         new LocalCluster(file.with(file.later().startable()), new NodeLauncher(file.javaOptions()));
@@ -99,7 +111,13 @@ final class UpCommand implements Callable<Integer> {
       }
       sayWhoIsLeftOut(file);
       started = cluster.startMissing();
-      report(cluster.awaitReady(started, Duration.ofSeconds(timeoutSeconds)), started);
+      Duration limit = Duration.ofSeconds(timeoutSeconds);
+      if (groups != null) {
+        cluster.awaitReady(started, limit);
+        ShardsCommand.grow(
+            new ShardsClient(cluster.file().places(), limit), groups, spec.commandLine().getErr());
+      }
+      report(cluster.awaitReady(started, limit), started);
     }
     return detach || started.isEmpty() ? ExitCode.OK : stay(started);
   }

@@ -9,7 +9,6 @@ import dev.troupe.app.ops.MembersClient;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
-import dev.troupe.replicated.ReplicatedGroup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,8 +34,8 @@ import org.apache.pekko.pattern.Patterns;
 final class MembersHttp {
 
   private static final int MOST_BYTES = 4096;
-  private static final int MASTERS_TRIES = 10;
-  private static final Duration MASTERS_PAUSE = Duration.ofMillis(300);
+  private static final int OTHERS_TRIES = 10;
+  private static final Duration OTHERS_PAUSE = Duration.ofMillis(300);
   private static final Duration READ_LIMIT = Duration.ofSeconds(2);
 
   private final ActorSystem<?> system;
@@ -86,7 +85,9 @@ final class MembersHttp {
     request
         .getHeader(TimeoutAccess.class)
         .ifPresent(access -> access.timeoutAccess().updateTimeout(limit.plus(READ_LIMIT)));
-    return carryOut(wish, limit).thenApply(MembersHttp::response);
+    return request.getUri().path().equals("/shards")
+        ? new ShardsHttp(system).carryOut(wish)
+        : carryOut(wish, limit).thenApply(MembersHttp::response);
   }
 
   private CompletionStage<GroupAdmin.Reply> carryOut(JsonNode wish, Duration limit) {
@@ -95,43 +96,54 @@ final class MembersHttp {
       case "add" -> raft.addMember(store, name(wish), address(wish), limit);
       case "remove" ->
           raft.removeMember(store, name(wish), limit)
-              .thenCompose(reply -> alsoFromMasters(reply, name(wish), MASTERS_TRIES));
+              .thenCompose(reply -> alsoFromOthers(reply, name(wish), OTHERS_TRIES));
       case "transfer" -> raft.transferLeadership(store, Optional.of(name(wish)), limit);
       default -> throw new IllegalArgumentException("change must be add, remove or transfer");
     };
   }
 
   /**
-   * The group of the masters would follow by itself, but the operator may stop the node at once,
-   * and of two voters both are needed for that.
+   * The other groups would follow by themselves, but the operator may stop the node at once, and of
+   * two voters both are needed for that.
    */
-  private CompletionStage<GroupAdmin.Reply> alsoFromMasters(
+  private CompletionStage<GroupAdmin.Reply> alsoFromOthers(
       GroupAdmin.Reply ofStore, String member, int tries) {
-    if (!(ofStore instanceof GroupAdmin.Done) || !MasterGroup.isOn(system.settings().config())) {
+    if (!(ofStore instanceof GroupAdmin.Done)) {
       return CompletableFuture.completedFuture(ofStore);
     }
     if (tries == 0) {
       return CompletableFuture.completedFuture(
           new GroupAdmin.Unknown(
               member
-                  + " has left the store's group, but still votes in that of the masters: let it run, and ask again"));
+                  + " has left the store's group, but still votes in another: let it run, and ask again"));
     }
-    return leavesMasters(member)
+    return leavesOthers(member)
         .thenCompose(
             left ->
                 left
                     ? CompletableFuture.completedFuture(ofStore)
                     : Patterns.after(
-                        MASTERS_PAUSE, system, () -> alsoFromMasters(ofStore, member, tries - 1)));
+                        OTHERS_PAUSE, system, () -> alsoFromOthers(ofStore, member, tries - 1)));
   }
 
-  /** True also if no leader is known here: then there is nobody to ask, as during an upgrade. */
-  private CompletionStage<Boolean> leavesMasters(String member) {
-    if (ReplicatedGroup.get(system).leadership().leader().isEmpty()) {
-      return CompletableFuture.completedFuture(true);
-    }
-    return raft.removeMember(MasterGroup.NAME, member, READ_LIMIT)
-        .handle((reply, late) -> reply instanceof GroupAdmin.Done);
+  /**
+   * Passes over a group of which no leader is known here: nobody can be asked, as during an
+   * upgrade.
+   */
+  private CompletionStage<Boolean> leavesOthers(String member) {
+    return raft.status(READ_LIMIT)
+        .thenCompose(
+            all ->
+                all.stream()
+                    .filter(
+                        own -> !own.group().equals(ClusterView.STORE) && own.leader().isPresent())
+                    .map(
+                        own ->
+                            raft.removeMember(own.group(), member, READ_LIMIT)
+                                .handle((reply, late) -> reply instanceof GroupAdmin.Done))
+                    .reduce(
+                        CompletableFuture.completedFuture(true),
+                        (some, one) -> some.thenCombine(one, Boolean::logicalAnd)));
   }
 
   private static String name(JsonNode wish) {
@@ -195,11 +207,11 @@ final class MembersHttp {
     members.forEach(json::put);
   }
 
-  private static HttpResponse error(StatusCode status, String why) {
+  static HttpResponse error(StatusCode status, String why) {
     return json(status, JsonNodeFactory.instance.objectNode().put("error", why));
   }
 
-  private static HttpResponse json(StatusCode status, ObjectNode json) {
+  static HttpResponse json(StatusCode status, ObjectNode json) {
     return HttpResponse.create()
         .withStatus(status)
         .withEntity(ContentTypes.APPLICATION_JSON, json + "\n");

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * A node's HTTP port, on loopback. {@code GET /status}: how the node and its members of groups
  * stand, as JSON. {@code GET /health}: 200 if the node can serve its clients, else 503; {@code
  * /health/NAME}: the same of one service. {@code GET /metrics}: what it measures, for Prometheus.
- * {@code GET /nodes}: how all nodes of the cluster stand. {@code POST /members}: see {@link
- * MembersHttp}.
+ * {@code GET /nodes}: how all nodes of the cluster stand. {@code POST /members} and {@code
+ * /shards}: see {@link MembersHttp}.
  */
 final class NodeHttp {
 
@@ -96,7 +96,7 @@ final class NodeHttp {
   private CompletionStage<HttpResponse> answer(HttpRequest request) {
     String path = request.getUri().path();
     Function<NodeStatus, HttpResponse> page = page(path);
-    boolean changes = path.equals("/members");
+    boolean changes = path.equals("/members") || path.equals("/shards");
     if (page == null && !changes && !path.equals("/nodes")) {
       return reject(request, HttpResponse.create().withStatus(StatusCodes.NOT_FOUND));
     }

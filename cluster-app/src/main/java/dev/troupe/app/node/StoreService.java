@@ -6,15 +6,15 @@ import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
 import dev.troupe.raft.GroupClient;
-import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftSettings;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvSettings;
-import dev.troupe.raft.kv.KvStateMachine;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.redis.RedisServer;
 import dev.troupe.raft.redis.RedisSettings;
+import dev.troupe.shards.ShardSettings;
+import dev.troupe.shards.ShardedStore;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.ChannelPipeline;
@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -62,6 +63,7 @@ final class StoreService implements NodeService {
     RaftSettings raft = RaftSettings.of(config);
     KvSettings kv = KvSettings.of(config);
     RedisSettings.of(config);
+    ShardSettings.of(config);
     if (kv.maxCommandBytes() >= raft.maxCommandBytes()) {
       throw new BadSetting(
           "troupe.kv.max-command-bytes", "must be below troupe.raft.max-command-bytes");
@@ -84,17 +86,14 @@ final class StoreService implements NodeService {
     RedisSettings redis = RedisSettings.of(config);
     KvSettings limits = KvSettings.of(config);
     KvUsage usage = new KvUsage();
-    GroupClient group =
-        Raft.get(node.system())
-            .start(
-                new GroupSpec(
-                    ClusterView.STORE,
-                    node.settings().name(),
-                    firstVoters(node.settings()),
-                    node.settings().joins(),
-                    () -> new KvStateMachine(usage),
-                    redis.onMembersThread()));
-    Part part = new Part(node.system(), node.settings());
+    StoreGroups group =
+        StoreGroups.start(
+            node.system(),
+            node.settings(),
+            firstVoters(node.settings()),
+            usage,
+            redis.onMembersThread());
+    Part part = new Part(node.system(), node.settings(), group);
     try {
       part.door = bind(group, redis, limits, usage, part);
       return part;
@@ -164,9 +163,11 @@ final class StoreService implements NodeService {
     private final NodeSettings settings;
     private final Relocation relocation;
     private final StoreRevision revision;
+    private final StoreGroups shards;
     private RedisServer.Bound door;
 
-    Part(ActorSystem<?> system, NodeSettings settings) {
+    Part(ActorSystem<?> system, NodeSettings settings, StoreGroups shards) {
+      this.shards = shards;
       this.system = system;
       this.self = settings.name();
       this.settings = settings;
@@ -198,6 +199,7 @@ final class StoreService implements NodeService {
     private void remember(List<RaftStatus> members) {
       Optional<RaftStatus> store = members.stream().filter(StoreService::isStore).findFirst();
       last.set(store);
+      shards.look(members);
       store.ifPresent(membership::update);
       store.ifPresent(relocation::step);
       store.ifPresent(status -> revision.update(status.configuration(), status.lastIndex()));
@@ -216,12 +218,13 @@ final class StoreService implements NodeService {
               .flatMap(this::whyWithoutVote)
               .or(() -> membership.get().problem(hasLeader(groups)))
               .or(revision::problem)
+              .or(() -> shards.problem(groups))
               .map(ServiceStatus::unready)
               .orElseGet(ServiceStatus::ready);
       status
           .details()
           .put("unknownStorage", store.filter(RaftStatus::hasUnknownStorage).isPresent());
-      revision.tell(status.details());
+      revision.tell(status.details().put(StoreGroups.SHARDING, true));
       return CompletableFuture.completedFuture(status);
     }
 
@@ -238,7 +241,10 @@ final class StoreService implements NodeService {
 
     @Override
     public List<String> actors() {
-      return Raft.get(system).actorNames(ClusterView.STORE);
+      return Stream.concat(
+              Raft.get(system).actorNames(ClusterView.STORE).stream(),
+              Stream.of(ShardedStore.ROUTER))
+          .toList();
     }
 
     @Override
@@ -252,6 +258,10 @@ final class StoreService implements NodeService {
       Gauge.builder("troupe.raft.client.calls.bytes", raft, of -> of.clientQueue(store).bytes())
           .description("bytes of them")
           .tag("group", store)
+          .register(registry);
+      Gauge.builder(
+              "troupe.shards.transfers", shards, of -> of.store().placement().transfers().size())
+          .description("shards that still have to move to another group")
           .register(registry);
       RoleChanges.begin(registry, store, self);
     }

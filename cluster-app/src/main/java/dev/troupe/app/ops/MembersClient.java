@@ -58,8 +58,12 @@ public final class MembersClient {
    * @throws CommandFailure if it was refused, nobody leads, or there is no answer
    */
   public JsonNode ask(Place place, ObjectNode change, Duration limit) {
+    return post(place, "/members", change, limit);
+  }
+
+  JsonNode post(Place place, String path, ObjectNode change, Duration limit) {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + place.http() + "/members"))
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + place.http() + path))
             .header("Content-Type", "application/json")
             .timeout(limit.plus(MARGIN))
             .POST(
@@ -79,6 +83,10 @@ public final class MembersClient {
 
   private static JsonNode read(Place place, HttpResponse<String> response)
       throws JsonProcessingException {
+    if (response.statusCode() == 404) {
+      throw new CommandFailure(
+          ExitCode.FAILED, place.name() + " runs an earlier version, which lacks this");
+    }
     JsonNode json = Json.MAPPER.readTree(response.body());
     if (response.statusCode() == 200) {
       return json;

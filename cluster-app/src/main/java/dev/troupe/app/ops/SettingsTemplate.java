@@ -17,7 +17,7 @@ public final class SettingsTemplate {
   private static final String OWN = "troupe-template.conf";
 
   /** Sections that stand in the {@code reference.conf} of their modules, and nowhere else. */
-  private static final List<String> SECTIONS = List.of("net", "gfs", "mapreduce");
+  private static final List<String> SECTIONS = List.of("net", "gfs", "mapreduce", "shards");
 
   private SettingsTemplate() {}
 
@@ -38,13 +38,17 @@ public final class SettingsTemplate {
     }
   }
 
-  /** What a module's file says behind the line that names its messages; nothing of another one. */
+  /**
+   * What a module's file says behind the line that names its messages, if any; nothing of another
+   * one.
+   */
   private static String section(String name, String file) {
     int start = file.indexOf("troupe.kryo.modules." + name + " =");
-    return start < 0
-        ? ""
-        : file.substring(file.indexOf('\n', start) + 1)
-            .replaceAll("(?m)^( *)(?=[a-z][a-z0-9.-]* *=)", "$1#");
+    String own =
+        start >= 0
+            ? file.substring(file.indexOf('\n', start) + 1)
+            : file.contains("\ntroupe." + name + " {") ? "\n" + file : "";
+    return own.replaceAll("(?m)^( *)(?=[a-z][a-z0-9.-]* *=)", "$1#");
   }
 
   private static String read(URL file) throws IOException {

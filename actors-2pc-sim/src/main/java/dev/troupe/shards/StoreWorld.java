@@ -1,0 +1,239 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.Call;
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.SessionOpened;
+import dev.troupe.raft.SimulatedMember;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.kv.ReplyWalk;
+import dev.troupe.replicated.sim.SimulatedGroup;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.tx.sim.World;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** Three nodes with a store that begins as one group. */
+final class StoreWorld extends World {
+  static final Map<String, String> NODES = Map.of("n1", "n1", "n2", "n2", "n3", "n3");
+
+  private static final SimSettings SETTINGS =
+      SimSettings.defaults()
+          .withNodeConfig(
+              SimulatedGroup.SETTINGS
+                  + """
+                  troupe.raft { client.request-timeout = 1s, snapshot.log-bytes = 8 KiB, membership.founding-wait = 2s }
+                  troupe.shards { transfer-pause = 5ms, retry-interval = 20ms, check-interval = 150ms, resolve-after = 200ms }
+                  """);
+
+  /** A call without a reply. */
+  static final class CallFailed extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    final CallFailure why;
+
+    CallFailed(CallFailure why) {
+      super(why.name(), null, false, false);
+      this.why = why;
+    }
+  }
+
+  /** What a node asks of a group; it is lost unless it is sent on. */
+  record Asked(String node, String group, ShardMessage request, Call call, GroupClient client) {
+    void send() {
+      client.submit(call);
+    }
+  }
+
+  /** Groups whose messages are all lost. */
+  final Set<String> down = new HashSet<>();
+
+  final Map<String, KvUsage> usage = new TreeMap<>();
+  final GroupWatch watch = new GroupWatch(this);
+  Consumer<Asked> onAsked = Asked::send;
+
+  private final Map<String, ShardedStore> stores = new HashMap<>();
+  private final Map<String, Map<String, Map<String, String>>> remembered = new HashMap<>();
+
+  StoreWorld(long seed, String replay) {
+    super(seed, SETTINGS.withReplayHint(replay));
+    SimulatedGroup.MEMBERS.forEach(node -> addNode(node, this::start));
+  }
+
+  private void start(ActorContext<?> root, SimNodeContext node) {
+    String name = node.nodeName();
+    ActorSystem<?> system = root.getSystem();
+    if (node.random().nextInt(4) == 0) {
+      remembered.remove(name); // it must find its groups by the logs alone, too
+    }
+    Map<String, Map<String, String>> known =
+        remembered.computeIfAbsent(name, any -> new TreeMap<>(Map.of(Shards.FIRST_GROUP, NODES)));
+    ShardSetup.Members members =
+        (group, founders, machine) -> {
+          known.put(group, founders);
+          GroupSpec spec =
+              new GroupSpec(group, name, founders, () -> watch.over(name, group, machine.get()));
+          return new Tapped(
+              name, SimulatedMember.start(system, node, spec, () -> !down.contains(group)));
+        };
+    usage.put(name, new KvUsage());
+    ShardSettings settings = ShardSettings.of(system.settings().config());
+    stores.put(
+        name,
+        ShardedStore.start(
+            system,
+            new ShardSetup(
+                settings,
+                SimulatedMember.clock(node),
+                node.random(),
+                usage.get(name),
+                known,
+                members)));
+  }
+
+  <T> CompletionStage<T> admin(String node, Function<ShardAdmin, CompletionStage<T>> work) {
+    return on(node, () -> work.apply(stores.get(node).admin()));
+  }
+
+  CompletableFuture<byte[]> call(String node, byte[] command) {
+    KvOp op = KvCommand.op(command);
+    return submit(
+        node,
+        new Ask(
+            op.isQuery() && op != KvOp.WATCH ? Call.Kind.READ : Call.Kind.WRITE,
+            command,
+            0,
+            0,
+            new Object()));
+  }
+
+  CompletableFuture<byte[]> submit(String node, Ask ask) {
+    return on(
+        node,
+        () -> {
+          stores.get(node).submit(ask);
+          return ask.reply;
+        });
+  }
+
+  /** Opens or resumes the session at this node, and sends the command with its number. */
+  CompletableFuture<byte[]> numbered(
+      String node, String session, boolean resumeOnly, long sequence, byte[] command) {
+    return submit(
+            node,
+            new Ask(
+                Call.Kind.OPEN_SESSION, Call.sessionName(session, resumeOnly), 0, 0, new Object()))
+        .thenCompose(
+            opened ->
+                submit(
+                    node,
+                    new Ask(
+                        Call.Kind.WRITE,
+                        command,
+                        SessionOpened.fromBytes(opened).session(),
+                        sequence,
+                        new Object())));
+  }
+
+  Placement awaitTransfers() {
+    return until(
+        "all shards arrive",
+        () -> admin(sim.anyNode().name(), ShardAdmin::placement),
+        now -> now.transfers().isEmpty());
+  }
+
+  /** A key with this name in it, of the shard. */
+  static String key(int shard, String name) {
+    return IntStream.iterate(0, tag -> tag + 1)
+        .mapToObj(tag -> "{" + tag + "}" + name)
+        .filter(key -> Shards.of(bytes(key)) == shard)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  static byte[] command(KvOp op, String... arguments) {
+    return KvCommand.encode(op, Stream.of(arguments).map(StoreWorld::bytes).toArray(byte[][]::new));
+  }
+
+  static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  /** A bulk string's value, nothing for null, else the reply's line. */
+  static String text(byte[] reply) {
+    String all = new String(reply, 0, reply.length - 2, StandardCharsets.ISO_8859_1);
+    return reply[0] == '$' ? all.substring(all.indexOf('\n') + 1) : reply[0] == '_' ? "" : all;
+  }
+
+  static List<String> texts(byte[] array) {
+    return ReplyWalk.elements(array).stream().map(StoreWorld::text).toList();
+  }
+
+  static final class Ask extends Call {
+    private final CompletableFuture<byte[]> reply = new CompletableFuture<>();
+    private final Object source;
+
+    Ask(Kind kind, byte[] payload, long session, long sequence, Object source) {
+      super(kind, payload, session, sequence, Math.max(0, sequence - 1));
+      this.source = source;
+    }
+
+    @Override
+    public Object source() {
+      return source;
+    }
+
+    @Override
+    protected void onReply(byte[] bytes) {
+      reply.complete(bytes);
+    }
+
+    @Override
+    protected void onFailure(CallFailure why) {
+      reply.completeExceptionally(new CallFailed(why));
+    }
+  }
+
+  private final class Tapped implements GroupClient {
+    private final String node;
+    private final GroupClient client;
+
+    Tapped(String node, GroupClient client) {
+      this.node = node;
+      this.client = client;
+    }
+
+    @Override
+    public String group() {
+      return client.group();
+    }
+
+    @Override
+    public void submit(List<? extends Call> calls) {
+      for (Call call : calls) {
+        if (Wire.isMessage(call.payload())) {
+          onAsked.accept(new Asked(node, group(), Wire.message(call.payload()), call, client));
+        } else {
+          client.submit(call);
+        }
+      }
+    }
+  }
+}

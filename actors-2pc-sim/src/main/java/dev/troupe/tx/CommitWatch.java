@@ -1,0 +1,69 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.TxMessage.Abort;
+import dev.troupe.tx.TxMessage.Ack;
+import dev.troupe.tx.TxMessage.Commit;
+import dev.troupe.tx.TxMessage.Decide;
+import dev.troupe.tx.TxMessage.Inquire;
+import dev.troupe.tx.TxMessage.Yes;
+import dev.troupe.tx.sim.World;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The rules of atomic commit, judged at each message that is sent. */
+final class CommitWatch {
+  private static final class Known {
+    final Set<String> asked = new TreeSet<>();
+    final Set<String> voted = new TreeSet<>();
+    final Set<String> writers = new TreeSet<>();
+    final Set<String> acknowledged = new TreeSet<>();
+    boolean committed;
+    boolean aborted;
+  }
+
+  private final World world;
+  private final Map<TxId, Known> all = new HashMap<>();
+
+  CommitWatch(World world) {
+    this.world = world;
+  }
+
+  void see(TxMessage message) {
+    if (message instanceof Decide decide) {
+      decide.branches().forEach(branch -> of(decide.id()).asked.add(branch.site().name()));
+    } else if (message instanceof Yes yes) {
+      of(yes.id()).voted.add(yes.participant());
+      if (!yes.readOnly()) {
+        of(yes.id()).writers.add(yes.participant());
+      }
+    } else if (message instanceof Ack ack) {
+      of(ack.id()).acknowledged.add(ack.participant());
+    } else if (message instanceof Commit commit) {
+      onCommit(commit, of(commit.id()));
+    } else if (message instanceof Abort abort) {
+      Known known = of(abort.id());
+      known.aborted |= !known.committed;
+      world.require(
+          !known.committed || known.acknowledged.containsAll(known.writers),
+          "a commit is remembered until the last Ack",
+          abort);
+    } else if (message instanceof Inquire) {
+      world.count("inquiries");
+    }
+  }
+
+  private void onCommit(Commit commit, Known known) {
+    world.require(known.voted.containsAll(known.asked), "a commit has every Yes", commit);
+    world.require(!known.aborted, "no commit follows an abort", commit);
+    if (!known.committed) {
+      world.count("two-phase commits");
+    }
+    known.committed = true;
+  }
+
+  private Known of(TxId id) {
+    return all.computeIfAbsent(id, any -> new Known());
+  }
+}

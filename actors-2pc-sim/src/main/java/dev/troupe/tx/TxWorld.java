@@ -1,0 +1,158 @@
+package dev.troupe.tx;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import dev.troupe.net.sim.SimulatedNetwork;
+import dev.troupe.replicated.sim.SimulatedGroup;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.tx.sim.World;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/**
+ * The coordinator on n1, the participants a on n2 and b on n3; or all three on the group of these
+ * nodes. The node c1 has a resource. Each node has a client.
+ */
+final class TxWorld extends World {
+  static final String CLIENT = "c1";
+  static final String ON_GROUP =
+      "troupe.tx { journal-plugin = troupe.replicated.journal, snapshot-plugin = troupe.replicated.snapshot-store }\n";
+
+  private static final Map<String, SimSettings> SETTINGS = new ConcurrentHashMap<>();
+  private static final String USUAL =
+      """
+      troupe.replicated.part-bytes = 64 KiB
+      troupe.tx { time-limit = 2s, vote-timeout = 1s, resend-interval = 60ms, snapshot-events = 25 }
+      """;
+
+  final Site coordinator;
+  final Site a;
+  final Site b;
+  final Site outside = site("outside", List.of(CLIENT));
+  final SimResource resource = new SimResource(this);
+
+  /** A message between two nodes. */
+  record Sent(String from, Address to, TxMessage message) {}
+
+  /** Sees each message; one for which it says false is lost. */
+  Predicate<Sent> carries = sent -> true;
+
+  private final boolean onGroup;
+  private final SimulatedGroup group = new SimulatedGroup();
+  private final Map<String, Transactions> clients = new HashMap<>();
+  private final Map<String, Network> networks = new HashMap<>();
+  private final CommitWatch watch = new CommitWatch(this);
+
+  TxWorld(long seed, String replay, String settings) {
+    super(
+        seed,
+        SETTINGS
+            .computeIfAbsent(
+                settings,
+                own -> SimSettings.defaults().withNodeConfig(SimulatedGroup.SETTINGS + USUAL + own))
+            .withReplayHint(replay));
+    onGroup = settings.contains(ON_GROUP);
+    coordinator = site("coordinator", onGroup ? SimulatedGroup.MEMBERS : List.of("n1"));
+    a = site("a", onGroup ? SimulatedGroup.MEMBERS : List.of("n2"));
+    b = site("b", onGroup ? SimulatedGroup.MEMBERS : List.of("n3"));
+    List.of("n1", "n2", "n3", CLIENT).forEach(node -> addNode(node, this::start));
+  }
+
+  private static Site site(String name, List<String> nodes) {
+    return new Site(
+        name, nodes.stream().map(node -> SimulatedNetwork.address(node, name)).toList());
+  }
+
+  private void start(ActorContext<?> root, SimNodeContext node) {
+    SimulatedNetwork network = new SimulatedNetwork(node);
+    TxSettings settings = TxSettings.of(root.getSystem().settings().config());
+    TxSetup setup =
+        new TxSetup(settings, new Filtered(network), network, node.random(), coordinator);
+    networks.put(node.nodeName(), network);
+    clients.put(node.nodeName(), Transactions.connect(root.getSystem(), setup));
+    if (node.nodeName().equals(CLIENT)) {
+      resource.working.clear();
+      root.spawnAnonymous(ResourceParticipant.create(setup, outside, resource));
+      return;
+    }
+    if (onGroup) {
+      group.start(root, node);
+    }
+    for (Site site : List.of(coordinator, a, b)) {
+      Function<TxSetup, Behavior<SiteCommand>> actor =
+          site.equals(coordinator) ? Coordinator::create : own -> Participant.create(own, site);
+      if (onGroup) {
+        ReplicatedSite.start(root.getSystem(), setup, site, actor);
+      } else if (site.hosts().get(0).node().equals(node.nodeName())) {
+        root.spawnAnonymous(actor.apply(setup));
+      }
+    }
+  }
+
+  <T> CompletableFuture<T> client(String node, Function<Transactions, CompletionStage<T>> work) {
+    return on(node, () -> work.apply(clients.get(node)));
+  }
+
+  /** Sends a message once more, as a network may. */
+  void repeat(Sent sent) {
+    if (sim.node(CLIENT).isUp()) {
+      sim.node(CLIENT).tell((Runnable) () -> networks.get(CLIENT).send(sent.to(), sent.message()));
+    }
+  }
+
+  void awaitNothingInDoubt() {
+    for (Site site : List.of(a, b, outside, coordinator)) {
+      until(
+          "nothing stays in doubt at " + site.name(),
+          () -> client(CLIENT, all -> all.inDoubt(site)),
+          List::isEmpty);
+    }
+  }
+
+  static String text(Optional<byte[]> value) {
+    return value.map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
+  }
+
+  static byte[] bytes(Object text) {
+    return text.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  private final class Filtered implements Network {
+    private final SimulatedNetwork network;
+
+    Filtered(SimulatedNetwork network) {
+      this.network = network;
+    }
+
+    @Override
+    public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
+      return network.register(actor, type, receiver);
+    }
+
+    @Override
+    public void unregister(String actor) {
+      network.unregister(actor);
+    }
+
+    @Override
+    public void send(Address to, KryoMessage message) {
+      watch.see((TxMessage) message);
+      if (carries.test(new Sent(network.world().nodeName(), to, (TxMessage) message))) {
+        network.send(to, message);
+      }
+    }
+  }
+}

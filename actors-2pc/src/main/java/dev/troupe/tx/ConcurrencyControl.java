@@ -1,0 +1,250 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.LockTable.Claim;
+import dev.troupe.tx.LockTable.Exclusive;
+import dev.troupe.tx.LockTable.Shared;
+import dev.troupe.tx.LockTable.Waiting;
+import dev.troupe.tx.TxEvent.Prepared;
+import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.Caller;
+import dev.troupe.tx.TxMessage.Lock;
+import dev.troupe.tx.TxMessage.Read;
+import dev.troupe.tx.TxMessage.ReadAt;
+import dev.troupe.tx.TxMessage.Refused;
+import dev.troupe.tx.TxMessage.Request;
+import dev.troupe.tx.TxMessage.Ticket;
+import dev.troupe.tx.TxMessage.Waits;
+import dev.troupe.tx.TxMessage.Write;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * Keeps a participant's transactions apart until they vote (§12.2). Keys are locked before they are
+ * written. What is read is locked, too, or else validated when all the writes have their locks.
+ */
+final class ConcurrencyControl {
+
+  /**
+   * Has not voted, so the participant may abort it alone. Each range has the version first read.
+   */
+  record Working(Ticket ticket, long deadline, Map<KeyRange, Long> reads) {}
+
+  /** Writers that had their locks when it came may have an earlier timestamp. */
+  private record SnapshotRead(ReadAt request, Set<TxId> writers, long deadline) {}
+
+  private final SiteLog<ParticipantState> log;
+  private final TxSetup setup;
+  private final Site self;
+  private final boolean optimistic;
+  private final boolean woundWait;
+  private final LockTable locks = new LockTable();
+  private final OldVersions versions;
+  private final Map<TxId, Working> working = new TreeMap<>();
+  private final Map<Caller, SnapshotRead> snapshotReads = new LinkedHashMap<>();
+  private final Ended ended = new Ended();
+  private boolean released;
+
+  ConcurrencyControl(SiteLog<ParticipantState> log, Site self) {
+    this.log = log;
+    this.setup = log.setup;
+    this.self = self;
+    this.optimistic = setup.settings().concurrency() == TxSettings.Concurrency.OPTIMISTIC;
+    this.woundWait = setup.settings().deadlocks() == TxSettings.Deadlocks.WOUND_WAIT;
+    this.versions = new OldVersions(log.state().latest(), setup.settings().oldVersionBytes());
+    log.state().prepared().values().forEach(this::holdLocks);
+  }
+
+  private void holdLocks(Prepared vote) {
+    locks.hold(vote.id(), Exclusive.of(vote.writes().stream().map(Write::key).toList()));
+    vote.reads().forEach(range -> locks.hold(vote.id(), new Shared(range)));
+  }
+
+  void read(Read ask) {
+    if (!admit(ask.id(), ask.caller())) {
+      return;
+    }
+    if (ask.forUpdate()) {
+      claim(ask.id(), Exclusive.of(List.of(ask.range().from())), ask);
+    } else if (optimistic) {
+      answer(ask.id(), ask);
+    } else {
+      claim(ask.id(), new Shared(ask.range()), ask);
+    }
+  }
+
+  void lock(Lock ask) {
+    if (admit(ask.id(), ask.caller())) {
+      claim(ask.id(), Exclusive.of(ask.keys()), ask);
+    }
+  }
+
+  private boolean admit(TxId id, Caller caller) {
+    if (!working.containsKey(id) && !log.state().prepared().containsKey(id)) {
+      ended
+          .objection(id, self, working.size() + log.state().prepared().size(), setup.settings())
+          .ifPresentOrElse(
+              why -> log.reply(caller, why),
+              () ->
+                  working.put(
+                      id,
+                      new Working(
+                          log.nextTicket(),
+                          setup.after(setup.settings().timeLimit()),
+                          new LinkedHashMap<>())));
+    }
+    return working.containsKey(id);
+  }
+
+  private void claim(TxId id, Claim claim, Request request) {
+    Waiting waiting = new Waiting(id, claim, request);
+    if (locks.enqueue(waiting)) {
+      consider(waiting);
+    }
+  }
+
+  /**
+   * Wound-wait: the older aborts the younger. One that has voted is spared; it waits for no lock.
+   */
+  private void consider(Waiting waiting) {
+    SortedSet<TxId> blockers = locks.blockers(waiting);
+    if (blockers.isEmpty()) {
+      locks.grant(waiting);
+      answer(waiting.id(), waiting.request());
+    } else if (woundWait) {
+      Refused wound =
+          new Refused(Reason.CONFLICT, "an older transaction needed its lock at " + self.name());
+      blockers.tailSet(waiting.id()).forEach(younger -> abort(younger, wound));
+    }
+  }
+
+  private void answer(TxId id, Request request) {
+    Working own = working.get(id);
+    Map<String, byte[]> rows = Map.of();
+    if (request instanceof Read read) {
+      own.reads().putIfAbsent(read.range(), versions.version());
+      rows = read.range().in(log.state().rows());
+    }
+    log.reply(request.caller(), Sizes.granted(own.ticket(), rows, setup.settings()));
+  }
+
+  void readAt(ReadAt ask) {
+    Set<TxId> writers = locks.holders(new Shared(ask.range()));
+    if (writers.isEmpty()) {
+      answerAt(ask);
+    } else if (snapshotReads.size() < setup.settings().maxTransactions()) {
+      snapshotReads.putIfAbsent(
+          ask.caller(), new SnapshotRead(ask, writers, setup.after(setup.settings().timeLimit())));
+    }
+  }
+
+  private void answerAt(ReadAt ask) {
+    snapshotReads.remove(ask.caller());
+    log.reply(
+        ask.caller(),
+        versions
+            .at(ask.timestamp(), ask.range(), log.state().rows())
+            .map(rows -> Sizes.granted(null, rows, setup.settings()))
+            .orElseGet(
+                () ->
+                    new Refused(
+                        Reason.CONFLICT,
+                        self.name()
+                            + " no longer has the snapshot (troupe.tx.old-version-bytes)")));
+  }
+
+  /** Ends the work, and returns the ranges that it has locked; empty if it may not commit. */
+  Optional<List<KeyRange>> validate(TxId id, Ticket ticket) {
+    Working own = working.get(id);
+    if (own == null || !own.ticket().equals(ticket)) {
+      return Optional.empty();
+    }
+    if (optimistic
+        && own.reads().entrySet().stream()
+            .anyMatch(read -> isStale(id, read.getKey(), read.getValue()))) {
+      abort(
+          id, new Refused(Reason.CONFLICT, "what it has read at " + self.name() + " has changed"));
+      return Optional.empty();
+    }
+    endWork(id, Ended.IN_ORDER);
+    return Optional.of(optimistic ? List.of() : List.copyOf(own.reads().keySet()));
+  }
+
+  private boolean isStale(TxId id, KeyRange range, long version) {
+    boolean beingWritten = !Set.of(id).containsAll(locks.holders(new Shared(range)));
+    return beingWritten || versions.mayHaveChanged(range, version);
+  }
+
+  Refused whyEnded(TxId id) {
+    return ended.why(id, self);
+  }
+
+  /** Has no effect on a transaction that has voted. */
+  void abort(TxId id, Refused why) {
+    if (!log.state().prepared().containsKey(id)) {
+      endWork(id, why);
+      release(id);
+    }
+  }
+
+  private void endWork(TxId id, Refused why) {
+    working.remove(id);
+    ended.add(id, why);
+    locks.withdraw(id).forEach(waiting -> log.reply(waiting.request().caller(), why));
+  }
+
+  void beforeWriting(List<Write> writes, long timestamp) {
+    writes.forEach(
+        write -> versions.replaced(write.key(), log.state().rows().get(write.key()), timestamp));
+  }
+
+  void release(TxId id) {
+    locks.release(id);
+    released = true;
+  }
+
+  /** Serves those whose way has become free. */
+  void wake() {
+    while (released) {
+      released = false;
+      for (SnapshotRead read : List.copyOf(snapshotReads.values())) {
+        if (read.writers().stream().noneMatch(locks::holdsAny)) {
+          answerAt(read.request());
+        }
+      }
+      for (Waiting waiting : locks.waiting()) {
+        if (locks.isWaiting(waiting)) {
+          consider(waiting);
+        }
+      }
+    }
+  }
+
+  void tick() {
+    snapshotReads.values().removeIf(read -> setup.isOver(read.deadline()));
+    for (TxId id : List.copyOf(working.keySet())) {
+      if (setup.isOver(working.get(id).deadline())) {
+        abort(id, Ended.overTime(self));
+      }
+    }
+    released = true;
+    wake();
+    if (!woundWait && !locks.waiting().isEmpty()) {
+      // One edge for each request is enough: where none can go on, these lead in a circle.
+      Map<TxId, List<TxId>> edges = new LinkedHashMap<>();
+      locks
+          .waiting()
+          .forEach(
+              one ->
+                  edges
+                      .computeIfAbsent(one.id(), id -> new ArrayList<>())
+                      .addAll(locks.blockers(one).stream().limit(1).toList()));
+      log.send(setup.coordinator(), new Waits(self, edges));
+    }
+  }
+}

@@ -1,0 +1,256 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.TxEvent.Committed;
+import dev.troupe.tx.TxEvent.Forgotten;
+import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.Abort;
+import dev.troupe.tx.TxMessage.Ack;
+import dev.troupe.tx.TxMessage.Answer;
+import dev.troupe.tx.TxMessage.Begin;
+import dev.troupe.tx.TxMessage.Branch;
+import dev.troupe.tx.TxMessage.Cancel;
+import dev.troupe.tx.TxMessage.Commit;
+import dev.troupe.tx.TxMessage.Decide;
+import dev.troupe.tx.TxMessage.Done;
+import dev.troupe.tx.TxMessage.GetTimestamp;
+import dev.troupe.tx.TxMessage.Inquire;
+import dev.troupe.tx.TxMessage.ListUnfinished;
+import dev.troupe.tx.TxMessage.Listed;
+import dev.troupe.tx.TxMessage.No;
+import dev.troupe.tx.TxMessage.Prepare;
+import dev.troupe.tx.TxMessage.Refused;
+import dev.troupe.tx.TxMessage.Request;
+import dev.troupe.tx.TxMessage.Resolve;
+import dev.troupe.tx.TxMessage.Ticket;
+import dev.troupe.tx.TxMessage.Waits;
+import dev.troupe.tx.TxMessage.Yes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.Behavior;
+
+/**
+ * The transaction coordinator (§12.3, §12.4). It also gives out timestamps, and finds deadlocks.
+ *
+ * <pre>
+ * Collecting -Decide-&gt; Preparing -every Yes-&gt; Committed -every Ack-&gt; Forgotten
+ *                          '-a No, silence, a crash-&gt; aborted, of which nothing is written
+ * </pre>
+ */
+public final class Coordinator {
+
+  /** Has its timestamp; the client has yet to say who takes part. */
+  private record Collecting(Ticket ticket, long deadline) {}
+
+  private record Preparing(
+      Decide request, Map<String, Branch> awaited, List<Site> writers, long deadline) {}
+
+  private final SiteLog<CoordinatorState> log;
+  private final TxSetup setup;
+  private final Map<TxId, Collecting> collecting = new TreeMap<>();
+  private final Map<TxId, Preparing> preparing = new TreeMap<>();
+  private final Map<TxId, List<Site>> unacknowledged = new TreeMap<>();
+  private final Ended ended = new Ended();
+  private final WaitForGraph waits = new WaitForGraph();
+
+  private Coordinator(SiteLog<CoordinatorState> log) {
+    this.log = log;
+    this.setup = log.setup;
+    log.state().committed().values().forEach(this::awaitAcks);
+  }
+
+  /**
+   * The actor of {@link TxSetup#coordinator}; to be spawned once, or given to {@link
+   * ReplicatedSite}.
+   */
+  public static Behavior<SiteCommand> create(TxSetup setup) {
+    return SiteActor.create(
+        setup, setup.coordinator(), CoordinatorState.EMPTY, log -> new Coordinator(log).role());
+  }
+
+  private SiteActor.Role role() {
+    return new SiteActor.Role(this::on, this::tick);
+  }
+
+  private void on(TxMessage message) {
+    if (message instanceof Request request) {
+      onRequest(request);
+    } else if (message instanceof Yes yes) {
+      onYes(yes);
+    } else if (message instanceof No no) {
+      onNo(no);
+    } else if (message instanceof Ack ack) {
+      onAck(ack);
+    } else if (message instanceof Inquire ask && !preparing.containsKey(ask.id())) {
+      log.send(
+          ask.participant(),
+          log.state().hasCommitted(ask.id()) ? new Commit(ask.id()) : new Abort(ask.id()));
+    } else if (message instanceof Waits part) {
+      waits.update(
+          part,
+          (site, victim) ->
+              log.send(site, new Cancel(victim, "it was the youngest in a deadlock")));
+    }
+  }
+
+  private void onRequest(Request request) {
+    if (request instanceof Decide decide) {
+      onDecide(decide);
+    } else if (request instanceof Begin begin) {
+      log.reply(request.caller(), begin(begin.id()));
+    } else if (request instanceof GetTimestamp) {
+      log.reply(request.caller(), log.nextTicket());
+    } else if (request instanceof ListUnfinished) {
+      log.reply(
+          request.caller(),
+          new Listed(log.state().committed().values().stream().map(this::describe).toList()));
+    } else if (request instanceof Resolve resolve && resolve.how() == Resolution.FORGET) {
+      boolean known = log.state().hasCommitted(resolve.id());
+      forget(resolve.id());
+      log.reply(
+          request.caller(),
+          known
+              ? new Done()
+              : new Refused(Reason.REFUSED, "the coordinator knows no commit of " + resolve.id()));
+    } else {
+      log.reply(
+          request.caller(),
+          new Refused(
+              Reason.REFUSED,
+              setup.coordinator().name() + " is the coordinator, not a participant"));
+    }
+  }
+
+  private Answer begin(TxId id) {
+    if (!collecting.containsKey(id)) {
+      int open = collecting.size() + preparing.size() + unacknowledged.size();
+      Optional<Refused> objection =
+          ended.objection(id, setup.coordinator(), open, setup.settings());
+      if (objection.isPresent()) {
+        return objection.get();
+      }
+      collecting.put(
+          id, new Collecting(log.nextTicket(), setup.after(setup.settings().voteTimeout())));
+    }
+    return collecting.get(id).ticket();
+  }
+
+  /** A ticket serves once, so that no transaction is put to the vote again after an abort. */
+  private void onDecide(Decide ask) {
+    Collecting begun = collecting.remove(ask.id());
+    if (begun != null && begun.ticket().equals(ask.ticket())) {
+      Preparing vote =
+          new Preparing(
+              ask, new TreeMap<>(), new ArrayList<>(), setup.after(setup.settings().voteTimeout()));
+      ask.branches().forEach(branch -> vote.awaited().put(branch.site().name(), branch));
+      preparing.put(ask.id(), vote);
+      sendPrepares(vote);
+    } else if (!preparing.containsKey(ask.id())) {
+      log.reply(
+          ask.caller(),
+          log.state()
+              .recent()
+              .outcome(ask.id(), ask.ticket(), ended.why(ask.id(), setup.coordinator())));
+    }
+  }
+
+  private void sendPrepares(Preparing vote) {
+    Decide ask = vote.request();
+    vote.awaited()
+        .values()
+        .forEach(
+            branch ->
+                log.send(branch.site(), new Prepare(ask.id(), ask.ticket().number(), branch)));
+  }
+
+  private void onYes(Yes yes) {
+    Preparing vote = preparing.get(yes.id());
+    Branch branch = vote == null ? null : vote.awaited().remove(yes.participant());
+    if (branch == null) {
+      return;
+    }
+    if (!yes.readOnly()) {
+      vote.writers().add(branch.site());
+    }
+    if (vote.awaited().isEmpty()) {
+      commit(yes.id());
+    }
+  }
+
+  /** One that has only read knows nothing of a repeated Prepare, and its first vote counts. */
+  private void onNo(No no) {
+    if (preparing.containsKey(no.id())
+        && preparing.get(no.id()).awaited().containsKey(no.participant())) {
+      abort(no.id(), no.why());
+    }
+  }
+
+  /** If all have only read, nothing is written, and there is no second phase. */
+  private void commit(TxId id) {
+    Preparing vote = preparing.remove(id);
+    ended.add(id, Ended.IN_ORDER);
+    if (!vote.writers().isEmpty()) {
+      Committed decision =
+          new Committed(id, List.copyOf(vote.writers()), setup.clock().wallMillis());
+      log.record(decision);
+      awaitAcks(decision);
+      sendCommits(id, vote.writers());
+    }
+    log.reply(vote.request().caller(), new Done());
+  }
+
+  private void awaitAcks(Committed decision) {
+    unacknowledged.put(decision.id(), new ArrayList<>(decision.participants()));
+  }
+
+  private void sendCommits(TxId id, List<Site> participants) {
+    participants.forEach(site -> log.send(site, new Commit(id)));
+  }
+
+  private void abort(TxId id, Refused why) {
+    Decide ask = preparing.remove(id).request();
+    ended.add(id, why);
+    ask.branches().forEach(branch -> log.send(branch.site(), new Abort(id)));
+    log.reply(ask.caller(), why);
+  }
+
+  private void onAck(Ack ack) {
+    List<Site> awaited = unacknowledged.get(ack.id());
+    if (awaited != null) {
+      awaited.removeIf(site -> site.name().equals(ack.participant()));
+      if (awaited.isEmpty()) {
+        forget(ack.id());
+      }
+    }
+  }
+
+  private void forget(TxId id) {
+    if (unacknowledged.remove(id) != null) {
+      log.record(new Forgotten(id));
+    }
+  }
+
+  private Unfinished describe(Committed decision) {
+    List<String> awaited = unacknowledged.get(decision.id()).stream().map(Site::name).toList();
+    return new Unfinished(decision.id(), true, decision.sinceMillis(), awaited);
+  }
+
+  private void tick() {
+    collecting.values().removeIf(begun -> setup.isOver(begun.deadline()));
+    for (Preparing vote : List.copyOf(preparing.values())) {
+      if (setup.isOver(vote.deadline())) {
+        abort(
+            vote.request().id(),
+            new Refused(
+                Reason.UNAVAILABLE,
+                "no vote of " + vote.awaited().keySet() + " within troupe.tx.vote-timeout"));
+      } else {
+        sendPrepares(vote);
+      }
+    }
+    unacknowledged.forEach(this::sendCommits);
+    waits.age();
+  }
+}

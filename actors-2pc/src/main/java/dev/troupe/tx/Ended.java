@@ -1,0 +1,49 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.Refused;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Why the last transactions ended at a site. It spares a late request locks that nobody would free
+ * before the time limit; safety does not depend on it.
+ */
+final class Ended {
+  static final Refused IN_ORDER = new Refused(Reason.CONFLICT, "the transaction has ended");
+
+  private static final int KEPT = 4096;
+
+  private final Map<TxId, Refused> reasons = new LinkedHashMap<>();
+
+  void add(TxId id, Refused why) {
+    reasons.putIfAbsent(id, why);
+    if (reasons.size() > KEPT) {
+      reasons.remove(reasons.keySet().iterator().next());
+    }
+  }
+
+  /** Why a transaction may not begin at a site that has so many. */
+  Optional<Refused> objection(TxId id, Site site, int open, TxSettings settings) {
+    if (open >= settings.maxTransactions()) {
+      return Optional.of(
+          new Refused(Reason.BUSY, site.name() + " is at the limit troupe.tx.max-transactions"));
+    }
+    return Optional.ofNullable(reasons.get(id));
+  }
+
+  Refused why(TxId id, Site site) {
+    return reasons.getOrDefault(
+        id,
+        new Refused(Reason.CONFLICT, site.name() + " has lost the transaction, as at a restart"));
+  }
+
+  static Refused overTime(Site site) {
+    return new Refused(
+        Reason.TIMED_OUT,
+        "the transaction was open, or waited for a lock, at "
+            + site.name()
+            + " for longer than troupe.tx.time-limit");
+  }
+}

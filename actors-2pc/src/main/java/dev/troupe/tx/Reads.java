@@ -1,0 +1,17 @@
+package dev.troupe.tx;
+
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+
+/** The reads of a transaction, or of a snapshot. Any thread may call. */
+public interface Reads {
+
+  /** A participant's rows from one key, which is included, to another, which is not. */
+  CompletionStage<SortedMap<String, byte[]>> scan(Site participant, String from, String to);
+
+  default CompletionStage<Optional<byte[]>> get(Site participant, String key) {
+    return scan(participant, key, KeyRange.of(key).to())
+        .thenApply(rows -> Optional.ofNullable(rows.get(key)));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.troupe.tx;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import java.util.List;
+
+/**
+ * A coordinator or participant, by its name and the processes where it may run: one, or all members
+ * of the group that has its journal. Journals keep sites, so neither may change while a transaction
+ * is in doubt.
+ */
+public record Site(String name, List<Address> hosts) implements KryoMessage {
+  public Site {
+    if (!name.matches("[A-Za-z0-9_-]{1,48}") || hosts.isEmpty()) {
+      throw new IllegalArgumentException(
+          "a site has a host, and a name of 1 to 48 letters, digits, '-' and '_', unlike '"
+              + name
+              + "'");
+    }
+    hosts = hosts.stream().map(host -> host.of(actor(name))).toList();
+  }
+
+  /** Of each address only the process counts. */
+  public static Site at(String name, Address... hosts) {
+    return new Site(name, List.of(hosts));
+  }
+
+  /** The name at the network, and the persistence id. */
+  static String actor(String site) {
+    return "tx-" + site;
+  }
+
+  /** Only the host on which it runs has a receiver. */
+  void send(Network network, TxMessage message) {
+    hosts.forEach(host -> network.send(host, message));
+  }
+}

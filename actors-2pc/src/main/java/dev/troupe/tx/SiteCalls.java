@@ -1,0 +1,45 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.TxMessage.Answer;
+import dev.troupe.tx.TxMessage.Caller;
+import dev.troupe.tx.TxMessage.Refused;
+import dev.troupe.tx.TxMessage.Request;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The way from any thread to the {@link TxClient}, and from there to the application's executor.
+ */
+record SiteCalls(TxSetup setup, ActorRef<TxClient.Command> client, Executor executor) {
+
+  /** A refusal is a {@link TxException}. */
+  <A> CompletableFuture<A> ask(
+      Site site, long deadline, Class<A> type, Function<Caller, Request> request) {
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    client.tell(new TxClient.Ask(site, request, deadline, answer));
+    return answer.thenApplyAsync(
+        given -> {
+          if (given instanceof Refused refused) {
+            throw new TxException(refused.reason(), refused.why());
+          }
+          return type.cast(given);
+        },
+        executor);
+  }
+
+  long wholeTime() {
+    return setup.after(setup.settings().timeLimit());
+  }
+
+  /** A participant of this process shows its own arrays. */
+  static SortedMap<String, byte[]> copy(Map<String, byte[]> rows) {
+    SortedMap<String, byte[]> copy = new TreeMap<>();
+    rows.forEach((key, value) -> copy.put(key, value.clone()));
+    return copy;
+  }
+}

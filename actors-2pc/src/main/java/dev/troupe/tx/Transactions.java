@@ -1,0 +1,192 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.Done;
+import dev.troupe.tx.TxMessage.GetTimestamp;
+import dev.troupe.tx.TxMessage.Granted;
+import dev.troupe.tx.TxMessage.ListUnfinished;
+import dev.troupe.tx.TxMessage.Listed;
+import dev.troupe.tx.TxMessage.ReadAt;
+import dev.troupe.tx.TxMessage.Resolve;
+import dev.troupe.tx.TxMessage.Ticket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+
+/** Runs strictly serializable transactions over participants and resources. Any thread may call. */
+public final class Transactions {
+  private static final long FIRST_BACKOFF_NANOS = 4_000_000;
+
+  private final ActorSystem<?> system;
+  private final TxSetup setup;
+  private final SiteCalls calls;
+  private final Semaphore room;
+  private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
+
+  private Transactions(ActorSystem<?> system, TxSetup setup) {
+    String name = "tx.client." + Long.toHexString(setup.random().nextLong());
+    this.system = system;
+    this.setup = setup;
+    this.calls =
+        new SiteCalls(
+            setup,
+            system.systemActorOf(TxClient.create(setup, name), name, Props.empty()),
+            system.executionContext());
+    this.room = new Semaphore(setup.settings().maxTransactions());
+  }
+
+  /** One serves a whole process, for as long as its ActorSystem lives. */
+  public static Transactions connect(ActorSystem<?> system, TxSetup setup) {
+    Transactions client = new Transactions(system, setup);
+    system.classicSystem().registerOnTermination(client::failAll);
+    return client;
+  }
+
+  private void failAll() {
+    open.values()
+        .forEach(
+            one ->
+                one.completeExceptionally(
+                    new TxException(Reason.UNKNOWN_OUTCOME, "the ActorSystem has ended")));
+  }
+
+  /**
+   * Runs the body once for each attempt, and commits when its stage completes. After a conflict it
+   * backs off and tries again, within {@code troupe.tx.time-limit}. The body must not block.
+   *
+   * @return the body's result; or what the body has thrown, or a {@link TxException}
+   */
+  public <T> CompletionStage<T> run(Function<Transaction, CompletionStage<T>> body) {
+    return retried(
+        (id, deadline) -> {
+          Attempt attempt = new Attempt(calls, id, deadline);
+          return within(deadline, () -> body.apply(attempt))
+              .exceptionallyCompose(thrown -> attempt.fail(TxException.unwrap(thrown)))
+              .thenCompose(result -> attempt.commit().thenApply(done -> result))
+              .whenComplete(
+                  (result, failure) ->
+                      Optional.ofNullable(failure).ifPresent(any -> attempt.cancel()));
+        });
+  }
+
+  /**
+   * Reads at a snapshot with all that was committed before. It takes no locks, and holds nobody up.
+   */
+  public <T> CompletionStage<T> read(Function<Reads, CompletionStage<T>> body) {
+    return retried(
+        (id, deadline) ->
+            calls
+                .ask(setup.coordinator(), deadline, Ticket.class, GetTimestamp::new)
+                .thenCompose(
+                    now -> within(deadline, () -> body.apply(snapshot(now.number(), deadline)))));
+  }
+
+  /** What a site cannot end by itself; transactions that are just being decided, too. */
+  public CompletionStage<List<Unfinished>> inDoubt(Site site) {
+    return calls
+        .ask(site, calls.wholeTime(), Listed.class, ListUnfinished::new)
+        .thenApply(Listed::all);
+  }
+
+  /** Ends a transaction at one site by hand. It is atomic only if all its sites end it alike. */
+  public CompletionStage<Void> resolve(Site site, TxId id, Resolution how) {
+    return calls
+        .ask(site, calls.wholeTime(), Done.class, caller -> new Resolve(caller, id, how))
+        .thenRun(() -> {});
+  }
+
+  private Reads snapshot(long timestamp, long deadline) {
+    return (site, from, to) -> {
+      KeyRange range = new KeyRange(from, to);
+      return calls
+          .ask(site, deadline, Granted.class, caller -> new ReadAt(caller, timestamp, range))
+          .thenApply(granted -> SiteCalls.copy(granted.rows()));
+    };
+  }
+
+  /** A request that is late tells which site is, so the body's own limit comes after that. */
+  private <T> CompletionStage<T> within(long deadline, Supplier<CompletionStage<T>> body) {
+    CompletableFuture<T> result =
+        CompletableFuture.completedFuture(body).thenComposeAsync(Supplier::get, calls.executor());
+    Duration left =
+        Duration.ofNanos(Math.max(0, deadline - setup.clock().monotonicNanos()))
+            .plus(TxClient.longestPause(setup).multipliedBy(2));
+    Cancellable limit =
+        system
+            .scheduler()
+            .scheduleOnce(
+                left,
+                () ->
+                    result.completeExceptionally(
+                        new TxException(
+                            Reason.TIMED_OUT,
+                            "the transaction was open for longer than troupe.tx.time-limit")),
+                system.executionContext());
+    return result.whenComplete((value, failure) -> limit.cancel());
+  }
+
+  private <T> CompletionStage<T> retried(BiFunction<TxId, Long, CompletionStage<T>> attempts) {
+    if (!room.tryAcquire()) {
+      return CompletableFuture.failedFuture(
+          new TxException(Reason.BUSY, "this client is at the limit troupe.tx.max-transactions"));
+    }
+    TxId first = new TxId(setup.clock().wallMillis(), setup.random().nextLong(), 1);
+    CompletableFuture<T> outcome = new CompletableFuture<>();
+    open.put(first.random(), outcome);
+    long deadline = calls.wholeTime();
+    attempt(first, deadline, id -> attempts.apply(id, deadline), outcome);
+    return outcome;
+  }
+
+  private <T> void attempt(
+      TxId id,
+      long deadline,
+      Function<TxId, CompletionStage<T>> attempts,
+      CompletableFuture<T> outcome) {
+    attempts
+        .apply(id)
+        .whenComplete(
+            (result, failure) -> {
+              Throwable cause = TxException.unwrap(failure);
+              Duration pause =
+                  cause instanceof TxException refusal && refusal.reason().passes()
+                      ? backoff(id)
+                      : null;
+              if (pause != null && !setup.isOver(deadline - pause.toNanos())) {
+                system
+                    .scheduler()
+                    .scheduleOnce(
+                        pause,
+                        () -> attempt(id.nextAttempt(), deadline, attempts, outcome),
+                        system.executionContext());
+                return;
+              }
+              open.keySet().remove(id.random());
+              room.release();
+              if (cause == null) {
+                outcome.complete(result);
+              } else {
+                outcome.completeExceptionally(cause);
+              }
+            });
+  }
+
+  private Duration backoff(TxId id) {
+    long most =
+        Math.min(
+            FIRST_BACKOFF_NANOS << Math.min(id.attempt(), 20),
+            setup.settings().maxBackoff().toNanos());
+    return Duration.ofNanos(setup.random().nextLong(most) + 1);
+  }
+}

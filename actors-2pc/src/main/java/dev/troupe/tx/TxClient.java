@@ -1,0 +1,118 @@
+package dev.troupe.tx;
+
+import dev.troupe.net.Address;
+import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.Answer;
+import dev.troupe.tx.TxMessage.Caller;
+import dev.troupe.tx.TxMessage.Decide;
+import dev.troupe.tx.TxMessage.Lock;
+import dev.troupe.tx.TxMessage.Read;
+import dev.troupe.tx.TxMessage.ReadAt;
+import dev.troupe.tx.TxMessage.Refused;
+import dev.troupe.tx.TxMessage.Reply;
+import dev.troupe.tx.TxMessage.Request;
+import dev.troupe.tx.TxMessage.Resolve;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/** Sends each request of a process again and again, until it has an answer or its time is over. */
+final class TxClient extends AbstractBehavior<TxClient.Command> {
+  sealed interface Command {}
+
+  record Ask(
+      Site site, Function<Caller, Request> request, long deadline, CompletableFuture<Answer> answer)
+      implements Command {}
+
+  private record Heard(Reply reply) implements Command {}
+
+  private record Due(long number, int sent) implements Command {}
+
+  /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
+  private static final int MOST_INTERVALS = 5;
+
+  private final TimerScheduler<Command> timers;
+  private final TxSetup setup;
+  private final Address self;
+  private final Map<Long, Ask> open = new TreeMap<>();
+  private long last;
+
+  private TxClient(
+      ActorContext<Command> context, TimerScheduler<Command> timers, TxSetup setup, String name) {
+    super(context);
+    this.timers = timers;
+    this.setup = setup;
+    this.self =
+        setup
+            .network()
+            .register(name, Reply.class, context.messageAdapter(Reply.class, Heard::new));
+  }
+
+  static Behavior<Command> create(TxSetup setup, String name) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new TxClient(context, timers, setup, name)));
+  }
+
+  /** By so much a request may outlast its deadline. */
+  static Duration longestPause(TxSetup setup) {
+    return setup.settings().resendInterval().multipliedBy(MOST_INTERVALS);
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Ask.class, this::onAsk)
+        .onMessage(Heard.class, this::onHeard)
+        .onMessage(Due.class, this::onDue)
+        .build();
+  }
+
+  private Behavior<Command> onAsk(Ask ask) {
+    open.put(++last, ask);
+    return onDue(new Due(last, 0));
+  }
+
+  private Behavior<Command> onDue(Due due) {
+    Ask ask = open.get(due.number());
+    Request request = ask.request().apply(new Caller(self, due.number()));
+    if (setup.isOver(ask.deadline())) {
+      open.remove(due.number());
+      ask.answer().complete(silence(ask.site(), request));
+    } else {
+      ask.site().send(setup.network(), request);
+      Duration pause =
+          setup.settings().resendInterval().multipliedBy(Math.min(due.sent() + 1, MOST_INTERVALS));
+      timers.startSingleTimer(due.number(), new Due(due.number(), due.sent() + 1), pause);
+    }
+    return this;
+  }
+
+  private static Refused silence(Site site, Request request) {
+    boolean commits =
+        request instanceof Decide || Sizes.ofWritesIn(request) > 0 || request instanceof Resolve;
+    String or =
+        request instanceof Read || request instanceof ReadAt || request instanceof Lock
+            ? ", or a lock there was not freed"
+            : "";
+    return new Refused(
+        commits ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE,
+        site.name() + " has not answered within troupe.tx.time-limit" + or);
+  }
+
+  private Behavior<Command> onHeard(Heard heard) {
+    Ask ask = open.remove(heard.reply().number());
+    if (ask != null) {
+      timers.cancel(heard.reply().number());
+      ask.answer().complete(heard.reply().answer());
+    }
+    return this;
+  }
+}

@@ -1,0 +1,100 @@
+package dev.troupe.tx;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import dev.troupe.tx.TxException.Reason;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What clients, the coordinator and participants say. Each message may be lost, late or doubled.
+ */
+sealed interface TxMessage extends KryoMessage, SiteCommand {
+
+  /** Where the answer goes. A client repeats a request with the same number. */
+  record Caller(Address address, long number) implements KryoMessage {}
+
+  sealed interface Request extends TxMessage {
+    Caller caller();
+  }
+
+  record Reply(long number, Answer answer) implements TxMessage {}
+
+  sealed interface Answer extends KryoMessage {}
+
+  record Done() implements Answer {}
+
+  record Refused(Reason reason, String why) implements Answer {}
+
+  /**
+   * Stands for what a site holds of a transaction in memory. If the site loses that, a late request
+   * gets another ticket, and the transaction cannot commit.
+   *
+   * @param number grows, also over restarts; the coordinator's is the transaction's timestamp
+   * @param commits how many the site had decided by then
+   */
+  record Ticket(long number, long commits) implements Answer {}
+
+  // ---- working (§12.2): client and participant
+
+  /** Locks, or notes, a range that is read. With {@code forUpdate} it is one key. */
+  record Read(Caller caller, TxId id, KeyRange range, boolean forUpdate) implements Request {}
+
+  /** Locks the keys that will be written. A resource is enlisted without any. */
+  record Lock(Caller caller, TxId id, List<String> keys) implements Request {}
+
+  /** The ticket is null for a snapshot. */
+  record Granted(Ticket ticket, Map<String, byte[]> rows) implements Answer {}
+
+  record ReadAt(Caller caller, long timestamp, KeyRange range) implements Request {}
+
+  /**
+   * Of a client, or of the search for deadlocks. It has no effect once the participant has voted.
+   */
+  record Cancel(TxId id, String why) implements TxMessage {}
+
+  /** A participant's part of the wait-for graph. */
+  record Waits(Site participant, Map<TxId, List<TxId>> edges) implements TxMessage {}
+
+  // ---- client and coordinator
+
+  record GetTimestamp(Caller caller) implements Request {}
+
+  /** Sent when the transaction has all its locks. */
+  record Begin(Caller caller, TxId id) implements Request {}
+
+  /** A value of null deletes. */
+  record Write(String key, byte[] value) implements KryoMessage {}
+
+  /** What a transaction does at one participant. */
+  record Branch(Site site, Ticket ticket, List<Write> writes) implements KryoMessage {}
+
+  record Decide(Caller caller, TxId id, Ticket ticket, List<Branch> branches) implements Request {}
+
+  /** For the only participant, which decides by itself. */
+  record CommitAlone(Caller caller, TxId id, long timestamp, Branch branch) implements Request {}
+
+  // ---- two-phase commit (§12.3)
+
+  record Prepare(TxId id, long timestamp, Branch branch) implements TxMessage {}
+
+  record Yes(TxId id, String participant, boolean readOnly) implements TxMessage {}
+
+  record No(TxId id, String participant, Refused why) implements TxMessage {}
+
+  record Commit(TxId id) implements TxMessage {}
+
+  record Ack(TxId id, String participant) implements TxMessage {}
+
+  record Abort(TxId id) implements TxMessage {}
+
+  record Inquire(TxId id, Site participant) implements TxMessage {}
+
+  // ---- operators
+
+  record ListUnfinished(Caller caller) implements Request {}
+
+  record Listed(List<Unfinished> all) implements Answer {}
+
+  record Resolve(Caller caller, TxId id, Resolution how) implements Request {}
+}

@@ -1,0 +1,112 @@
+package dev.troupe.raft.kv;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** What a {@link KvCommand} touches. Bytes that are no command touch nothing. */
+public final class KvFootprint {
+  /** A key, and whether the command may need the bytes of its value. */
+  public record Use(byte[] key, boolean readsValue) {}
+
+  private final List<Use> keys = new ArrayList<>(1);
+  private final List<byte[]> digests = new ArrayList<>(0);
+  private KvOp op = KvOp.EXEC;
+  private long number;
+  private long second;
+  private boolean wholeStore;
+  private boolean runsScript;
+
+  private KvFootprint() {}
+
+  public static KvFootprint of(byte[] command) {
+    KvFootprint footprint = new KvFootprint();
+    KvReader reader = new KvReader();
+    if (reader.read(command)) {
+      footprint.op = reader.op();
+      footprint.number = reader.number();
+      footprint.second = reader.second();
+      footprint.add(reader);
+      if (reader.op() == KvOp.EXEC || reader.op() == KvOp.EXEC_QUERIES) {
+        footprint.addTransaction(reader);
+      }
+    }
+    return footprint;
+  }
+
+  private void addTransaction(KvReader all) {
+    KvReader one = new KvReader();
+    addKeys(all, 0, 2 * all.second(), 2, false);
+    for (int i = 0; i < all.count(); i++) {
+      if (i / 2 >= all.second() && one.read(all, i)) {
+        add(one);
+      }
+    }
+  }
+
+  private void add(KvReader ask) {
+    switch (ask.op()) {
+      case TIME, SCRIPT_LOAD, EXEC, EXEC_QUERIES -> {}
+      case SCAN, KEYS, DBSIZE, RANDOMKEY, FLUSH, BACKUP, SCRIPT_FLUSH -> wholeStore = true;
+      case SCRIPT_EXISTS ->
+          IntStream.range(0, ask.count()).mapToObj(ask::copy).forEach(digests::add);
+      case EVAL -> addScript(ask);
+      case MGET -> addKeys(ask, 0, ask.count(), 1, true);
+      case DEL, EXISTS, WATCH -> addKeys(ask, 0, ask.count(), 1, false);
+      case MSET, MSETNX -> addKeys(ask, 0, ask.count(), 2, false);
+      case LCS -> addKeys(ask, 0, 2, 1, true);
+      case RENAME, COPY -> {
+        addKeys(ask, 0, 1, 1, true);
+        addKeys(ask, 1, 2, 1, false);
+      }
+      case SET, RESTORE, TTL, TYPE -> addKeys(ask, 0, 1, 1, ask.isBulky());
+      default -> addKeys(ask, 0, 1, 1, true);
+    }
+  }
+
+  private void addScript(KvReader ask) {
+    runsScript = true;
+    addKeys(ask, Scripts.FIRST_KEY, Scripts.FIRST_KEY + ask.number(), 1, true);
+    if (ask.has(KvCommand.BY_DIGEST) && ask.count() > 1) {
+      digests.add(ask.copy(1));
+    }
+  }
+
+  private void addKeys(KvReader ask, int from, long to, int step, boolean readsValue) {
+    for (int i = from; i < Math.min(to, ask.count()); i += step) {
+      keys.add(new Use(ask.copy(i), readsValue));
+    }
+  }
+
+  public KvOp op() {
+    return op;
+  }
+
+  /** The first of the command's two numbers. */
+  public long number() {
+    return number;
+  }
+
+  public long second() {
+    return second;
+  }
+
+  /** Of a script, those that it declares. A key may stand several times. */
+  public List<Use> keys() {
+    return keys;
+  }
+
+  /** The scripts that it names by their SHA-1. */
+  public List<byte[]> digests() {
+    return digests;
+  }
+
+  /** True if it, or a command of its transaction, is about all keys or all scripts. */
+  public boolean isOfWholeStore() {
+    return wholeStore;
+  }
+
+  public boolean runsScript() {
+    return runsScript;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.troupe.raft.kv;
+
+import dev.troupe.raft.kv.SlotTable.Entry;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** Runs a command on rows that were read elsewhere, and keeps nothing. For one thread. */
+public final class KvScratch {
+  private final KvStateMachine machine;
+  private final Store store;
+  private final Key key = new Key();
+
+  /** Shares the script cache of that machine, until that one is restored. */
+  public KvScratch(KvStateMachine scriptsOf) {
+    store = new Store(scriptsOf.store().scripts());
+    machine = new KvStateMachine(store);
+    new KvRows(machine).becomePartial();
+  }
+
+  /**
+   * Returns the reply.
+   *
+   * @param seed above 0, and for a write at least 2 above the last; decides the chance of scripts
+   * @param rows has each key of the command's {@link KvFootprint}
+   * @param changes is told of each row that has changed, or expired by this time
+   */
+  public byte[] run(
+      byte[] command,
+      long seed,
+      long timeMillis,
+      Function<byte[], KvRow> rows,
+      BiConsumer<byte[], KvRow> changes) {
+    Map<byte[], KvRow> before = new TreeMap<>(Arrays::compare);
+    KvFootprint.of(command).keys().forEach(use -> before.computeIfAbsent(use.key(), rows));
+    machine.standAt(timeMillis);
+    store.versions().at(0);
+    store.versions().takeFrom(asked -> before.get(asked.copy()).version());
+    before.forEach(
+        (name, row) -> {
+          if (row.value() != null) {
+            store.put(key.set(name), row.value(), row.deadline());
+          }
+        });
+    byte[] reply = machine.apply(seed, timeMillis, command);
+    before.forEach((name, row) -> compare(name, row, seed, changes));
+    before.keySet().forEach(name -> store.remove(key.set(name)));
+    return reply;
+  }
+
+  private void compare(byte[] name, KvRow before, long seed, BiConsumer<byte[], KvRow> changes) {
+    Entry entry = store.find(key.set(name));
+    if (entry == null
+        && (before.value() != null || store.versions().removedAt(key.hash()) == seed)) {
+      changes.accept(name, new KvRow(null, Store.NEVER, KvRow.CHANGED));
+    } else if (entry != null && entry.version != 0) {
+      changes.accept(name, new KvRow(entry.value, entry.deadline, KvRow.CHANGED));
+    }
+  }
+}

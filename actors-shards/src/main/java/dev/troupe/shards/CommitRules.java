@@ -1,0 +1,146 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.kv.KvRow;
+import dev.troupe.shards.LockQueue.Lock;
+import dev.troupe.shards.Operation.Result;
+import dev.troupe.shards.ShardMessage.Aborted;
+import dev.troupe.shards.ShardMessage.Changes;
+import dev.troupe.shards.ShardMessage.Committed;
+import dev.troupe.shards.ShardMessage.Decide;
+import dev.troupe.shards.ShardMessage.Done;
+import dev.troupe.shards.ShardMessage.Executed;
+import dev.troupe.shards.ShardMessage.GetVote;
+import dev.troupe.shards.ShardMessage.Locked;
+import dev.troupe.shards.ShardMessage.Prepare;
+import dev.troupe.shards.ShardMessage.Row;
+import dev.troupe.shards.ShardMessage.ScriptsMissing;
+import dev.troupe.shards.ShardMessage.TooLarge;
+import dev.troupe.shards.ShardMessage.Unfinished;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Two-phase commit with presumed abort, as a group applies it. One of a transaction's groups is its
+ * coordinator, and needs no prepare of its own (Spanner, §4.2.1). Unlike there, the writes are
+ * computed from the votes, so the decision holds them until all participants have them.
+ */
+final class CommitRules {
+  private CommitRules() {}
+
+  // ---- participant
+
+  static ShardMessage prepare(GroupState state, Prepare ask, long now) {
+    return lock(state, ask, now)
+        .orElseGet(() -> ServeRules.rows(state, ask.scope(), ask.room(), now));
+  }
+
+  static ShardMessage vote(GroupState state, GetVote ask, long now) {
+    if (!state.locks.has(ask.id())) {
+      return new Aborted();
+    } else if (!state.locks.isGranted(ask.id())) {
+      return new Locked();
+    }
+    Prepare queued = state.locks.request(ask.id());
+    return ask.withRows() ? ServeRules.rows(state, queued.scope(), queued.room(), now) : new Done();
+  }
+
+  /** Empty if the transaction has its locks. */
+  private static Optional<ShardMessage> lock(GroupState state, Prepare ask, long now) {
+    if (!state.locks.has(ask.id())) {
+      Optional<ShardMessage> elsewhere = state.shards.refusal(LockQueue.shardsOf(ask.scope()));
+      if (elsewhere.isPresent()) {
+        return elsewhere;
+      }
+      state.locks.add(new Lock(ask, now, state.rows.nextVersion()));
+    }
+    return state.locks.isGranted(ask.id()) ? Optional.empty() : Optional.of(new Locked());
+  }
+
+  /** A transaction that the group does not know was committed before. */
+  static ShardMessage commit(GroupState state, TransactionId id, Changes changes) {
+    Optional<Lock> held = state.locks.release(id);
+    held.ifPresent(lock -> state.rows.apply(changes, lock.request().scope().wholeShards()));
+    return new Done();
+  }
+
+  // ---- coordinator
+
+  static ShardMessage decide(GroupState state, Decide ask, long now) {
+    TransactionId id = ask.own().id();
+    if (id.number() <= state.aborted.getOrDefault(id.router(), 0L)) {
+      return new Aborted();
+    }
+    if (state.lacksScripts(ask.work(), Footprint.of(ask.work().operations()))) {
+      return new ScriptsMissing();
+    }
+    return lock(state, ask.own(), now).orElseGet(() -> execute(state, ask, now));
+  }
+
+  private static ShardMessage execute(GroupState state, Decide ask, long now) {
+    Prepare own = ask.own();
+    Map<RowKey, KvRow> read = new HashMap<>();
+    ask.votes()
+        .values()
+        .forEach(vote -> vote.rows().forEach(row -> read.put(row.key(), row.row())));
+    Workspace workspace = state.workspace(key -> read.computeIfAbsent(key, state.rows::read), now);
+    List<Result> results =
+        Workspace.run(ask.work().operations(), one -> workspace.run(one, state.rows.nextVersion()));
+
+    Map<String, Changes> changes = new TreeMap<>();
+    ask.votes()
+        .forEach(
+            (group, vote) ->
+                changes.put(group, workspace.changesOf(vote.rows().stream().map(Row::key))));
+    // To a participant that has only read, commit and abort are the same.
+    changes.values().removeIf(its -> its.rows().isEmpty() && !its.flush());
+    if (changes.values().stream().anyMatch(its -> GroupRows.bytesOf(its.rows()) > own.room())) {
+      return new TooLarge();
+    }
+    commit(state, own.id(), workspace.changesOf(own.scope().keys().stream()));
+    if (!changes.isEmpty()) {
+      state.committed.put(own.id(), new Committed(changes, now, now + own.patienceMillis()));
+    }
+    return new Executed(results, changes);
+  }
+
+  static ShardMessage inquire(GroupState state, TransactionId id) {
+    if (state.committed.containsKey(id)) {
+      return state.committed.get(id);
+    }
+    state.aborted.merge(id.router(), id.number(), Math::max);
+    return new Aborted();
+  }
+
+  static Unfinished unfinished(GroupState state, long dueBy) {
+    List<InDoubt> all = new ArrayList<>();
+    for (Lock lock : state.locks.all()) {
+      Prepare request = lock.request();
+      if (lock.sinceMillis() + request.patienceMillis() <= dueBy) {
+        all.add(
+            new InDoubt(
+                request.id(),
+                state.group,
+                false,
+                lock.sinceMillis(),
+                List.of(request.coordinator())));
+      }
+    }
+    state.committed.forEach(
+        (id, decision) -> {
+          if (decision.dueMillis() <= dueBy) {
+            all.add(
+                new InDoubt(
+                    id,
+                    state.group,
+                    true,
+                    decision.sinceMillis(),
+                    List.copyOf(decision.changes().keySet())));
+          }
+        });
+    return new Unfinished(all);
+  }
+}

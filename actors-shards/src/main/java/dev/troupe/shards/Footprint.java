@@ -1,0 +1,39 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.kv.KvFootprint;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What some operations touch together. */
+final class Footprint {
+  /** For each key, whether the bytes of its value are needed. */
+  final Map<RowKey, Boolean> keys = new LinkedHashMap<>(2);
+
+  final List<byte[]> digests = new ArrayList<>(0);
+  long shards;
+  boolean writes;
+  boolean numbered;
+
+  static Footprint of(List<Operation> operations) {
+    Footprint all = new Footprint();
+    operations.forEach(operation -> all.add(operation, KvFootprint.of(operation.command())));
+    return all;
+  }
+
+  void add(Operation operation, KvFootprint command) {
+    command.keys().forEach(use -> add(RowKey.of(use.key()), use.readsValue()));
+    digests.addAll(command.digests());
+    if (operation.session() != null) {
+      add(operation.session().name(), true);
+      numbered = true;
+    }
+    writes |= numbered || !command.op().isQuery();
+  }
+
+  private void add(RowKey key, boolean readsValue) {
+    keys.merge(key, readsValue, Boolean::logicalOr);
+    shards |= Shards.bit(key.shard());
+  }
+}

@@ -1,0 +1,151 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.RaftNotice;
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.StateMachine;
+import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.shards.Placement.Place;
+import dev.troupe.shards.ShardMessage.Scope;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This node's members of the store's groups, and what they have told. Any thread may call. */
+final class Groups {
+  private static final Logger LOG = LoggerFactory.getLogger(Groups.class);
+
+  final ShardSetup setup;
+  private final Executor starting;
+  private final Map<String, GroupClient> clients = new ConcurrentSkipListMap<>();
+  private final Map<String, RaftNotice.RoleTaken> roles = new ConcurrentHashMap<>();
+  private final AtomicReferenceArray<Place> places =
+      new AtomicReferenceArray<>(Placement.FIRST.places().toArray(Place[]::new));
+  private final CompletableFuture<Void> sharded = new CompletableFuture<>();
+  private volatile Placement placement = Placement.FIRST;
+
+  Groups(ShardSetup setup, Executor starting) {
+    this.setup = setup;
+    this.starting = starting;
+  }
+
+  /** Starts this node's member, unless it runs. */
+  synchronized void start(String group, Map<String, String> founders) {
+    if (clients.containsKey(group)) {
+      return;
+    }
+    clients.put(group, setup.members().start(group, founders, machineOf(group)));
+    if (!group.equals(Shards.FIRST_GROUP)) {
+      LOG.info("this node has a member of the store's group {}", group);
+      noteSharded();
+    }
+  }
+
+  private Supplier<StateMachine> machineOf(String group) {
+    if (group.equals(Shards.CONTROLLER)) {
+      return () -> new ShardController(this::onPlacement);
+    }
+    KvUsage ofKeys = group.equals(Shards.FIRST_GROUP) ? setup.usage() : setup.usage().newPart();
+    KvUsage ofSessions = setup.usage().newPart();
+    return () ->
+        new ShardMachine(
+            group, ofKeys, ofSessions, founders -> startSoon(Shards.CONTROLLER, founders));
+  }
+
+  private void startSoon(String group, Map<String, String> founders) {
+    if (!clients.containsKey(group)) {
+      starting.execute(() -> start(group, founders));
+    }
+  }
+
+  private void onPlacement(Placement now) {
+    placement = now;
+    now.founders().forEach(this::startSoon);
+    for (int shard = 0; shard < Shards.COUNT; shard++) {
+      learn(shard, now.places().get(shard));
+    }
+  }
+
+  void noteSharded() {
+    sharded.complete(null);
+  }
+
+  boolean isSharded() {
+    return sharded.isDone();
+  }
+
+  CompletionStage<Void> whenSharded() {
+    return sharded;
+  }
+
+  /** Null if this node has not heard of the group yet. */
+  GroupClient client(String group) {
+    return clients.get(group);
+  }
+
+  /** Those that run here, the controller's too. */
+  List<String> started() {
+    return List.copyOf(clients.keySet());
+  }
+
+  /** As this node's member of the controller has it. */
+  Placement placement() {
+    return placement;
+  }
+
+  /** Groups know of a transfer before the controller does. */
+  void learn(int shard, Place place) {
+    places.updateAndGet(shard, known -> place.number() > known.number() ? place : known);
+  }
+
+  String owner(int shard) {
+    return places.get(shard).group();
+  }
+
+  /** Divides keys, and perhaps all shards, among their groups. Locks are taken in this order. */
+  NavigableMap<String, Scope> scopes(Map<RowKey, Boolean> keys, boolean allShards) {
+    String[] owners = new String[Shards.COUNT];
+    Arrays.setAll(owners, this::owner);
+    Map<String, Long> whole = new TreeMap<>();
+    for (int shard = 0; allShards && shard < Shards.COUNT; shard++) {
+      whole.merge(owners[shard], Shards.bit(shard), (some, one) -> some | one);
+    }
+    NavigableMap<String, Scope> scopes = new TreeMap<>();
+    Function<String, Scope> empty =
+        group -> new Scope(new ArrayList<>(), new ArrayList<>(), whole.getOrDefault(group, 0L));
+    whole.keySet().forEach(group -> scopes.put(group, empty.apply(group)));
+    keys.forEach(
+        (key, readsValue) -> {
+          Scope scope = scopes.computeIfAbsent(owners[key.shard()], empty);
+          (readsValue ? scope.values() : scope.names()).add(key);
+        });
+    return scopes;
+  }
+
+  void on(RaftNotice.RoleTaken role) {
+    roles.put(role.group(), role);
+  }
+
+  boolean leads(String group) {
+    RaftNotice.RoleTaken last = roles.get(group);
+    return last != null && last.role() == RaftStatus.RoleName.LEADER;
+  }
+
+  Optional<String> leader(String group) {
+    return Optional.ofNullable(roles.get(group)).flatMap(RaftNotice.RoleTaken::leader);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.troupe.shards;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.shards.ShardMessage.Prepare;
+import dev.troupe.shards.ShardMessage.Scope;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The transactions of one group in the order of their coming. One has its locks when none before it
+ * wants the same key. All ask the groups in one order, so none waits in a circle. A router has one
+ * transaction at a time, so the queue is short.
+ */
+final class LockQueue {
+
+  /** {@code version} is the group's when the transaction came. */
+  record Lock(Prepare request, long sinceMillis, long version) implements KryoMessage {}
+
+  private record Queued(Lock lock, Set<RowKey> keys, long shards) {
+    long wholeShards() {
+      return lock.request().scope().wholeShards();
+    }
+
+    boolean covers(Collection<RowKey> others, long ofShards) {
+      return (wholeShards() & ofShards) != 0
+          || ((shards & ofShards) != 0 && others.stream().anyMatch(keys::contains));
+    }
+  }
+
+  private final Map<TransactionId, Queued> queue = new LinkedHashMap<>();
+
+  static long shardsOf(Scope scope) {
+    long shards = scope.wholeShards();
+    for (RowKey key : scope.keys()) {
+      shards |= Shards.bit(key.shard());
+    }
+    return shards;
+  }
+
+  void add(Lock lock) {
+    Scope scope = lock.request().scope();
+    queue.put(lock.request().id(), new Queued(lock, new HashSet<>(scope.keys()), shardsOf(scope)));
+  }
+
+  boolean has(TransactionId id) {
+    return queue.containsKey(id);
+  }
+
+  Prepare request(TransactionId id) {
+    return queue.get(id).lock().request();
+  }
+
+  boolean isGranted(TransactionId id) {
+    Queued own = queue.get(id);
+    return queue.values().stream()
+        .takeWhile(earlier -> !earlier.lock().request().id().equals(id))
+        .noneMatch(
+            earlier ->
+                earlier.covers(own.keys(), own.shards())
+                    || (own.wholeShards() & earlier.shards()) != 0);
+  }
+
+  Optional<Lock> release(TransactionId id) {
+    return Optional.ofNullable(queue.remove(id)).map(Queued::lock);
+  }
+
+  boolean coversAny(Collection<RowKey> keys, long shards) {
+    return !queue.isEmpty()
+        && queue.values().stream().anyMatch(queued -> queued.covers(keys, shards));
+  }
+
+  boolean touches(int shard) {
+    return queue.values().stream().anyMatch(queued -> Shards.has(queued.shards(), shard));
+  }
+
+  List<Lock> all() {
+    return queue.values().stream().map(Queued::lock).toList();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.Call;
+import dev.troupe.raft.SessionOpened;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvFootprint;
+import dev.troupe.shards.Job.Request;
+import dev.troupe.shards.Operation.InSession;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Makes operations of calls. A call has only its session's number, so the names are kept here. */
+final class Requests {
+  /** Above the numbers of a plain store's sessions, and exact as a double. */
+  private static final long LEAST_ID = 1L << 48;
+
+  private static final long MOST_ID = 1L << 53;
+  private static final RowKey UNKNOWN = new RowKey(true, new byte[0]);
+
+  private final ShardSetup setup;
+  private final Map<Long, RowKey> names = new LinkedHashMap<>(16, 0.75f, true);
+
+  Requests(ShardSetup setup) {
+    this.setup = setup;
+  }
+
+  Request of(Call call) {
+    long left = call.timeLeft(setup.settings().requestTimeout().toNanos());
+    Operation operation =
+        call.kind() == Call.Kind.OPEN_SESSION ? opening(call.payload()) : command(call);
+    return new Request(
+        call,
+        operation,
+        KvFootprint.of(operation.command()),
+        setup.clock().monotonicNanos() + left);
+  }
+
+  /** The payload is as {@link Call#sessionName} makes it. */
+  private Operation opening(byte[] payload) {
+    boolean resumeOnly = payload.length == 0 || payload[0] == 1;
+    RowKey name =
+        new RowKey(true, Arrays.copyOfRange(payload, Math.min(1, payload.length), payload.length));
+    long id = resumeOnly ? Call.NO_SESSION : setup.random().nextLong(LEAST_ID, MOST_ID);
+    return new Operation(new byte[0], new InSession(name, id, 0, 0, sessionMillis()));
+  }
+
+  private Operation command(Call call) {
+    byte[] command = call.payload();
+    if (command.length < 2 || (command[1] & KvCommand.REVISED) == 0) {
+      command = Arrays.copyOf(command, Math.max(2, command.length));
+      KvCommand.addFlag(command, KvCommand.REVISED); // each member of a sharded store knows it
+    }
+    if (call.session() == Call.NO_SESSION) {
+      return new Operation(command, null);
+    }
+    RowKey name = names.getOrDefault(call.session(), UNKNOWN);
+    return new Operation(
+        command,
+        new InSession(name, call.session(), call.sequence(), call.acknowledged(), sessionMillis()));
+  }
+
+  private long sessionMillis() {
+    return setup.settings().raft().sessions().timeout().toMillis();
+  }
+
+  void answered(Request request, byte[] reply) {
+    if (request.operation().opensSession()) {
+      names.put(SessionOpened.fromBytes(reply).session(), request.operation().session().name());
+      if (names.size() > setup.settings().raft().sessions().maxSessions()) {
+        names.remove(names.keySet().iterator().next());
+      }
+    }
+  }
+}

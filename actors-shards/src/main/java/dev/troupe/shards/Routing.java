@@ -1,0 +1,286 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.Resp;
+import dev.troupe.shards.ShardMessage.Aborted;
+import dev.troupe.shards.ShardMessage.Done;
+import dev.troupe.shards.ShardMessage.Executed;
+import dev.troupe.shards.ShardMessage.Locked;
+import dev.troupe.shards.ShardMessage.Probe;
+import dev.troupe.shards.ShardMessage.Rejected;
+import dev.troupe.shards.ShardMessage.ScriptsMissing;
+import dev.troupe.shards.ShardMessage.TooLarge;
+import dev.troupe.shards.ShardMessage.Unanswered;
+import dev.troupe.shards.ShardMessage.WrongGroup;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Chooses the way of each job, and what follows from each answer. Belongs to the router. */
+final class Routing {
+  private static final byte[] OF_WHOLE_STORE =
+      Resp.error(
+          "ERR in a store of several groups a command about all keys or scripts stands alone, outside MULTI and TROUPE.DO; not executed");
+  private static final byte[] TOO_LARGE =
+      Resp.error(
+          "ERR the keys and values that travel between groups are over the limit troupe.raft.max-command-bytes; not executed");
+
+  private final Groups groups;
+  private final GroupCalls calls;
+  private final Jobs jobs;
+  private final SnapshotReads snapshots;
+  private final Backups backups;
+  private final Acknowledged acknowledged;
+  private final LocalBatches local;
+  private final ArrayDeque<Job> forTransaction = new ArrayDeque<>();
+  private final long router;
+  private List<Runnable> atNextTick = new ArrayList<>();
+  private long transactions;
+  private boolean committing;
+  private int abortsInARow;
+
+  /** Shards that no group was found to serve. Their jobs wait, so that they hold up no others. */
+  private long inTransit;
+
+  Routing(GroupCalls calls, Jobs jobs) {
+    this.groups = calls.groups();
+    this.calls = calls;
+    this.jobs = jobs;
+    this.snapshots = new SnapshotReads(calls);
+    this.backups = new Backups(calls);
+    this.acknowledged = new Acknowledged(calls);
+    this.local = new LocalBatches(calls, this::onLocalAnswer);
+    this.router = groups.setup.random().nextLong();
+  }
+
+  /** Begins all that can be begun. */
+  void advance() {
+    for (Job job = jobs.next(); job != null; job = jobs.next()) {
+      route(job);
+    }
+    local.send();
+    if (!committing) {
+      beginTransaction();
+    }
+  }
+
+  void tick() {
+    jobs.failOverdue(calls.now());
+    if (!committing) {
+      acknowledged.send();
+    }
+    List<Runnable> due = atNextTick;
+    atNextTick = new ArrayList<>();
+    due.forEach(Runnable::run);
+  }
+
+  boolean isIdle() {
+    return jobs.isIdle() && atNextTick.isEmpty() && acknowledged.isEmpty();
+  }
+
+  private void later(Runnable action) {
+    atNextTick.add(action);
+  }
+
+  private void route(Job job) {
+    if (job.ended) {
+      return;
+    }
+    if (calls.now() - job.deadline() >= 0) {
+      jobs.fail(job, job.obstacle);
+    } else if (job.first.command().isOfWholeStore()) {
+      routeToAll(job, answer -> onAnswer(job, answer));
+    } else if ((job.footprint.shards & inTransit) != 0) {
+      later(() -> route(job));
+    } else if (job.contended) {
+      forTransaction.add(job);
+    } else {
+      routeByKeys(job, answer -> onAnswer(job, answer));
+    }
+  }
+
+  private void routeByKeys(Job job, Consumer<ShardMessage> then) {
+    String group = onlyGroup(job.footprint.shards);
+    if (group != null) {
+      local.add(group, job);
+    } else if (job.footprint.writes || !job.footprint.digests.isEmpty()) {
+      forTransaction.add(job);
+    } else {
+      snapshots.read(job, then);
+    }
+  }
+
+  /** Null if the shards are in several. */
+  private String onlyGroup(long shards) {
+    String first = groups.owner(Long.numberOfTrailingZeros(shards) % Shards.COUNT);
+    for (int shard : Shards.each(shards)) {
+      if (!groups.owner(shard).equals(first)) {
+        return null;
+      }
+    }
+    return first;
+  }
+
+  private void routeToAll(Job job, Consumer<ShardMessage> then) {
+    KvOp op = job.op();
+    if (op == KvOp.FLUSH || (op == KvOp.BACKUP && backups.begins(job))) {
+      if (inTransit == 0) {
+        forTransaction.add(job);
+      } else {
+        later(() -> route(job));
+      }
+    } else if (job.footprint.numbered || op == KvOp.EXEC || op == KvOp.EXEC_QUERIES) {
+      then.accept(Job.reply(OF_WHOLE_STORE));
+    } else if (op == KvOp.BACKUP) {
+      backups.page(job, then);
+    } else if (op == KvOp.SCRIPT_FLUSH) {
+      new ScriptSharing(calls, job, then).flush();
+    } else {
+      new Surveying(calls, job, this::later, then).ask();
+    }
+  }
+
+  /** All jobs that have come since the last one share a transaction: a group commit. */
+  private void beginTransaction() {
+    List<Job> batch = new ArrayList<>();
+    forTransaction.removeIf(job -> job.ended);
+    int weight = 0;
+    while (!forTransaction.isEmpty()) {
+      Job next = forTransaction.element();
+      weight += next.weight;
+      if (!batch.isEmpty() && (next.alone || batch.get(0).alone || weight > Job.MOST_BYTES)) {
+        break;
+      }
+      batch.add(forTransaction.remove());
+    }
+    if (!batch.isEmpty()) {
+      committing = true;
+      // A transaction that is slower than the groups' patience would be aborted again and again.
+      long patience =
+          groups.setup.settings().resolveAfter().toMillis() << Math.min(abortsInARow, 4);
+      TransactionId id = new TransactionId(router, ++transactions);
+      new TwoPhaseCommit(
+              calls,
+              id,
+              patience,
+              batch,
+              backups,
+              acknowledged,
+              this::later,
+              this::onTransactionEnd)
+          .prepareNext();
+    }
+  }
+
+  private void onTransactionEnd(List<Job> batch, ShardMessage answer) {
+    committing = false;
+    abortsInARow = answer instanceof Aborted ? abortsInARow + 1 : 0;
+    onAnswers(batch, answer);
+  }
+
+  /** One job's lock must not send all the others through a transaction. */
+  private void onLocalAnswer(List<Job> batch, ShardMessage answer) {
+    if (answer instanceof Locked && batch.size() > 1) {
+      batch.forEach(job -> job.apart = true);
+      onAnswers(batch, new Done());
+    } else {
+      onAnswers(batch, answer);
+    }
+  }
+
+  private void onAnswers(List<Job> batch, ShardMessage answer) {
+    if (!(answer instanceof Executed executed)) {
+      batch.forEach(job -> onAnswer(job, answer));
+      return;
+    }
+    int from = 0;
+    for (Job job : batch) {
+      int to = Math.min(from + job.operations.size(), executed.results().size());
+      onAnswer(job, new Executed(executed.results().subList(from, to), Map.of()));
+      from = to;
+    }
+  }
+
+  private void onAnswer(Job job, ShardMessage answer) {
+    if (job.ended) {
+      return;
+    }
+    boolean proposed = job.proposed;
+    job.proposed = false;
+    job.timedByGroup = false;
+    if (answer instanceof Executed executed) {
+      jobs.answer(job, executed.results());
+    } else if (answer instanceof Unanswered unanswered) {
+      onUnanswered(job, unanswered.why(), proposed);
+    } else if (answer instanceof Rejected) {
+      jobs.fail(job, proposed ? CallFailure.UNKNOWN_OUTCOME : CallFailure.QUERY_FAILED);
+    } else if (answer instanceof TooLarge) {
+      shrink(job);
+    } else if (answer instanceof ScriptsMissing && !job.footprint.digests.isEmpty()) {
+      new ScriptSharing(calls, job, next -> onAnswer(job, next)).seek();
+    } else {
+      if (answer instanceof WrongGroup wrong) {
+        onWrongGroup(wrong);
+      }
+      job.contended |= answer instanceof Locked;
+      route(job);
+    }
+  }
+
+  private void onUnanswered(Job job, CallFailure why, boolean proposed) {
+    if (why == CallFailure.TOO_LARGE) {
+      shrink(job);
+    } else if (proposed && !why.certainlyNotExecuted()) {
+      jobs.fail(job, CallFailure.UNKNOWN_OUTCOME);
+    } else if (why == CallFailure.QUERY_FAILED || why == CallFailure.BUSY) {
+      jobs.fail(job, why);
+    } else {
+      job.obstacle = CallFailure.NO_LEADER;
+      later(() -> route(job));
+    }
+  }
+
+  private void shrink(Job job) {
+    if (!job.alone) {
+      job.alone = true;
+      route(job);
+    } else if (job.operations.size() > 1) {
+      route(jobs.halve(job));
+    } else if (job.contended) {
+      job.contended = false; // without a transaction it may be larger
+      later(() -> route(job));
+    } else if (job.first.operation().opensSession()) {
+      jobs.fail(job, CallFailure.TOO_LARGE);
+    } else {
+      onAnswer(job, Job.reply(TOO_LARGE));
+    }
+  }
+
+  private void onWrongGroup(WrongGroup wrong) {
+    groups.learn(wrong.shard(), wrong.place());
+    if (!Shards.has(inTransit, wrong.shard())) {
+      inTransit |= Shards.bit(wrong.shard());
+      probe(wrong.shard());
+    }
+  }
+
+  private void probe(int shard) {
+    calls.ask(
+        groups.owner(shard),
+        new Probe(shard),
+        calls.usualDeadline(),
+        answer -> {
+          if (answer instanceof WrongGroup wrong) {
+            groups.learn(shard, wrong.place());
+          }
+          if (answer instanceof Done || jobs.isIdle()) {
+            inTransit &= ~Shards.bit(shard);
+          } else {
+            later(() -> probe(shard));
+          }
+        });
+  }
+}

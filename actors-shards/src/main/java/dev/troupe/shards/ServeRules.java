@@ -1,0 +1,83 @@
+package dev.troupe.shards;
+
+import dev.troupe.shards.Operation.Result;
+import dev.troupe.shards.ShardMessage.Executed;
+import dev.troupe.shards.ShardMessage.Row;
+import dev.troupe.shards.ShardMessage.Rows;
+import dev.troupe.shards.ShardMessage.Scope;
+import dev.troupe.shards.ShardMessage.ScriptsMissing;
+import dev.troupe.shards.ShardMessage.Survey;
+import dev.troupe.shards.ShardMessage.Surveyed;
+import dev.troupe.shards.ShardMessage.TooLarge;
+import dev.troupe.shards.ShardMessage.Work;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** What a group does by itself, without a transaction. */
+final class ServeRules {
+  private static final int MOST_ROW_BYTES = 32 << 20;
+
+  private ServeRules() {}
+
+  static ShardMessage write(GroupState state, Work work, long now) {
+    Footprint footprint = Footprint.of(work.operations());
+    Optional<ShardMessage> refusal = refusal(state, work, footprint);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    GroupRows rows = state.rows;
+    if (!footprint.numbered) {
+      return executed(
+          work,
+          one -> Result.of(rows.keys.machine().apply(rows.nextVersion(), now, one.command())));
+    }
+    Workspace workspace = state.workspace(rows::read, now);
+    Executed executed = executed(work, one -> workspace.run(one, rows.nextVersion()));
+    rows.write(workspace.changesOf(footprint.keys.keySet().stream()).rows());
+    return executed;
+  }
+
+  static ShardMessage read(GroupState state, Work work, long now) {
+    return refusal(state, work, Footprint.of(work.operations()))
+        .orElseGet(
+            () ->
+                executed(
+                    work, one -> Result.of(state.rows.keys.machine().query(one.command(), now))));
+  }
+
+  private static Optional<ShardMessage> refusal(GroupState state, Work work, Footprint footprint) {
+    return state.lacksScripts(work, footprint)
+        ? Optional.of(new ScriptsMissing())
+        : state.refusal(footprint.keys.keySet(), footprint.shards);
+  }
+
+  private static Executed executed(Work work, Function<Operation, Result> runner) {
+    return new Executed(Workspace.run(work.operations(), runner), Map.of());
+  }
+
+  static ShardMessage readRows(GroupState state, Scope scope, long now) {
+    return state
+        .refusal(scope.keys(), LockQueue.shardsOf(scope))
+        .orElseGet(() -> rows(state, scope, MOST_ROW_BYTES, now));
+  }
+
+  static ShardMessage rows(GroupState state, Scope scope, int room, long now) {
+    List<Row> rows = state.rows.read(scope);
+    return GroupRows.bytesOf(rows) > room ? new TooLarge() : new Rows(rows, now);
+  }
+
+  /** Any thread may get the answer. */
+  static Supplier<ShardMessage> survey(GroupState state, Survey survey, long now) {
+    long shards = survey.shards() & state.shards.whole();
+    Supplier<byte[]> reply =
+        state.rows.keys.survey(
+            survey.command(), slot -> Shards.has(shards, Shards.ofSlot(slot)), now);
+    long version = state.rows.version();
+    long oldestLock =
+        state.locks.all().stream().mapToLong(LockQueue.Lock::version).min().orElse(Long.MAX_VALUE);
+    return () -> new Surveyed(reply.get(), shards, version, oldestLock);
+  }
+}

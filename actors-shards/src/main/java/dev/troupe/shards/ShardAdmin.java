@@ -1,0 +1,137 @@
+package dev.troupe.shards;
+
+import dev.troupe.shards.ShardMessage.Abort;
+import dev.troupe.shards.ShardMessage.Configured;
+import dev.troupe.shards.ShardMessage.Done;
+import dev.troupe.shards.ShardMessage.Found;
+import dev.troupe.shards.ShardMessage.GetConfiguration;
+import dev.troupe.shards.ShardMessage.GetPlacement;
+import dev.troupe.shards.ShardMessage.Join;
+import dev.troupe.shards.ShardMessage.Leave;
+import dev.troupe.shards.ShardMessage.ListUnfinished;
+import dev.troupe.shards.ShardMessage.Move;
+import dev.troupe.shards.ShardMessage.Placed;
+import dev.troupe.shards.ShardMessage.Probe;
+import dev.troupe.shards.ShardMessage.Rebalance;
+import dev.troupe.shards.ShardMessage.Rejected;
+import dev.troupe.shards.ShardMessage.Unanswered;
+import dev.troupe.shards.ShardMessage.Unfinished;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * What an operator asks of the store, at any node. A change is answered when the controller has it;
+ * {@link #placement} tells how far the shards have followed. Failures are {@link ShardException}s.
+ */
+public final class ShardAdmin {
+  private final Groups groups;
+  private final GroupCalls calls;
+
+  ShardAdmin(ActorSystem<?> system, Groups groups) {
+    this.groups = groups;
+    this.calls = new GroupCalls(groups, system.executionContext());
+  }
+
+  /**
+   * Adds groups, and balances. The first join makes the store sharded for good: every member of the
+   * first group must run a {@link ShardedStore} by then.
+   *
+   * @param members found the groups that are new: all nodes of the store, with their addresses
+   */
+  public CompletionStage<ShardConfiguration> join(List<String> names, Map<String, String> members) {
+    Optional<String> objection =
+        members.isEmpty() ? Optional.of("a group needs members") : BalanceRules.objection(names);
+    if (objection.isPresent()) {
+      return CompletableFuture.failedFuture(new ShardException(objection.get(), true));
+    }
+    Join join = new Join(names, new TreeMap<>(members));
+    if (groups.client(Shards.CONTROLLER) != null
+        || names.stream().allMatch(Shards.FIRST_GROUP::equals)) {
+      return configure(join);
+    }
+    return ask(Shards.FIRST_GROUP, new Found(join.members()), Found.class)
+        .thenAccept(first -> groups.start(Shards.CONTROLLER, first.members()))
+        .thenCompose(started -> configure(join));
+  }
+
+  /** Takes all shards from groups, and balances. */
+  public CompletionStage<ShardConfiguration> leave(List<String> names) {
+    return configure(new Leave(names));
+  }
+
+  /** Gives one shard to a group, whatever the balance. */
+  public CompletionStage<ShardConfiguration> move(int shard, String group) {
+    return configure(new Move(shard, group));
+  }
+
+  public CompletionStage<ShardConfiguration> rebalance() {
+    return configure(new Rebalance());
+  }
+
+  /** The configuration of a number; the latest for -1, or for one that is yet to come. */
+  public CompletionStage<ShardConfiguration> query(int number) {
+    return configure(new GetConfiguration(number));
+  }
+
+  public CompletionStage<Placement> placement() {
+    return askController(new GetPlacement(), Placed.class).thenApply(Placed::placement);
+  }
+
+  /** What a group has not finished; transactions that are just under way, too. */
+  public CompletionStage<List<InDoubt>> inDoubt(String group) {
+    return groups.isSharded()
+        ? ask(group, new ListUnfinished(false), Unfinished.class).thenApply(Unfinished::all)
+        : CompletableFuture.completedFuture(List.of());
+  }
+
+  /**
+   * Frees a transaction's locks without its coordinator. If that has committed, atomicity is lost.
+   */
+  public CompletionStage<Void> abort(InDoubt transaction) {
+    return ask(transaction.group(), new Abort(transaction.id()), Done.class).thenRun(() -> {});
+  }
+
+  private CompletionStage<ShardConfiguration> configure(ShardMessage request) {
+    return askController(request, Configured.class).thenApply(Configured::configuration);
+  }
+
+  /** A plain store has no controller; one with the first configuration answers in its place. */
+  private <A> CompletionStage<A> askController(ShardMessage request, Class<A> type) {
+    if (groups.isSharded()) {
+      return ask(Shards.CONTROLLER, request, type);
+    }
+    return send(Shards.FIRST_GROUP, new Probe(0))
+        .thenCompose(
+            probed ->
+                probed instanceof Rejected
+                    ? CompletableFuture.completedFuture(
+                        new ShardController(placement -> {}).run(request))
+                    : send(Shards.CONTROLLER, request))
+        .thenApply(answer -> granted(Shards.FIRST_GROUP, answer, type));
+  }
+
+  private <A> CompletionStage<A> ask(String group, ShardMessage request, Class<A> type) {
+    return send(group, request).thenApply(answer -> granted(group, answer, type));
+  }
+
+  private CompletionStage<ShardMessage> send(String group, ShardMessage request) {
+    CompletableFuture<ShardMessage> answer = new CompletableFuture<>();
+    calls.ask(group, request, calls.usualDeadline(), answer::complete);
+    return answer;
+  }
+
+  private static <A> A granted(String group, ShardMessage answer, Class<A> type) {
+    if (answer instanceof Rejected rejected) {
+      throw new ShardException(rejected.why(), true);
+    } else if (answer instanceof Unanswered none) {
+      throw new ShardException(
+          "the group " + group + " does not answer (" + none.why() + ")", false);
+    }
+    return type.cast(answer);
+  }
+}

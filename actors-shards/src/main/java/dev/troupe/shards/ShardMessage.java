@@ -1,0 +1,170 @@
+package dev.troupe.shards;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.kv.KvRow;
+import dev.troupe.shards.Operation.Result;
+import dev.troupe.shards.Placement.Place;
+import dev.troupe.shards.Placement.Transfer;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What the groups are asked, and what they answer. A request that is given up may still come late.
+ */
+sealed interface ShardMessage extends KryoMessage {
+
+  /** Changes nothing, and is not in the log. */
+  sealed interface Query extends ShardMessage {}
+
+  record Done() implements ShardMessage {}
+
+  record Rejected(String why) implements ShardMessage {}
+
+  /** In place of an answer; never leaves its node. */
+  record Unanswered(CallFailure why) implements ShardMessage {}
+
+  // ---- the controller (lab 4A)
+
+  /** Tells the first group who founds the controller's; answered by the first such request. */
+  record Found(Map<String, String> members) implements ShardMessage {}
+
+  record Join(List<String> groups, Map<String, String> members) implements ShardMessage {}
+
+  record Leave(List<String> groups) implements ShardMessage {}
+
+  record Move(int shard, String group) implements ShardMessage {}
+
+  record Rebalance() implements ShardMessage {}
+
+  /** The latest configuration if none has this number. */
+  record GetConfiguration(int number) implements Query {}
+
+  record Configured(ShardConfiguration configuration) implements ShardMessage {}
+
+  record GetPlacement() implements Query {}
+
+  record Placed(Placement placement) implements ShardMessage {}
+
+  // ---- a transfer (lab 4B), in the order of its steps
+
+  /** A step of a transfer, for one of its two groups. */
+  sealed interface OfTransfer extends ShardMessage {
+    Transfer transfer();
+  }
+
+  record Expect(Transfer transfer) implements OfTransfer {}
+
+  record Freeze(Transfer transfer) implements OfTransfer {}
+
+  record ReadPage(Transfer transfer, boolean sessions, long cursor) implements OfTransfer, Query {}
+
+  /** {@code version} is above all that the shard's keys have had. */
+  record Page(List<Row> rows, long next, long version) implements ShardMessage {}
+
+  record Install(Transfer transfer, Page page) implements OfTransfer {}
+
+  record Activate(Transfer transfer) implements OfTransfer {}
+
+  record Delete(Transfer transfer) implements OfTransfer {}
+
+  /** For the controller. */
+  record Transferred(Transfer transfer) implements ShardMessage {}
+
+  /** The new group has had the whole shard already. */
+  record Passed() implements ShardMessage {}
+
+  // ---- operations within one group
+
+  record Row(RowKey key, KvRow row) implements KryoMessage {}
+
+  /** With {@code scriptsSought} a script that this group lacks is in no other either. */
+  record Work(List<Operation> operations, boolean scriptsSought) implements KryoMessage {}
+
+  record Write(Work work) implements ShardMessage {}
+
+  record Read(Work work) implements Query {}
+
+  /** The first operations are executed, perhaps not all; {@code changes} are for other groups. */
+  record Executed(List<Result> results, Map<String, Changes> changes) implements ShardMessage {}
+
+  record WrongGroup(int shard, Place place) implements ShardMessage {}
+
+  /** A transaction is in the way. One that has asked keeps its place in the queue. */
+  record Locked() implements ShardMessage {}
+
+  record ScriptsMissing() implements ShardMessage {}
+
+  record GetScript(byte[] digest) implements Query {}
+
+  /** The source is null if the group lacks it. */
+  record Script(byte[] source) implements ShardMessage {}
+
+  // ---- reads over several groups
+
+  /** Keys of which the value is needed, other keys, and whole shards. */
+  record Scope(List<RowKey> values, List<RowKey> names, long wholeShards) implements KryoMessage {
+    List<RowKey> keys() {
+      return Stream.concat(values.stream(), names.stream()).toList();
+    }
+  }
+
+  record ReadRows(Scope scope) implements Query {}
+
+  record Rows(List<Row> rows, long timeMillis) implements ShardMessage {}
+
+  /** Does the group serve this shard? */
+  record Probe(int shard) implements Query {}
+
+  /** A command about all keys that the group has of these shards. */
+  record Survey(byte[] command, long shards) implements Query {}
+
+  /** {@code oldestLock} is the group's version when its oldest transaction came. */
+  record Surveyed(byte[] reply, long shards, long version, long oldestLock)
+      implements ShardMessage {}
+
+  // ---- two-phase commit
+
+  /**
+   * Locks the scope; {@link Rows} is the vote Yes.
+   *
+   * @param patienceMillis after so long the group asks the coordinator
+   * @param room the most bytes that the rows may have
+   */
+  record Prepare(TransactionId id, String coordinator, Scope scope, long patienceMillis, int room)
+      implements ShardMessage {}
+
+  /**
+   * The coordinator locks its own keys, executes the work on them and on the rows of the votes, and
+   * commits, all in one entry.
+   */
+  record Decide(Prepare own, Map<String, Rows> votes, Work work) implements ShardMessage {}
+
+  /** The answer that a queued {@link Prepare} would have now, without an entry in the log. */
+  record GetVote(TransactionId id, boolean withRows) implements Query {}
+
+  record TooLarge() implements ShardMessage {}
+
+  record Aborted() implements ShardMessage {}
+
+  /** With {@code flush}, the shards that the transaction has locked are emptied. */
+  record Changes(List<Row> rows, boolean flush) implements KryoMessage {}
+
+  record Commit(TransactionId id, Changes changes) implements ShardMessage {}
+
+  record Abort(TransactionId id) implements ShardMessage {}
+
+  /** All participants have acknowledged. */
+  record Forget(TransactionId id) implements ShardMessage {}
+
+  /** Asks the coordinator, which aborts what it has not committed. */
+  record Inquire(TransactionId id) implements ShardMessage {}
+
+  record Committed(Map<String, Changes> changes, long sinceMillis, long dueMillis)
+      implements ShardMessage {}
+
+  record ListUnfinished(boolean overdueOnly) implements Query {}
+
+  record Unfinished(List<InDoubt> all) implements ShardMessage {}
+}

@@ -1,0 +1,59 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.kv.Slots;
+
+/** The store has 64 shards of 256 slots each. A set of shards is a {@code long}, a bit for each. */
+public final class Shards {
+  public static final int COUNT = Long.SIZE;
+
+  /** The group that has all shards at first. */
+  public static final String FIRST_GROUP = "kv";
+
+  /** The group of the shard controller. */
+  public static final String CONTROLLER = "shards";
+
+  /** Each costs every node a member, also after it has left. */
+  public static final int MOST_GROUPS = 16;
+
+  static final long ALL = -1;
+
+  private static final int SLOTS = Slots.COUNT / COUNT;
+
+  private Shards() {}
+
+  /** The shard of a key. */
+  public static int of(byte[] key) {
+    return ofSlot(Slots.of(key));
+  }
+
+  public static int ofSlot(int slot) {
+    return slot / SLOTS;
+  }
+
+  public static int firstSlot(int shard) {
+    return shard * SLOTS;
+  }
+
+  /** The groups are kv, kv2, kv3 and so on; the first has the number 1. */
+  public static String group(int number) {
+    return number == 1 ? FIRST_GROUP : FIRST_GROUP + number;
+  }
+
+  static long bit(int shard) {
+    return 1L << shard;
+  }
+
+  static boolean has(long shards, int shard) {
+    return (shards & bit(shard)) != 0;
+  }
+
+  static int[] each(long shards) {
+    int[] each = new int[Long.bitCount(shards)];
+    long left = shards;
+    for (int i = 0; i < each.length; i++) {
+      each[i] = Long.numberOfTrailingZeros(left);
+      left &= left - 1;
+    }
+    return each;
+  }
+}

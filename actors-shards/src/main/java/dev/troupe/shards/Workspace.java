@@ -1,0 +1,103 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.KvRow;
+import dev.troupe.raft.kv.KvScratch;
+import dev.troupe.raft.kv.Resp;
+import dev.troupe.shards.Operation.InSession;
+import dev.troupe.shards.Operation.Result;
+import dev.troupe.shards.SessionRules.Session;
+import dev.troupe.shards.SessionRules.Step;
+import dev.troupe.shards.ShardMessage.Changes;
+import dev.troupe.shards.ShardMessage.Row;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A transaction's private copy of its rows. Operations run on it one after the other. */
+final class Workspace {
+  private static final int REPLY_BYTES = 4 << 20;
+
+  /** Beyond 64 MiB the answer could not be encoded, which would stop the group. */
+  private static final int LARGEST_REPLY = 48 << 20;
+
+  private static final byte[] TOO_LARGE =
+      Resp.error("ERR executed, but a store of several groups has no reply over 48 MiB");
+
+  private final KvScratch scratch;
+  private final Function<RowKey, KvRow> stored;
+  private final long timeMillis;
+  private final Map<RowKey, KvRow> changed = new LinkedHashMap<>();
+  private boolean flushed;
+
+  Workspace(KvScratch scratch, Function<RowKey, KvRow> stored, long timeMillis) {
+    this.scratch = scratch;
+    this.stored = stored;
+    this.timeMillis = timeMillis;
+  }
+
+  /** Runs the first operations, until their replies are large. */
+  static List<Result> run(List<Operation> operations, Function<Operation, Result> runner) {
+    List<Result> results = new ArrayList<>(operations.size());
+    long bytes = 0;
+    for (int i = 0; i < operations.size() && bytes < REPLY_BYTES; i++) {
+      Result result = runner.apply(operations.get(i));
+      results.add(result.reply().length > LARGEST_REPLY ? Result.of(TOO_LARGE) : result);
+      bytes += results.get(i).reply().length;
+    }
+    return results;
+  }
+
+  /** The seed is above 0, and decides the chance of a script. */
+  Result run(Operation operation, long seed) {
+    InSession ask = operation.session();
+    if (ask == null) {
+      return Result.of(execute(operation.command(), seed));
+    }
+    byte[] row = current(ask.name()).value();
+    Session known = row == null ? null : Wire.read(Session.class, row);
+    Step step =
+        operation.opensSession()
+            ? SessionRules.open(known, ask)
+            : SessionRules.execute(known, ask, () -> execute(operation.command(), seed));
+    if (step.session() != null) {
+      changed.put(
+          ask.name(),
+          new KvRow(Wire.bytes(step.session()), timeMillis + ask.timeoutMillis(), KvRow.CHANGED));
+    }
+    return step.result();
+  }
+
+  private byte[] execute(byte[] command, long seed) {
+    KvOp op = command.length == 0 ? null : KvCommand.op(command);
+    if (op == KvOp.FLUSH) {
+      flushed = true;
+      return Resp.OK;
+    }
+    // Changes have no version yet. They are those of other clients, so a WATCH may come before
+    // them.
+    Function<RowKey, KvRow> rows = op == KvOp.WATCH ? stored : this::current;
+    return scratch.run(
+        command,
+        seed,
+        timeMillis,
+        key -> rows.apply(RowKey.of(key)),
+        op == KvOp.WATCH ? (key, expired) -> {} : (key, row) -> changed.put(RowKey.of(key), row));
+  }
+
+  private KvRow current(RowKey key) {
+    KvRow row = changed.get(key);
+    return row == null ? stored.apply(key) : row;
+  }
+
+  /** What has become of these keys. */
+  Changes changesOf(Stream<RowKey> keys) {
+    return new Changes(
+        keys.filter(changed::containsKey).map(key -> new Row(key, changed.get(key))).toList(),
+        flushed);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.troupe.bench.cli;
+
+import dev.troupe.bench.tx.TxBench;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code ./troupe bench tx}. */
+@Command(
+    name = TxCommand.NAME,
+    description =
+        "Transfers between two groups of the store, beside PostgreSQL's PREPARE TRANSACTION; and SET and GET with three groups, beside one.")
+final class TxCommand implements Callable<Integer> {
+  static final String NAME = "tx";
+
+  @Spec private CommandSpec spec;
+  @Mixin private Reporting reporting;
+
+  @Option(
+      names = "--clients",
+      paramLabel = "N",
+      defaultValue = "64",
+      description = "At the same time (default: ${DEFAULT-VALUE}).")
+  private int clients;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "Of each (default: ${DEFAULT-VALUE}).")
+  private int runs;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "4",
+      description = "Of a turn (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "SECONDS",
+      defaultValue = "80",
+      description = "For the JVMs' compilers (default: ${DEFAULT-VALUE}).")
+  private int warmUp;
+
+  @Override
+  public Integer call() throws Exception {
+    reporting.within("--clients", clients, 1, 256);
+    reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
+    reporting.within("--seconds", seconds, 1, 600);
+    reporting.within("--warm-up", warmUp, 0, 600);
+    Path launcher = Launcher.path(spec);
+    reporting.begin();
+    TxBench.Figures all =
+        new TxBench(
+                launcher,
+                reporting.data(NAME),
+                clients,
+                runs,
+                Duration.ofSeconds(seconds),
+                Duration.ofSeconds(warmUp),
+                reporting::progress)
+            .run();
+    reporting.end(
+        NAME,
+        all.transfers().table(TxBench.TRANSFERS) + "\n" + all.commands().table(TxBench.COMMANDS),
+        Map.of("clients", clients, "runs", runs, "seconds", seconds, "warmUp", warmUp),
+        Map.of("transfers", all.transfers().summary(), "commands", all.commands().summary()),
+        Stream.concat(all.transfers().samples().stream(), all.commands().samples().stream())
+            .toList());
+    return 0;
+  }
+}

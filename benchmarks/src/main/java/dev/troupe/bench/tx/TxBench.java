@@ -1,0 +1,131 @@
+package dev.troupe.bench.tx;
+
+import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.redis.RedisBenchmark;
+import dev.troupe.bench.redis.RedisLoad;
+import dev.troupe.bench.redis.ToolFigures;
+import dev.troupe.bench.work.Stint;
+import dev.troupe.bench.work.Stints;
+import dev.troupe.bench.work.StopWatch;
+import dev.troupe.bench.work.Work;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A store of three groups takes turns with PostgreSQL, and then with a store of one group. */
+public record TxBench(
+    Path launcher,
+    Path folder,
+    int clients,
+    int runs,
+    Duration time,
+    Duration warmUp,
+    Consumer<String> progress) {
+  public static final List<Work> TRANSFERS =
+      List.of(new Work("20,000 accounts", "transfer"), new Work("10 accounts", "transfer"));
+  public static final List<Work> COMMANDS =
+      List.of(new Work("SET", "request"), new Work("GET", "request"));
+
+  private static final List<Integer> ACCOUNTS = List.of(Bank.ACCOUNTS, 5);
+  private static final String OURS = "3 groups";
+  private static final String POSTGRES = "postgresql";
+  private static final String PLAIN = "1 group";
+  private static final String STORE_ALONE = "troupe.node.roles = [store]\n";
+
+  /** redis-benchmark takes a number of requests, not a time. */
+  private static final int REQUESTS_A_SECOND = 8_000;
+
+  /** The two tables. */
+  public record Figures(Stints transfers, Stints commands) {}
+
+  /** Measures, and leaves no server and no data behind. */
+  public Figures run() throws Exception {
+    RedisBenchmark tool = RedisBenchmark.installed();
+    PostgresBank postgres = new PostgresBank(folder.resolve("postgresql"));
+    TroupeNodes sharded = new TroupeNodes(launcher, folder.resolve("sharded"), STORE_ALONE);
+    TroupeNodes plain = new TroupeNodes(launcher, folder.resolve("plain"), STORE_ALONE);
+    AtExit servers =
+        AtExit.of(
+            () ->
+                Stream.<Runnable>of(postgres::close, sharded::close, plain::close)
+                    .forEach(Runnable::run));
+    try (servers) {
+      progress.accept("starting PostgreSQL, and Troupe " + TroupeNodes.version(launcher));
+      postgres.start(clients);
+      sharded.start();
+      sharded.grow(3);
+      Stints transfers = transfers(new StoreBank(sharded), postgres);
+      postgres.close();
+      plain.start();
+      return new Figures(transfers, commands(tool, sharded, plain));
+    } finally {
+      Folders.delete(folder);
+    }
+  }
+
+  private Stints transfers(Bank ours, Bank postgres) throws Exception {
+    progress.accept("transfers: warming up");
+    new Transfers(clients, Bank.ACCOUNTS, warmUp).measure(ours);
+    new Transfers(clients, Bank.ACCOUNTS, time).measure(postgres);
+    Stints stints = new Stints(OURS, POSTGRES);
+    for (int run = 1; run <= runs; run++) {
+      progress.accept("transfers: run " + run + " of " + runs);
+      for (int i = 0; i < TRANSFERS.size(); i++) {
+        Transfers load = new Transfers(clients, ACCOUNTS.get(i), time);
+        stints.add(TRANSFERS.get(i), OURS, load.measure(ours));
+        stints.add(TRANSFERS.get(i), POSTGRES, load.measure(postgres));
+      }
+    }
+    return stints;
+  }
+
+  private Stints commands(RedisBenchmark tool, TroupeNodes sharded, TroupeNodes plain)
+      throws Exception {
+    Stints stints = new Stints(OURS, PLAIN);
+    for (int run = 0; run <= runs; run++) {
+      progress.accept("SET and GET: " + (run == 0 ? "warming up" : "run " + run + " of " + runs));
+      for (Work work : COMMANDS) {
+        // The sharded nodes have had a whole warm-up by the transfers.
+        Stint ours = turn(tool, sharded, work, run == 0 ? warmUp.dividedBy(8) : time);
+        Stint theirs = turn(tool, plain, work, run == 0 ? warmUp.dividedBy(2) : time);
+        if (run > 0) {
+          stints.add(work, OURS, ours);
+          stints.add(work, PLAIN, theirs);
+        }
+      }
+    }
+    return stints;
+  }
+
+  private Stint turn(RedisBenchmark tool, TroupeNodes nodes, Work work, Duration about)
+      throws Exception {
+    int port =
+        nodes
+            .status()
+            .path("nodes")
+            .valueStream()
+            .filter(node -> node.at("/groups/0/role").asText().equals("leader"))
+            .findFirst()
+            .orElseThrow()
+            .at("/ports/redis")
+            .asInt();
+    long requests = Math.max(1, about.toSeconds()) * REQUESTS_A_SECOND;
+    RedisLoad load = new RedisLoad(work.name().equals("SET"), clients, 1, OptionalDouble.empty());
+    AtomicReference<ToolFigures> told = new AtomicReference<>();
+    Stint timed =
+        new StopWatch(nodes.processes())
+            .time(requests, none -> told.set(tool.run(port, load, requests, about)));
+    return new Stint(
+        requests,
+        timed.time(),
+        timed.processor(),
+        OptionalDouble.of(told.get().p50Millis()),
+        OptionalDouble.of(told.get().p99Millis()));
+  }
+}

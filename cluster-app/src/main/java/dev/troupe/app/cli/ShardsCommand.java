@@ -1,0 +1,179 @@
+package dev.troupe.app.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.Screen;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.ShardsClient;
+import dev.troupe.shards.Placement;
+import dev.troupe.shards.ShardConfiguration;
+import dev.troupe.shards.Shards;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** Which group of the store has which shard; below it the commands that change that. */
+@Command(
+    name = "shards",
+    description =
+        "Shows which of the store's groups has which of its 64 shards; with a COMMAND, changes that and "
+            + "waits until the shards have moved. Clients work meanwhile, and Ctrl-C ends only the wait.",
+    synopsisSubcommandLabel = "[COMMAND]")
+final class ShardsCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private LocalOptions options;
+
+  @Option(
+      names = "--json",
+      scope = ScopeType.INHERIT,
+      description = "One JSON object, and nothing else, on standard output.")
+  private boolean json;
+
+  @Option(
+      names = "--timeout",
+      scope = ScopeType.INHERIT,
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description = "How long to wait without any progress (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds;
+
+  @Override
+  public Integer call() {
+    Placement now = client().placement();
+    return print(now.latest(), now.transfers());
+  }
+
+  @Command(
+      name = "join",
+      description =
+          "Adds groups, and gives them their share. The first join cannot be undone: it ends open sessions, "
+              + "confines scripts to their KEYS, and shuts out nodes of earlier versions.")
+  int join(
+      @Parameters(
+              paramLabel = "GROUP",
+              arity = "0..*",
+              description = "kv2 to kv16 (default: the next).")
+          List<String> groups) {
+    List<String> names =
+        groups == null
+            ? ShardsClient.freeNames(client().placement().latest(), 1)
+            : lowerCase(groups);
+    if (names.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.FAILED, "the store has all its " + Shards.MOST_GROUPS + " groups");
+    }
+    return change("join", Map.of("groups", names));
+  }
+
+  @Command(name = "leave", description = "Gives the shards of groups to the others.")
+  int leave(
+      @Parameters(paramLabel = "GROUP", arity = "1..*", description = "As `shards` lists it.")
+          List<String> groups) {
+    return change("leave", Map.of("groups", lowerCase(groups)));
+  }
+
+  @Command(name = "move", description = "Gives one shard to a group, until the next balancing.")
+  int move(
+      @Parameters(paramLabel = "SHARD", description = "0 to 63: a key's slot, divided by 256.")
+          int shard,
+      @Parameters(paramLabel = "GROUP", description = "As `shards` lists it.") String group) {
+    return change("move", Map.of("shard", shard, "group", group.toLowerCase(Locale.ROOT)));
+  }
+
+  @Command(name = "rebalance", description = "Evens the groups out, with the fewest moves.")
+  int rebalance() {
+    return change("rebalance", Map.of());
+  }
+
+  @Command(name = "query", description = "Shows an earlier configuration.")
+  int query(@Parameters(paramLabel = "NUMBER", description = "The first is 0.") int number) {
+    ShardConfiguration found = client().configuration("query", Map.of("number", number));
+    if (found.number() != number) {
+      throw new CommandFailure(ExitCode.FAILED, "the configurations are 0 to " + found.number());
+    }
+    return print(found, List.of());
+  }
+
+  /** Lets groups join until there are so many. */
+  static void grow(ShardsClient client, int groups, PrintWriter err) {
+    ShardConfiguration now = client.placement().latest();
+    if (now.groups().size() > groups) {
+      err.println(
+          "the store keeps its "
+              + now.groups().size()
+              + " groups: `troupe shards leave` takes one away");
+    } else if (now.groups().size() < groups) {
+      client.configuration(
+          "join", Map.of("groups", ShardsClient.freeNames(now, groups - now.groups().size())));
+    }
+    client.awaitTransfers(screen(err));
+  }
+
+  private static Screen screen(PrintWriter err) {
+    return new Screen(err, System.console() != null, Duration.ofSeconds(2));
+  }
+
+  private static List<String> lowerCase(List<String> names) {
+    return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+  }
+
+  private ShardsClient client() {
+    TimeLimit.check(timeoutSeconds, 1);
+    return new ShardsClient(options.require().places(), Duration.ofSeconds(timeoutSeconds));
+  }
+
+  private int change(String what, Map<String, ?> arguments) {
+    ShardsClient client = client();
+    client.configuration(what, arguments);
+    return print(client.awaitTransfers(screen(spec.commandLine().getErr())).latest(), List.of());
+  }
+
+  private int print(ShardConfiguration configuration, List<Placement.Transfer> transfers) {
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      out.println(
+          Json.MAPPER
+              .<ObjectNode>valueToTree(configuration)
+              .set("transfers", Json.MAPPER.valueToTree(transfers))
+              .toString());
+    } else {
+      out.println(
+          "configuration "
+              + configuration.number()
+              + (transfers.isEmpty() ? "" : ", " + transfers.size() + " shards still to move"));
+      configuration
+          .groups()
+          .forEach(
+              group ->
+                  out.printf(
+                      "%-5s %2s shards: %s%n",
+                      group, configuration.shardsOf(group), ranges(configuration.owners(), group)));
+    }
+    out.flush();
+    return ExitCode.OK;
+  }
+
+  private static String ranges(List<String> owners, String group) {
+    List<String> ranges = new ArrayList<>();
+    for (int first = 0, last = 0; last < owners.size(); last++) {
+      if (!owners.get(last).equals(group)) {
+        first = last + 1;
+      } else if (last + 1 == owners.size() || !owners.get(last + 1).equals(group)) {
+        ranges.add(first == last ? "" + first : first + "-" + last);
+      }
+    }
+    return String.join(" ", ranges);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.troupe.app.node;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.Json;
+import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.shards.Shards;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The store's further groups with their first members, in a file, so that all recover side by side
+ * at a start. Without the file the node finds them in the logs, one after the other.
+ */
+final class GroupFounders {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupFounders.class);
+
+  private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
+
+  private final NodeSettings node;
+  private final Raft raft;
+
+  /** A group has no founders here once they count no more. */
+  private final Map<String, Map<String, String>> known;
+
+  GroupFounders(NodeSettings node, Raft raft) {
+    this.node = node;
+    this.raft = raft;
+    this.known = new ConcurrentSkipListMap<>(read());
+  }
+
+  Map<String, Map<String, String>> known() {
+    return new TreeMap<>(known);
+  }
+
+  private Path file() {
+    return node.data().resolve("store.groups");
+  }
+
+  private Map<String, Map<String, String>> read() {
+    try {
+      return Files.exists(file())
+          ? Json.MAPPER.readValue(file().toFile(), new TypeReference<>() {})
+          : new TreeMap<>();
+    } catch (IOException e) {
+      LOG.warn("cannot read {}: this node finds its groups in the logs", file(), e);
+      return new TreeMap<>();
+    }
+  }
+
+  /** Returns the members to start the group with, where the settings have them now. */
+  SortedMap<String, String> members(String group, Map<String, String> founders) {
+    if (!known.containsKey(group)) {
+      // An only founder that has lost its disk would found the group a second time, all by itself.
+      boolean outgrown = founders.keySet().equals(Set.of(node.name())) && hasCompany();
+      remember(group, outgrown ? Map.of() : founders);
+    }
+    SortedMap<String, String> members =
+        node.addresses().asConfigured(new TreeMap<>(known.get(group)));
+    if (joins(group)) { // only where to find the others
+      node.members().forEach((name, member) -> members.put(name, member.address()));
+    }
+    return members;
+  }
+
+  boolean joins(String group) {
+    return !known.get(group).containsKey(node.name());
+  }
+
+  private boolean hasCompany() {
+    RaftStatus first =
+        MasterGroup.find(raft.status(STATUS_LIMIT).toCompletableFuture().join(), Shards.FIRST_GROUP)
+            .orElseThrow();
+    return Stream.concat(first.leader().stream(), first.configuration().voters().keySet().stream())
+        .anyMatch(name -> !name.equals(node.name()));
+  }
+
+  /** Once the log names other members, a start needs the addresses of all configured nodes. */
+  void see(RaftStatus own) {
+    Set<String> founders = known.get(own.group()).keySet();
+    if (!founders.isEmpty()
+        && own.commit() > 0
+        && !founders.containsAll(own.configuration().voters().keySet())) {
+      remember(own.group(), Map.of());
+    }
+  }
+
+  private synchronized void remember(String group, Map<String, String> founders) {
+    known.put(group, founders);
+    try {
+      Disk.replace(file(), Json.MAPPER.writeValueAsString(known) + "\n");
+    } catch (IOException e) {
+      LOG.warn("cannot write {}", file(), e);
+    }
+  }
+}
