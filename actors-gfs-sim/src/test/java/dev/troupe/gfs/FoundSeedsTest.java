@@ -83,4 +83,13 @@ class FoundSeedsTest {
   void aCopyThatFindsDamageBlamesItsSource(long seed) throws Exception {
     GfsSimulationTest.run(seed);
   }
+
+  /**
+   * One error at its start must not keep the last good replica away until a torn one goes on alone.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = 90103)
+  void aChunkServerSoonReadsItsFolderAgain(long seed) throws Exception {
+    GfsSimulationTest.run(seed);
+  }
 }

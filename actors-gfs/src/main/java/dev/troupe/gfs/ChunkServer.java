@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -33,8 +34,13 @@ public final class ChunkServer {
   /** How often it looks after what has no answer yet. */
   private static final Duration TICK = Duration.ofMillis(100);
 
-  /** A disk that cannot be read at the start is tried again after so long. */
-  private static final Duration DISK_AGAIN = Duration.ofSeconds(5);
+  /**
+   * A disk that cannot be read at the start is tried again soon, before the master gives its
+   * replicas up.
+   */
+  private static final Duration DISK_AGAIN = Duration.ofMillis(500);
+
+  private static final int FAILURES_FOR_A_LINE = 60;
 
   private ChunkServer() {}
 
@@ -106,7 +112,7 @@ public final class ChunkServer {
                 ChunkServer.run(context, parts.executor, work, then);
               }
             });
-    return new Opening(context, timers, world, parts.watcher).begin();
+    return new Opening(context, timers, world, parts.watcher, new AtomicLong()).begin();
   }
 
   private static <T> void run(
@@ -136,7 +142,8 @@ public final class ChunkServer {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ChunkServerWorld world,
-      Consumer<ChunkServerStatus> watcher) {
+      Consumer<ChunkServerStatus> watcher,
+      AtomicLong failures) {
 
     Behavior<Command> begin() {
       open();
@@ -157,7 +164,9 @@ public final class ChunkServer {
         replicas.forEach(found -> world.replicas.put(found.handle(), new Replica(world, found)));
         world.opened = true;
       } else {
-        context.getLog().error("The folder of chunks cannot be read; it is tried again", failure);
+        if (failures.getAndIncrement() % FAILURES_FOR_A_LINE == 0) {
+          context.getLog().error("The folder of chunks cannot be read; it is tried again", failure);
+        }
         timers.startSingleTimer(Timer.OPEN, DISK_AGAIN);
       }
     }
