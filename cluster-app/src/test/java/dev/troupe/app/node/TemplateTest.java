@@ -53,7 +53,8 @@ class TemplateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"node", "redis", "kv", "raft", "journal", "net", "gfs", "mapreduce"})
+  @ValueSource(
+      strings = {"node", "redis", "kv", "raft", "journal", "net", "gfs", "mapreduce", "shards"})
   void hasEveryKeyWithItsDefault(String section) throws IOException {
     TreeMap<String, Object> defaults = leaves(ConfigFactory.defaultReference(), section);
     defaults
@@ -92,7 +93,7 @@ class TemplateTest {
     ConfigObject troupe = ConfigFactory.parseString(template()).getObject("troupe");
     assertThat(troupe.toConfig().entrySet()).isEmpty();
     assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
-        .isEqualTo("gfs journal kv mapreduce net node raft redis");
+        .isEqualTo("gfs journal kv mapreduce net node raft redis shards");
   }
 
   @Test
