@@ -98,7 +98,7 @@
     <checked.warnings>-Werror</checked.warnings>
     <!-- A module's tests have two minutes on two cores, those of the whole company four. What hangs
          is stopped after so many seconds, on slower machines too; 0: never. -->
-    <test.limit-seconds>2400</test.limit-seconds>
+    <test.limit-seconds>1200</test.limit-seconds>
     <!-- Tests that do not fit into these budgets run in the profile soak. They say @Tag("soak"), or
          @Tag("slow") if CI is to run them, too. -->
     <excludedGroups>soak,slow</excludedGroups>

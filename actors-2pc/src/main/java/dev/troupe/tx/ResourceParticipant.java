@@ -117,6 +117,8 @@ public final class ResourceParticipant {
       recovered.prepared().stream()
           .filter(id -> !open.containsKey(id))
           .forEach(id -> add(id, Phase.PREPARED).sinceMillis = id.bornMillis());
+    } else {
+      complain("recover", recovered.failure());
     }
     context.scheduleOnce(setup.settings().timeLimit(), context.getSelf(), new RecoverAgain());
   }

@@ -4,6 +4,7 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A coordinator or participant, by its name and the processes where it may run: one, or all members
@@ -11,8 +12,10 @@ import java.util.List;
  * is in doubt.
  */
 public record Site(String name, List<Address> hosts) implements KryoMessage {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,48}");
+
   public Site {
-    if (!name.matches("[A-Za-z0-9_-]{1,48}") || hosts.isEmpty()) {
+    if (!NAME.matcher(name).matches() || hosts.isEmpty()) {
       throw new IllegalArgumentException(
           "a site has a host, and a name of 1 to 48 letters, digits, '-' and '_', unlike '"
               + name

@@ -62,7 +62,7 @@ final class SmallDisk implements AutoCloseable {
       }
     } catch (IOException e) {
       // The free bytes tell nothing now: a store gives up its reserve at just this moment.
-      assertThat(filler()).as(e.toString()).isWritable();
+      assertThat(e).hasMessageContaining("No space left");
     }
   }
 

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Makes one entry of the log out of the small writes that come while another is under way: a round
- * of Raft costs the members far more than an event does. At most one write waits for each
- * persistence id. Any thread may call.
+ * Makes one entry of the log out of the small writes that come while another is under way, so that
+ * they share a round of Raft. At most one write waits for each persistence id. Any thread may call.
  */
 final class GroupCommit {
   private static final int LENGTH_BYTES = 8;

@@ -8,6 +8,7 @@ import dev.troupe.replicated.SingletonReply.Answered;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -44,8 +45,6 @@ class RaftSingletonTest {
     }
   }
 
-  private long asked;
-
   @Test
   void aClientFollowsItToAnotherNode(@TempDir Path dir) {
     try (TestGroup group =
@@ -60,26 +59,16 @@ class RaftSingletonTest {
 
       Stream.of(0, 1, 2)
           .forEach(node -> RaftSingleton.start(group.node(node), "tickets", run -> new Tickets()));
-      Answered<Long> first = answered(tickets);
+      Answered<Long> first = (Answered<Long>) await(tickets.ask(Next::new, WAIT));
       group.kill(group.leader());
       group.leader();
-      Answered<Long> second = answered(tickets);
+      Answered<Long> second = (Answered<Long>) await(tickets.ask(Next::new, WAIT));
 
-      assertThat(second.value()).isBetween(first.value() + 1, asked);
+      assertThat(List.of(first.value(), second.value())).containsExactly(1L, 2L);
       assertThat(second.token()).isGreaterThan(first.token());
       ActorRef<Long> nobody = Adapter.toTyped(group.node(3)).ignoreRef();
-      assertThat(await(tickets.ask(unused -> new Next(nobody), Duration.ofSeconds(6))))
+      assertThat(await(tickets.ask(unused -> new Next(nobody), Duration.ofSeconds(2))))
           .isInstanceOf(SingletonReply.OutcomeUnknown.class);
     }
-  }
-
-  /** On a busy machine an election may come in between, and leave an outcome unknown. */
-  private Answered<Long> answered(SingletonProxy<Next> tickets) {
-    SingletonReply<Long> reply;
-    do {
-      assertThat(++asked).isLessThan(5);
-      reply = await(tickets.ask(Next::new, WAIT));
-    } while (reply instanceof SingletonReply.OutcomeUnknown);
-    return (Answered<Long>) reply;
   }
 }

@@ -29,12 +29,14 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** A snapshot that was damaged on a real disk while its node was down, and what to do about it. */
 @Order(1)
+@Tag("slow")
 class DamagedSnapshotOnDiskTest {
 
   private static final List<String> THREE = List.of("n1", "n2", "n3");

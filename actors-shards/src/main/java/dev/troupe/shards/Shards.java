@@ -17,7 +17,8 @@ public final class Shards {
 
   static final long ALL = -1;
 
-  private static final int SLOTS = Slots.COUNT / COUNT;
+  /** Of one shard. */
+  public static final int SLOTS = Slots.COUNT / COUNT;
 
   private Shards() {}
 

@@ -44,7 +44,7 @@ public final class KvUsage {
     return bytes.get() + ofParts(KvUsage::bytes);
   }
 
-  /** The most that {@link #bytes} has been. */
+  /** The most that {@link #bytes} has been; with parts, the sum of their peaks. */
   public long peakBytes() {
     return peakBytes.get() + ofParts(KvUsage::peakBytes);
   }

@@ -134,11 +134,11 @@ final class ClusterCommands {
 
   private static String info(SlotMap map) {
     return """
-        cluster_state:ok
+        cluster_state:%5$s
         cluster_slots_assigned:%1$s
-        cluster_slots_ok:%1$s
+        cluster_slots_ok:%6$s
         cluster_slots_pfail:0
-        cluster_slots_fail:0
+        cluster_slots_fail:%7$s
         cluster_known_nodes:%2$s
         cluster_size:%3$s
         cluster_current_epoch:%4$s
@@ -148,7 +148,10 @@ final class ClusterCommands {
             Slots.COUNT,
             map.nodes().size(),
             map.ranges().stream().map(Range::node).distinct().count(),
-            map.epoch())
+            map.epoch(),
+            map.leaderless() == 0 ? "ok" : "fail",
+            Slots.COUNT - map.leaderless(),
+            map.leaderless())
         .replace("\n", "\r\n");
   }
 }

@@ -11,8 +11,9 @@ import java.util.Optional;
  *
  * @param epoch the number of the configuration
  * @param ranges all slots, in their order
+ * @param leaderless the number of slots whose group has no leader that this node knows
  */
-public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> ranges) {
+public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> ranges, int leaderless) {
 
   /** A {@link GroupClient} that is this, too, makes its Redis port part of a cluster. */
   public interface Source {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** No leader, no majority and no room, with real members and sockets: answers in time. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("slow")
 class RealFaultsTest {
 
   /** Longer than any test waits for an answer, so that what ends a command is its own limit. */

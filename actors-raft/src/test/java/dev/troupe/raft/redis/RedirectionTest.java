@@ -24,7 +24,7 @@ class RedirectionTest {
               new Range(0, 4095, self, Optional.empty()),
               new Range(4096, 8191, self, Optional.of(other)),
               new Range(8192, 16383, other, Optional.empty()));
-      redis.group.slots = new SlotMap(7, self, List.of(self, other), ranges);
+      redis.group.slots = new SlotMap(7, self, List.of(self, other), ranges, 0);
       List.of("a", "b", "c").forEach(key -> client.set(key, key));
 
       assertThat(client.clusterNodes())
@@ -35,6 +35,10 @@ class RedirectionTest {
       client.asking();
       assertThat(client.get("a")).isEqualTo("a");
       assertThatThrownBy(() -> client.get("a")).hasMessage("MOVED 15495 127.0.0.1:2");
+
+      assertThat(client.clusterInfo()).contains("state:ok", "slots_ok:16384");
+      redis.group.slots = new SlotMap(7, self, List.of(self, other), ranges, 4096);
+      assertThat(client.clusterInfo()).contains("state:fail", "slots_ok:12288", "slots_fail:4096");
     }
   }
 }

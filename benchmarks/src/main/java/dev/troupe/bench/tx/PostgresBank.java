@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Two servers of PostgreSQL, each with one side. A client prepares at both and then commits at
@@ -160,7 +161,8 @@ final class PostgresBank implements Bank {
       try {
         run("pg_ctl", "stop", "-m", "immediate", "-D", started.remove(0).toString());
       } catch (IOException e) {
-        System.err.println("a server in " + folder + " may still run: " + e.getMessage());
+        LoggerFactory.getLogger(PostgresBank.class)
+            .error("a server in {} may still run", folder, e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -30,6 +30,7 @@ import org.apache.pekko.pattern.Patterns;
  * {@code POST /members}: changes who is in the store's group, or who leads it, for whoever may
  * speak with this machine's loopback. A web page that a browser on this machine shows may not: it
  * can neither send JSON to another origin without being asked for leave, nor under our own name.
+ * {@code POST /shards} passes the same guards, and then goes to {@link ShardsHttp}.
  */
 final class MembersHttp {
 
@@ -135,8 +136,7 @@ final class MembersHttp {
         .thenCompose(
             all ->
                 all.stream()
-                    .filter(
-                        own -> !own.group().equals(ClusterView.STORE) && own.leader().isPresent())
+                    .filter(own -> followsTheStore(own.group()) && own.leader().isPresent())
                     .map(
                         own ->
                             raft.removeMember(own.group(), member, READ_LIMIT)
@@ -144,6 +144,15 @@ final class MembersHttp {
                     .reduce(
                         CompletableFuture.completedFuture(true),
                         (some, one) -> some.thenCombine(one, Boolean::logicalAnd)));
+  }
+
+  /** An application's own groups in the same ActorSystem keep their members. */
+  private boolean followsTheStore(String group) {
+    return group.equals(MasterGroup.NAME)
+        || (!group.equals(ClusterView.STORE)
+            && StoreGroups.of(system)
+                .filter(own -> own.store().groups().contains(group))
+                .isPresent());
   }
 
   private static String name(JsonNode wish) {

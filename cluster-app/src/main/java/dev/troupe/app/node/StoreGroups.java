@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -256,6 +257,12 @@ final class StoreGroups implements GroupClient, SlotMap.Source, Extension {
         first = next;
       }
     }
-    return new SlotMap(placement.latest().number(), self, List.copyOf(nodes.values()), ranges);
+    int leaderless =
+        IntStream.range(0, Shards.COUNT)
+            .filter(shard -> store.leader(store.owner(shard)).isEmpty())
+            .map(shard -> Shards.SLOTS)
+            .sum();
+    return new SlotMap(
+        placement.latest().number(), self, List.copyOf(nodes.values()), ranges, leaderless);
   }
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three real nodes with the store alone come to be in one Pekko cluster, whatever happened. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class OneClusterTest {
 
   @TempDir Path folder;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * after one of them was thrown out is served by its new ActorSystem too, from the data of the old.
  */
 @Order(1)
+@Tag("slow")
 class StoreRestartTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
