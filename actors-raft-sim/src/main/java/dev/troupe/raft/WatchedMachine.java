@@ -84,6 +84,11 @@ record WatchedMachine(StateMachine machine, Watcher watcher) implements StateMac
   }
 
   @Override
+  public void tick(long timeMillis) {
+    machine.tick(timeMillis);
+  }
+
+  @Override
   public long nextDeadline() {
     return machine.nextDeadline();
   }

@@ -227,7 +227,11 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     }
     return switch (entry.kind()) {
       case NO_OP -> newTerm(entry);
-      case TICK, CONFIGURATION -> SessionTable.Result.of(Outcome.REPLY);
+      case TICK -> {
+        machine.tick(appliedTime);
+        yield SessionTable.Result.of(Outcome.REPLY);
+      }
+      case CONFIGURATION -> SessionTable.Result.of(Outcome.REPLY);
       case OPEN_SESSION -> sessions.open(index, appliedTime, entry.command());
       case COMMAND -> command(index, entry);
     };

@@ -106,6 +106,13 @@ public interface StateMachine {
   default void newLeader(long timeMillis) {}
 
   /**
+   * This entry is a tick of the leader's; called after {@link #advanceTime} for it. A leader
+   * proposes a tick for a {@link #nextDeadline} only after it has applied something since the last
+   * one. So ticks stop while the group cannot commit, although the stamps of commands go on.
+   */
+  default void tick(long timeMillis) {}
+
+  /**
    * The log time at which something expires next, in milliseconds; the leader then commits a tick
    * so that it does. {@link Long#MAX_VALUE} where nothing will.
    */

@@ -45,6 +45,18 @@ final class JudgedMachine implements StateMachine {
   }
 
   @Override
+  public void tick(long timeMillis) {
+    try {
+      long zxid = machine.tree().zxid();
+      machine.tick(timeMillis);
+      ensemble.log.ticked(member, timeMillis, zxid, steps);
+      compareTrees();
+    } catch (RuntimeException e) {
+      throw found(e);
+    }
+  }
+
+  @Override
   public void newLeader(long timeMillis) {
     machine.newLeader(timeMillis);
     ensemble.sessions.newLeader(timeMillis);

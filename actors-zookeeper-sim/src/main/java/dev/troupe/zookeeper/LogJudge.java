@@ -46,23 +46,33 @@ final class LogJudge {
     sessions.advanceTo(time);
     for (Applied step : steps) {
       TreeModel next = timeline.newest().next(step.tree().zxid(), time);
-      if (step.cause() instanceof Applied.Expired expired) {
-        sessions.expired(expired.session());
-        next.end(expired.session());
-        stage.countIf(!next.events.isEmpty(), Reached.EPHEMERALS_ENDED);
-      } else {
-        step.changes().stream()
-            .filter(change -> change.type() == EventType.DELETED)
-            .forEach(change -> reap(next, change.path(), time));
-      }
+      step.changes().stream()
+          .filter(change -> change.type() == EventType.DELETED)
+          .forEach(change -> reap(next, change.path(), time));
       timeline.add(next);
     }
-    sessions.requireNoneOverdue();
     long due = timeline.newest().nextDue();
     stage.require(
         due > time,
         "containers and TTL nodes go when they are due",
         () -> "one is there " + (time - due) + " ms after its time");
+  }
+
+  /** A member has applied a tick of this millisecond to the tree of this zxid. */
+  void ticked(String member, long time, long zxid, List<Applied> steps) {
+    if (!isFirst(member, "the tick " + time + " behind zxid " + zxid, steps)) {
+      return;
+    }
+    sessions.ticked();
+    for (Applied step : steps) {
+      long session = ((Applied.Expired) step.cause()).session();
+      TreeModel next = timeline.newest().next(step.tree().zxid(), time);
+      sessions.expired(session);
+      next.end(session);
+      stage.countIf(!next.events.isEmpty(), Reached.EPHEMERALS_ENDED);
+      timeline.add(next);
+    }
+    sessions.requireNoneOverdue();
   }
 
   private void reap(TreeModel next, String path, long time) {

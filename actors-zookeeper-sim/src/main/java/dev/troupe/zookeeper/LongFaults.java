@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.testkit.sim.SimDisk;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,10 @@ final class LongFaults {
     }
     long lasting = stage.between(1_000, 5_000);
     busyUntil = stage.now() + lasting;
+    if (stage.disksStall && stage.oneIn(2)) {
+      stage.sim.nodes().stream().filter(node -> node != victim).forEach(n -> stall(n, lasting));
+      return;
+    }
     switch (stage.below(stage.weather == Stage.Weather.STORM ? 8 : 10)) {
       case 0 -> last(victim::pause, lasting, victim::resume);
       case 1 -> last(victim::crash, lasting, victim::restart);
@@ -40,6 +45,13 @@ final class LongFaults {
   /** As on one stalled host: the leader may stay, so that only log time shows the outage. */
   private void freezeAll(long lasting) {
     stage.sim.nodes().forEach(node -> last(node::pause, lasting, node::resume));
+  }
+
+  /** The member goes on answering heartbeats, but takes no entry, or only after a long time. */
+  private void stall(SimNode node, long lasting) {
+    SimDisk disk = node.disk();
+    Duration sync = Duration.ofNanos(stage.between(300, 2_500));
+    last(stage.oneIn(2) ? () -> disk.full(true) : () -> disk.slow(sync, sync), lasting, disk::heal);
   }
 
   /** Its state machine falls behind its log. */

@@ -15,10 +15,13 @@ import java.util.TreeSet;
  * ones, or log time where the name says so.
  */
 final class SessionJudge {
-  /** A longer gap in log time gives each session its whole timeout anew. */
-  private static final long LOG_GAP = 1_000 * MILLI;
+  /** A longer gap between two ticks gives each session its whole timeout anew. */
+  private static final long TICK_GAP = 2_000 * MILLI;
 
-  /** What passes beyond this without a commit is an outage: that gap, and a leader's last stand. */
+  /** A tick is late after so long, and a session may then end later by the whole gap. */
+  private static final long LATE_TICK = 550 * MILLI;
+
+  /** What passes beyond this without a commit is an outage, and counts against no session. */
   private static final long PATIENCE = 1_500 * MILLI;
 
   /** How late an end may be, besides an eighth of the timeout. */
@@ -38,12 +41,21 @@ final class SessionJudge {
     long renewed;
 
     long renewedInLog;
+
+    /** The log time since then that has passed before late ticks. */
+    long excused;
+
     long believedUntil;
     long expired = Long.MAX_VALUE;
 
     Life(long id, long timeout) {
       this.id = id;
       this.timeout = timeout;
+    }
+
+    void renewInLog(long logTime) {
+      renewedInLog = logTime;
+      excused = 0;
     }
 
     @Override
@@ -59,6 +71,7 @@ final class SessionJudge {
   private final Map<Long, Life> living = new LinkedHashMap<>();
   private final List<Outage> outages = new ArrayList<>();
   private long logTime;
+  private long lastTick;
   private long lastCommit;
 
   SessionJudge(Stage stage) {
@@ -94,13 +107,20 @@ final class SessionJudge {
   }
 
   private void renewAll(long millis) {
-    living.values().forEach(life -> life.renewedInLog = millis * MILLI);
+    living.values().forEach(life -> life.renewInLog(millis * MILLI));
+  }
+
+  void ticked() {
+    long gap = logTime - lastTick;
+    lastTick = logTime;
+    if (gap > TICK_GAP) {
+      renewAll(logTime / MILLI);
+    } else if (gap > LATE_TICK) {
+      living.values().forEach(life -> life.excused += gap);
+    }
   }
 
   void advanceTo(long millis) {
-    if (millis * MILLI - logTime > LOG_GAP) {
-      renewAll(millis);
-    }
     logTime = millis * MILLI;
     if (stage.now() - lastCommit > PATIENCE) {
       outages.add(new Outage(lastCommit + PATIENCE, stage.now()));
@@ -112,6 +132,7 @@ final class SessionJudge {
     long wanted = link.handshake.session();
     if (wanted == 0) {
       stage.require(!all.containsKey(session), "a session's number is new", link::toString);
+      lastTick = noneLives() ? logTime : lastTick; // none was due
       all.put(session, new Life(session, link.handshake.timeoutMillis() * MILLI));
       living.put(session, all.get(session));
     } else if (stage.require(
@@ -134,7 +155,7 @@ final class SessionJudge {
     Life life = living.get(session);
     if (life != null) {
       life.renewed = Math.max(life.renewed, proposed);
-      life.renewedInLog = logTime;
+      life.renewInLog(logTime);
     }
   }
 
@@ -234,7 +255,7 @@ final class SessionJudge {
     for (Life life : living.values()) {
       long inLog = logTime - life.renewedInLog;
       stage.require(
-          inLog <= life.timeout * 9 / 8 + LATENESS,
+          inLog - life.excused <= life.timeout * 9 / 8 + LATENESS,
           "a silent client's session ends",
           () -> life + " lives after " + inLog / MILLI + " ms of log time");
     }

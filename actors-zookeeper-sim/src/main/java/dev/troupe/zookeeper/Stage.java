@@ -54,6 +54,9 @@ final class Stage implements AutoCloseable {
   final boolean linearizableReads;
   final Weather weather;
 
+  /** Whether one in two long faults is of disks, so that a leader may stay and not commit. */
+  final boolean disksStall;
+
   private final Map<Reached, Long> counts = new EnumMap<>(Reached.class);
 
   Stage(long seed, String replay) {
@@ -62,6 +65,7 @@ final class Stage implements AutoCloseable {
     linearizableReads = seed % 3 == 0;
     Weather rough = seed % 2 == 0 ? Weather.LONG_FAULTS : Weather.STORM;
     weather = seed % 7 == 0 ? Weather.CALM : rough;
+    disksStall = seed % 4 == 2;
   }
 
   /** The true time, in nanoseconds. */

@@ -47,4 +47,10 @@ class ZooKeeperSimulationTest {
   void entriesThatALeaderCouldNotCommitDoNotHideAnOutage() {
     assertThat(SIMULATION.run(163).answered()).isPositive();
   }
+
+  @Test
+  void noSessionEndsWhileALeaderKeepsItsTermAndCannotCommit() {
+    assertThat(SIMULATION.run(2600999).answered()).isPositive();
+    assertThat(SIMULATION.run(46).answered()).isPositive();
+  }
 }

@@ -6,7 +6,7 @@ import dev.troupe.zookeeper.ZooKeeperEvent.Origin;
  * A client's session (§2.1), which belongs to its newest connection.
  *
  * @param written the number of that connection's last write
- * @param heard the log time from which its timeout counts
+ * @param heard the reading of the {@link SessionClock} from which its timeout counts
  */
 record Session(
     long id,

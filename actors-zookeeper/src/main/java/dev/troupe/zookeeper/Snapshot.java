@@ -19,18 +19,20 @@ import org.pcollections.TreePVector;
 /** The whole state of a {@link ZooKeeperMachine}. Unlike the paper's (§4.3) it is not fuzzy. */
 record Snapshot(
     long time,
-    long nextTick,
+    SessionClock clock,
     long lastSession,
     List<Session> sessions,
     Restoring restoring,
     DataTree tree) {
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   void writeTo(OutputStream stream) throws IOException {
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream, 1 << 16));
     out.writeInt(FORMAT);
     out.writeLong(time);
-    out.writeLong(nextTick);
+    out.writeLong(clock.served());
+    out.writeLong(clock.lastTick());
+    out.writeLong(clock.pausedUntil());
     out.writeLong(lastSession);
     out.writeInt(sessions.size());
     for (Session session : sessions) {
@@ -63,11 +65,20 @@ record Snapshot(
   static Snapshot read(InputStream stream) throws IOException {
     DataInputStream in = new DataInputStream(stream);
     int format = in.readInt();
-    if (format != FORMAT) {
-      throw new IOException("ZooKeeper's state has the format " + format + ", not " + FORMAT);
+    if (format < 1 || format > FORMAT) {
+      throw new IOException("ZooKeeper's state has the format " + format + ", not 1 to " + FORMAT);
     }
+    long time = in.readLong();
     return new Snapshot(
-        in.readLong(), in.readLong(), in.readLong(), sessions(in), restoring(in), tree(in));
+        time, clock(in, format, time), in.readLong(), sessions(in), restoring(in), tree(in));
+  }
+
+  private static SessionClock clock(DataInputStream in, int format, long time) throws IOException {
+    if (format == 1) { // its sessions count in log time, and it names only the next tick
+      in.skipNBytes(Long.BYTES);
+      return SessionClock.startedAt(time);
+    }
+    return new SessionClock(in.readLong(), in.readLong(), in.readLong());
   }
 
   private static List<Session> sessions(DataInputStream in) throws IOException {

@@ -22,22 +22,14 @@ final class ZooKeeperMachine implements StateMachine {
   /** Asks for a list of {@link SessionInfo}. */
   static final byte[] SESSIONS_QUERY = {1};
 
-  /**
-   * While there are sessions, the leader commits an entry so often, and the machine looks at them.
-   */
-  static final long TICK_MILLIS = 500;
-
-  /** A longer gap between two entries shows that the group did not serve. */
-  static final long OUTAGE_MILLIS = 2 * TICK_MILLIS;
-
   private static final byte[] NO_REPLY = {};
 
   private final Consumer<Applied> server;
   private TreeMap<Long, Session> sessions = new TreeMap<>();
   private DataTree tree = DataTree.INITIAL;
   private Restoring restoring = Restoring.NOTHING;
+  private SessionClock clock = SessionClock.startedAt(0);
   private long time;
-  private long nextTick;
   private long lastSession;
 
   ZooKeeperMachine(Consumer<Applied> server) {
@@ -73,6 +65,9 @@ final class ZooKeeperMachine implements StateMachine {
       // By the time too, so that a group which begins anew gives no number a second time.
       lastSession = Math.max(lastSession + 1, time << 12);
       id = lastSession;
+      if (sessions.isEmpty()) { // no tick was due, so their absence shows no outage
+        clock = SessionClock.startedAt(time);
+      }
     } else if (!sessions.containsKey(id)
         || !MessageDigest.isEqual(sessions.get(id).password(), event.password())) {
       tell(new Applied.Unknown(event.origin()));
@@ -87,7 +82,7 @@ final class ZooKeeperMachine implements StateMachine {
             event.member(),
             event.client(),
             0,
-            time);
+            clock.at(time));
     sessions.put(id, session);
     tell(new Applied.Attached(session));
   }
@@ -111,7 +106,7 @@ final class ZooKeeperMachine implements StateMachine {
       commit(end(session.id()), new Applied.Answered(origin, Response.Done.OK, null));
       return;
     }
-    sessions.put(session.id(), session.heardAt(time, event.sequence()));
+    sessions.put(session.id(), session.heardAt(clock.at(time), event.sequence()));
     WriteRules.Outcome outcome = WriteRules.apply(tree, time, event);
     Transaction done = outcome.transaction();
     if (done == null) {
@@ -122,8 +117,9 @@ final class ZooKeeperMachine implements StateMachine {
   }
 
   private void touch(ZooKeeperEvent.Touched event) {
+    long now = clock.at(time);
     for (long id : event.sessions()) {
-      sessions.computeIfPresent(id, (same, session) -> session.heardAt(time, session.written()));
+      sessions.computeIfPresent(id, (same, session) -> session.heardAt(now, session.written()));
     }
     tell(new Applied.Touched(event.server(), event.number()));
   }
@@ -167,23 +163,27 @@ final class ZooKeeperMachine implements StateMachine {
   }
 
   /** No client could be heard for a while, so each gets its whole timeout anew. */
-  private void renewAll(long from) {
-    sessions.replaceAll((id, session) -> session.heardAt(from, session.written()));
+  private void renewAll(long logTime) {
+    long now = clock.at(logTime);
+    sessions.replaceAll((id, session) -> session.heardAt(now, session.written()));
+  }
+
+  /** Sessions expire only here: the stamps of other entries do not show that the group serves. */
+  @Override
+  public void tick(long timeMillis) {
+    if (clock.showsOutage(time)) {
+      renewAll(time);
+    }
+    clock = clock.tickedAt(time);
+    long now = clock.at(time);
+    for (Session due : sessions.values().stream().filter(s -> s.deadline() <= now).toList()) {
+      commit(end(due.id()), new Applied.Expired(due.id()));
+    }
   }
 
   @Override
   public void advanceTime(long timeMillis) {
-    boolean outage = timeMillis - time > OUTAGE_MILLIS;
     time = timeMillis;
-    if (outage) {
-      renewAll(time);
-    }
-    if (time >= nextTick) {
-      nextTick = time + TICK_MILLIS;
-      for (Session due : sessions.values().stream().filter(s -> s.deadline() <= time).toList()) {
-        commit(end(due.id()), new Applied.Expired(due.id()));
-      }
-    }
     while (!tree.deadlines().isEmpty() && tree.deadlines().first().time() <= time) {
       Transaction reaping = Transaction.after(tree, time);
       reaping.delete(tree.deadlines().first().path());
@@ -195,9 +195,9 @@ final class ZooKeeperMachine implements StateMachine {
   @Override
   public long nextDeadline() {
     long znode = tree.deadlines().isEmpty() ? Lifetime.NEVER : tree.deadlines().first().time();
-    long tick = sessions.isEmpty() ? Lifetime.NEVER : nextTick;
     // A deadline may have passed when it is set, but only a later stamp advances the time.
-    return Math.max(time + 1, Math.min(Math.min(znode, tick), restoring.deadline()));
+    long expiry = Math.max(time + 1, Math.min(znode, restoring.deadline()));
+    return Math.min(expiry, sessions.isEmpty() ? Lifetime.NEVER : clock.nextTick());
   }
 
   @Override
@@ -214,21 +214,21 @@ final class ZooKeeperMachine implements StateMachine {
         session.timeoutMillis(),
         session.member(),
         session.client(),
-        Math.max(0, session.deadline() - time),
+        Math.max(0, session.deadline() - clock.at(time)),
         tree.ephemeralsOf(session.id()).size());
   }
 
   @Override
   public Capture capture() {
     List<Session> held = List.copyOf(sessions.values());
-    return new Snapshot(time, nextTick, lastSession, held, restoring, tree)::writeTo;
+    return new Snapshot(time, clock, lastSession, held, restoring, tree)::writeTo;
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
     Snapshot snapshot = Snapshot.read(in);
     time = snapshot.time();
-    nextTick = snapshot.nextTick();
+    clock = snapshot.clock();
     lastSession = snapshot.lastSession();
     sessions = new TreeMap<>();
     snapshot.sessions().forEach(session -> sessions.put(session.id(), session));

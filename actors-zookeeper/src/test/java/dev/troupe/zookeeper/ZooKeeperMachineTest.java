@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,8 +63,21 @@ class ZooKeeperMachineTest {
   private void pass(long millis) {
     long end = time + millis;
     while (time < end) {
-      time = Math.min(end, machine.nextDeadline());
+      long deadline = Math.max(time + 1, machine.nextDeadline());
+      time = Math.min(end, deadline);
       machine.advanceTime(time);
+      if (time == deadline) {
+        machine.tick(time);
+      }
+    }
+  }
+
+  /** Lets log time pass as a leader does that cannot commit: it stamps what others propose. */
+  private void stall(long millis) {
+    for (long end = time + millis; time < end; ) {
+      time += 100;
+      machine.advanceTime(time);
+      apply(new ZooKeeperEvent.Touched(1, 1, new long[0]));
     }
   }
 
@@ -78,7 +92,7 @@ class ZooKeeperMachineTest {
     apply(new ZooKeeperEvent.Touched(1, 1, new long[] {session}));
     pass(TIMEOUT);
     assertThat(has("/e")).isTrue();
-    pass(TIMEOUT / 16 + ZooKeeperMachine.TICK_MILLIS);
+    pass(TIMEOUT / 16 + SessionClock.TICK_MILLIS);
     assertThat(has("/e")).isFalse();
     assertThat(machine.nextDeadline()).isEqualTo(Long.MAX_VALUE);
   }
@@ -86,12 +100,33 @@ class ZooKeeperMachineTest {
   @Test
   void aSessionGetsItsWholeTimeoutAfterAnOutage() {
     write(create("/e", CreateMode.EPHEMERAL));
-    time += 3_600_000;
-    machine.advanceTime(time);
+    pass(TIMEOUT);
+    stall(2 * TIMEOUT);
     pass(TIMEOUT);
     assertThat(has("/e")).isTrue();
-    pass(1_000);
+    pass(1_500);
     assertThat(has("/e")).isFalse();
+  }
+
+  /** A dead client's locks are freed although the disks stall more often than its timeout. */
+  @Test
+  void shortStallsDelayASessionsEndAndDoNotPreventIt() {
+    write(create("/e", CreateMode.EPHEMERAL));
+    for (int stalls = 1; stalls <= 6; stalls++) {
+      stall(1_500);
+      pass(1_001);
+      assertThat(has("/e")).as("after %d stalls", stalls).isEqualTo(stalls < 5);
+    }
+  }
+
+  @Test
+  void aSessionOfASnapshotOfFormat1KeepsItsTime() throws IOException {
+    String saved = Files.readString(Path.of("src/test/resources/snapshot-1.hex")).strip();
+    machine.restore(new ByteArrayInputStream(HexFormat.of().parseHex(saved)));
+    pass(TIMEOUT);
+    assertThat(has("/c/ü0000000000")).isTrue();
+    pass(TIMEOUT / 16 + SessionClock.TICK_MILLIS);
+    assertThat(has("/c/ü0000000000")).isFalse();
   }
 
   @Test
