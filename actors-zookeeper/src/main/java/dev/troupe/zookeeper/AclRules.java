@@ -3,18 +3,21 @@ package dev.troupe.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.util.NetUtil;
-import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Who may do what with a znode. An ACL holds for its own znode, not for the children. */
 public final class AclRules {
   /** Each read goes through the list. */
   private static final int MAX_ENTRIES = 1_000;
+
+  private static final Pattern BITS = Pattern.compile("[0-9]{1,3}");
 
   private AclRules() {}
 
@@ -78,7 +81,7 @@ public final class AclRules {
     return switch (id.scheme()) {
       case Id.WORLD -> id.equals(Id.ANYONE);
       case Id.DIGEST -> id.id().matches("[^:]*:[^:]+");
-      case Id.IP -> prefixBits(id.id()) >= 0;
+      case Id.IP -> prefixBits(id.id(), addressOf(id.id())) >= 0;
       case Id.X509 -> !id.id().isEmpty();
       default -> false;
     };
@@ -101,12 +104,16 @@ public final class AclRules {
   private static boolean covers(String range, String address) {
     byte[] network = addressOf(range);
     byte[] host = addressOf(address);
-    int bits = prefixBits(range);
+    int bits = prefixBits(range, network);
     if (bits < 0 || host == null || host.length != network.length) {
       return false;
     }
-    int differing = new BigInteger(1, network).xor(new BigInteger(1, host)).bitLength();
-    return differing <= network.length * Byte.SIZE - bits;
+    int first = Arrays.mismatch(network, host);
+    if (first < 0) {
+      return true;
+    }
+    int alikeInByte = Integer.numberOfLeadingZeros((network[first] ^ host[first]) << 24);
+    return first * Byte.SIZE + alikeInByte >= bits;
   }
 
   private static byte[] addressOf(String range) {
@@ -114,8 +121,7 @@ public final class AclRules {
   }
 
   /** How many bits of a range count; -1 if it is none. */
-  private static int prefixBits(String range) {
-    byte[] network = addressOf(range);
+  private static int prefixBits(String range, byte[] network) {
     if (network == null) {
       return -1;
     }
@@ -124,7 +130,7 @@ public final class AclRules {
     if (parts.length == 1) {
       return most;
     }
-    int bits = parts[1].matches("[0-9]{1,3}") ? Integer.parseInt(parts[1]) : -1;
+    int bits = BITS.matcher(parts[1]).matches() ? Integer.parseInt(parts[1]) : -1;
     return bits <= most ? bits : -1;
   }
 }

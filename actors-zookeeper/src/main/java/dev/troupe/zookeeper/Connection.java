@@ -53,9 +53,17 @@ final class Connection {
   boolean saidLastWord;
 
   private List<Reply> outbox = new ArrayList<>();
-  private long eventBytes;
+  private final EventBacklog events;
+  private Permissions permissions;
 
-  Connection(long number, Peer peer, Handshake handshake, long nowNanos, long nowMillis) {
+  Connection(
+      long number,
+      Peer peer,
+      Handshake handshake,
+      long nowNanos,
+      long nowMillis,
+      EventBacklog events) {
+    this.events = events;
     this.number = number;
     this.peer = peer;
     this.handshake = handshake;
@@ -65,11 +73,19 @@ final class Connection {
 
   void post(Reply reply) {
     outbox.add(reply);
-    eventBytes += reply.eventBytes();
+    events.add(reply);
   }
 
   boolean hasTooManyEvents() {
-    return eventBytes > Reply.MAX_EVENT_BYTES;
+    return events.isTooLong();
+  }
+
+  /** Until the next {@link #flush}, all its reads and events go through a long ACL only once. */
+  Permissions permissions(Credentials asking) {
+    if (permissions == null || !permissions.areOf(asking.ids())) {
+      permissions = new Permissions(asking.ids());
+    }
+    return permissions;
   }
 
   int posted() {
@@ -80,8 +96,14 @@ final class Connection {
   void flush() {
     if (!outbox.isEmpty()) {
       peer.send(outbox);
-      outbox = new ArrayList<>();
-      eventBytes = 0;
     }
+    discard();
+  }
+
+  /** Forgets the posted replies. */
+  void discard() {
+    outbox = new ArrayList<>();
+    events.clear();
+    permissions = null;
   }
 }

@@ -10,20 +10,26 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /** A server's open connections with their watches, and the way of replies to them. */
 final class Connections {
   final Watches watches;
+  final EventBacklog.Room eventRoom;
   final Traffic traffic = new Traffic();
 
   private final Map<Long, Connection> byNumber = new LinkedHashMap<>();
   private final IdentityHashMap<Peer, Connection> byPeer = new IdentityHashMap<>();
   private final Map<Long, Connection> bySession = new HashMap<>();
   private final Set<Connection> posted = new LinkedHashSet<>();
+  private final Consumer<Connection> flooded;
   private final Logger log;
 
-  Connections(ZooKeeperSettings settings, Logger log) {
+  /** {@code flooded} closes a connection for which too many events wait. */
+  Connections(ZooKeeperSettings settings, Consumer<Connection> flooded, Logger log) {
+    this.eventRoom = new EventBacklog.Room(settings.maxWatchBytes());
+    this.flooded = flooded;
     this.watches = new Watches(settings.maxWatchBytes());
     this.log = log;
   }
@@ -76,17 +82,42 @@ final class Connections {
 
   /** Posts a change to those who watch for it and may read its znode. */
   void fire(Change change, long zxid) {
-    for (Connection watcher : watches.fire(change)) {
-      tell(watcher, change, zxid);
+    Set<Connection> watchers = watches.fire(change);
+    if (watchers.isEmpty()) {
+      return;
+    }
+    List<Connection> readers = watchers.stream().filter(one -> mayRead(one, change)).toList();
+    Reply event = eventOf(change, zxid, readers.size());
+    for (Connection reader : readers) {
+      post(reader, event);
+      closeIfFlooded(reader);
     }
   }
 
-  void tell(Connection watcher, Change change, long zxid) {
-    if (watcher.state == State.CONNECTED
-        && AclRules.allows(change.acl(), Acl.READ, watcher.credentials.ids())) {
-      Response event = new Response.Event(change.type(), change.path());
-      post(watcher, new Reply(Reply.NOTIFICATION, zxid, event));
+  /** Posts a change that one client has missed. {@link #closeIfFlooded} must follow. */
+  void tellMissed(Connection watcher, Change change) {
+    if (mayRead(watcher, change)) {
+      post(watcher, eventOf(change, -1, 1));
     }
+  }
+
+  private static boolean mayRead(Connection watcher, Change change) {
+    return watcher.state == State.CONNECTED
+        && watcher.permissions(watcher.credentials).allow(change.acl(), Acl.READ);
+  }
+
+  private static Reply eventOf(Change change, long zxid, int receivers) {
+    Response event = new Response.Event(change.type(), change.path());
+    return new Reply(Reply.NOTIFICATION, zxid, event, receivers);
+  }
+
+  /** Returns whether it has closed the connection. */
+  boolean closeIfFlooded(Connection connection) {
+    boolean closes = connection.hasTooManyEvents();
+    if (closes) {
+      flooded.accept(connection);
+    }
+    return closes;
   }
 
   /** Its lease has been renewed, so what waits can go. */
@@ -107,8 +138,6 @@ final class Connections {
         close(connection, "it has had its last reply");
       } else if (connection.lease.holds(now)) {
         send(connection);
-      } else if (connection.hasTooManyEvents()) {
-        close(connection, "too many watch events wait");
       } else {
         held.add(connection);
       }
@@ -133,6 +162,7 @@ final class Connections {
     byPeer.remove(connection.peer);
     bySession.remove(connection.session, connection);
     posted.remove(connection);
+    connection.discard();
     watches.removeAll(connection);
     connection.peer.close();
   }

@@ -3,7 +3,7 @@ package dev.troupe.zookeeper;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/** What one request's identities may do. A multi goes through a long ACL only once. */
+/** What some identities may do. It goes through a long ACL only once. */
 final class Permissions {
   private static final int SHORT = 2;
 
@@ -12,6 +12,10 @@ final class Permissions {
 
   Permissions(List<Id> ids) {
     this.ids = ids;
+  }
+
+  boolean areOf(List<Id> others) {
+    return ids.equals(others);
   }
 
   boolean allow(List<Acl> acl, int anyOf) {

@@ -13,6 +13,9 @@ import java.util.Set;
  * that has the first and not the second.
  */
 final class RequestOrder {
+  /** Clients set their watches again under this number, which shows even if the rest is unread. */
+  private static final int SET_WATCHES_XID = -8;
+
   private final ZooKeeperSettings settings;
   private final Connections connections;
   private final Proposer proposer;
@@ -144,13 +147,15 @@ final class RequestOrder {
     Response response = respond(connection, next);
     if (response instanceof Response.Failed failed) {
       warnings.refused(connection, next.request(), failed.code(), now);
-      if (next.request() instanceof Request.SetWatches) {
+      if (next.request() instanceof Request.SetWatches || next.xid() == SET_WATCHES_XID) {
         // A client ignores this reply, and would wait for ever for the watches that it lacks.
         connections.close(connection, "its watches cannot be set again");
         return;
       }
     }
-    answer(connection, response, now);
+    if (!(next.request() instanceof Request.SetWatches && connections.closeIfFlooded(connection))) {
+      answer(connection, response, now);
+    }
   }
 
   private void answer(Connection connection, Response response, long now) {
@@ -168,13 +173,13 @@ final class RequestOrder {
       return new ReadRules(
               tree,
               connection.session,
-              new Permissions(pending.credentials().ids()),
+              connection.permissions(pending.credentials()),
               settings.maxReplyBytes(),
               (kind, path) -> watches.add(connection, kind, path))
           .answer(read);
     } else if (request instanceof Request.Watching watching) {
       return new WatchRules(
-              tree, watches, connection, missed -> connections.tell(connection, missed, -1))
+              tree, watches, connection, missed -> connections.tellMissed(connection, missed))
           .answer(watching);
     } else if (request instanceof Request.Invalid invalid) {
       return new Response.Failed(invalid.code());

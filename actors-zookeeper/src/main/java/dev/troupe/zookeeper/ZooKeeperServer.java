@@ -87,7 +87,7 @@ public final class ZooKeeperServer extends AbstractBehavior<ZooKeeperServer.Comm
     ActorRef<Command> self = context.getSelf();
     this.setup = setup;
     this.timers = timers;
-    this.connections = new Connections(setup.settings(), context.getLog());
+    this.connections = new Connections(setup.settings(), this::onFlooded, context.getLog());
     this.proposer = new Proposer(setup, self::tell);
     this.warnings = new Warnings(context.getLog());
     this.order = new RequestOrder(setup.settings(), connections, proposer, warnings);
@@ -148,7 +148,12 @@ public final class ZooKeeperServer extends AbstractBehavior<ZooKeeperServer.Comm
     Handshake handshake = connect.handshake();
     Connection connection =
         new Connection(
-            ++lastConnection, connect.peer(), handshake, now, setup.clock().wallMillis());
+            ++lastConnection,
+            connect.peer(),
+            handshake,
+            now,
+            setup.clock().wallMillis(),
+            new EventBacklog(connections.eventRoom));
     connection.credentials = Credentials.of(connect.ids(), setup.settings());
     connection.timeoutMillis = setup.settings().sessionTimeout(handshake.timeoutMillis());
     connection.lease = new Lease(TimeUnit.MILLISECONDS.toNanos(connection.timeoutMillis), now);
@@ -203,6 +208,10 @@ public final class ZooKeeperServer extends AbstractBehavior<ZooKeeperServer.Comm
     if (open) {
       drop(connection, "the group has not answered: " + failed.why());
     }
+  }
+
+  private void onFlooded(Connection connection) {
+    drop(connection, "too many watch events wait; see troupe.zookeeper.max-watch-bytes");
   }
 
   private void drop(Connection connection, String why) {

@@ -58,7 +58,7 @@ public record ZooKeeperSettings(
         users(config, "auth.super-users"));
   }
 
-  /** The most heap that a member takes for its clients: tree, watches and requests under way. */
+  /** The heap to set aside for the tree, the watches and the requests under way. */
   public long heapBytes() {
     return maxTreeBytes + maxWatchBytes + maxBufferBytes;
   }

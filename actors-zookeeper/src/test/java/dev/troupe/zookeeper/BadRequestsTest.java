@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -21,8 +22,10 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.proto.AddWatchRequest;
 import org.apache.zookeeper.proto.AuthPacket;
+import org.apache.zookeeper.proto.CheckWatchesRequest;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.CreateTTLRequest;
@@ -36,6 +39,7 @@ import org.apache.zookeeper.proto.RemoveWatchesRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.proto.SetWatches;
+import org.apache.zookeeper.proto.SetWatches2;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +67,7 @@ class BadRequestsTest {
           Map.entry(OpCode.getChildren2, new GetChildren2Request("/f", false)),
           Map.entry(OpCode.sync, new SyncRequest("/f")),
           Map.entry(OpCode.removeWatches, new RemoveWatchesRequest("/f", 3)),
+          Map.entry(OpCode.checkWatches, new CheckWatchesRequest("/f", 3)),
           Map.entry(OpCode.addWatch, new AddWatchRequest("/f", 1)),
           Map.entry(OpCode.getEphemerals, new GetEphemeralsRequest("/f")),
           Map.entry(
@@ -113,6 +118,87 @@ class BadRequestsTest {
         }
       }
     }
+  }
+
+  /** A client ignores the error of these, and would go on without its watches. */
+  @Test
+  void aRequestOfTheReconnectThatIsCutShortEndsItsConnection() throws Exception {
+    List<String> one = List.of("/f");
+    byte[] first = jute(new SetWatches(0, one, one, one));
+    byte[] second = jute(new SetWatches2(0, one, one, one, one, one));
+    for (var sample : Map.of(OpCode.setWatches, first, OpCode.setWatches2, second).entrySet()) {
+      for (int length = 0; length < sample.getValue().length; length++) {
+        try (RawClient client = RawClient.connected(port)) {
+          client.send(request(-8, sample.getKey(), Arrays.copyOf(sample.getValue(), length)));
+          assertThat(client.framesUntilClosed()).isZero();
+        }
+      }
+    }
+  }
+
+  @Test
+  void anAuthenticationThatIsCutShortProvesNothing() throws Exception {
+    byte[] whole = jute(new AuthPacket(0, "digest", "user:secret".getBytes(UTF_8)));
+    for (int length = 0; length < whole.length; length++) {
+      try (RawClient client = RawClient.connected(port)) {
+        client.send(request(-4, OpCode.auth, Arrays.copyOf(whole, length)));
+        assertThat(client.next().error()).isIn(-5, -115);
+      }
+    }
+  }
+
+  @Test
+  void watchesBeyondTheLongestRequestEndTheirConnection() throws Exception {
+    byte[] many = jute(new SetWatches(0, null, Collections.nCopies(200_000, "/f"), null));
+    try (RawClient client = RawClient.connected(port)) {
+      assertThat(client.send(request(-8, OpCode.setWatches, many)).framesUntilClosed()).isZero();
+    }
+  }
+
+  /** Read anew for each event, the list would hold up the member until its sessions expire. */
+  @Test
+  @Timeout(20)
+  void manyEventsAreQuickUnderALongAcl() throws Exception {
+    List<ACL> acl = new ArrayList<>(OPEN_ACL_UNSAFE);
+    for (int i = 0; i < 999; i++) {
+      acl.add(
+          new ACL(
+              1,
+              new org.apache.zookeeper.data.Id("ip", "10.0.0." + i % 250 + "/" + (29 + i / 250))));
+    }
+    healthy.create("/l", null, acl, CreateMode.PERSISTENT);
+    byte[] many = jute(new SetWatches(0, Collections.nCopies(50_000, "/l"), null, null));
+    try (RawClient client = RawClient.connected(port)) {
+      for (int round = 0; round < 10; round++) {
+        client.send(request(-8, OpCode.setWatches, many));
+        for (int event = 0; event < 50_000; event++) {
+          assertThat(client.next().xid()).isEqualTo(Reply.NOTIFICATION);
+        }
+        assertThat(client.next().xid()).isEqualTo(-8);
+      }
+    }
+  }
+
+  /** Each watcher's events fit its own limit, but those of all do not fit the member's. */
+  @Test
+  void aFloodOfEventsEndsOnlyAsManyConnectionsAsItMust() throws Exception {
+    int changes = 10_000;
+    healthy.create("/w", null, OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    List<RawClient> watchers = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      watchers.add(RawClient.connected(port));
+      watchers.get(i).ask(OpCode.addWatch, new AddWatchRequest("/w", 0));
+    }
+    healthy.multi(Collections.nCopies(changes, Op.setData("/w", null, -1)));
+    int served = 0;
+    for (RawClient watcher : watchers) {
+      try (watcher) {
+        int frames = watcher.send(request(1, OpCode.closeSession, new byte[0])).framesUntilClosed();
+        assertThat(frames).isIn(0, changes + 1);
+        served += Math.min(1, frames);
+      }
+    }
+    assertThat(served).isBetween(40, 59);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper.port;
 
+import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.Handshake;
 import dev.troupe.zookeeper.Packet;
 import dev.troupe.zookeeper.Peer;
@@ -50,7 +51,9 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
   ClientSocket(Door door) {
     this.door = door;
     this.inbound = new Inbound(door.requests(), door.settings().maxRequestBytes());
-    this.outbound = new Outbound(door.replies(), inbound::answered, this::onTaken);
+    this.outbound =
+        new Outbound(
+            door.replies(), new EventBacklog(door.events()), inbound::answered, this::onTaken);
   }
 
   @Override
@@ -205,6 +208,8 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
           if (outbound.add(replies)) {
             work();
           } else {
+            LOG.warn("closing the connection of {}: it does not keep up with its watches", address);
+            outbound.clear(); // at once, so that the next connection finds the room
             end("too many watch events wait");
           }
         });

@@ -3,6 +3,7 @@ package dev.troupe.zookeeper.port;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.ZooKeeperServer;
 import dev.troupe.zookeeper.ZooKeeperSettings;
@@ -24,7 +25,8 @@ record Door(
     ZooKeeperSettings settings,
     FourLetterWords words,
     Budget requests,
-    Budget replies) {
+    Budget replies,
+    EventBacklog.Room events) {
 
   /** What a socket proves by itself: its address, and the subject of its certificate. */
   static List<Id> idsOf(ChannelHandlerContext socket) {

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper.port;
 
+import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.Reply;
 import dev.troupe.zookeeper.Response;
 import io.netty.buffer.ByteBuf;
@@ -19,10 +20,10 @@ final class Outbound {
 
   private final ArrayDeque<Reply> waiting = new ArrayDeque<>();
   private final Budget budget;
+  private final EventBacklog events;
   private final Runnable answered;
   private final Runnable taken;
   private long waitingBytes;
-  private long eventBytes;
   private long unsent;
 
   /**
@@ -31,8 +32,9 @@ final class Outbound {
    * @param answered runs for each reply to a request, when it is written
    * @param taken runs when the socket has taken bytes
    */
-  Outbound(Budget budget, Runnable answered, Runnable taken) {
+  Outbound(Budget budget, EventBacklog events, Runnable answered, Runnable taken) {
     this.budget = budget;
+    this.events = events;
     this.answered = answered;
     this.taken = taken;
   }
@@ -42,9 +44,9 @@ final class Outbound {
     for (Reply reply : replies) {
       waiting.add(reply);
       waitingBytes += reply.response().bytes();
-      eventBytes += reply.eventBytes();
+      events.add(reply);
     }
-    return eventBytes <= Reply.MAX_EVENT_BYTES;
+    return !events.isTooLong();
   }
 
   /** Whether the client must take replies before it may ask for more. */
@@ -71,7 +73,7 @@ final class Outbound {
     do {
       Reply reply = waiting.remove();
       waitingBytes -= reply.response().bytes();
-      eventBytes -= reply.eventBytes();
+      events.remove(reply);
       writer.frame(reply);
       if (!(reply.response() instanceof Response.Event
           || reply.response() instanceof Response.Connected)) {
@@ -95,5 +97,6 @@ final class Outbound {
 
   void clear() {
     waiting.clear();
+    events.clear();
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper.port;
 
+import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import io.netty.bootstrap.ServerBootstrap;
@@ -76,7 +77,14 @@ public final class ZooKeeperPort implements AutoCloseable {
           "ZooKeeper's port at " + host + " needs troupe.zookeeper.auth.required = on");
     }
     long room = settings.maxBufferBytes();
-    Door door = new Door(member.server(), settings, words, new Budget(room), new Budget(room));
+    Door door =
+        new Door(
+            member.server(),
+            settings,
+            words,
+            new Budget(room),
+            new Budget(room),
+            new EventBacklog.Room(settings.maxWatchBytes()));
     return new ZooKeeperPort(door, between, address);
   }
 
