@@ -1,6 +1,6 @@
 <configuration>
   <appender name="file" class="ch.qos.logback.core.FileAppender">
-    <file>suite.log</file>
+    <file>${run}.log</file>
     <append>false</append>
     <encoder><pattern>%d{HH:mm:ss.SSS} %level %logger{0} %msg%n%ex{14}</pattern></encoder>
   </appender>

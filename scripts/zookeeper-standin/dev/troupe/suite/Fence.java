@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets the tests connect only to loopback ports that this JVM has opened. So none reaches a
+ * Lets the tests connect only to loopback ports of its own nodes and relays. So none reaches a
  * ZooKeeper that runs elsewhere, nor the hosts and ports that some of them name.
  */
 @SuppressWarnings("removal")
@@ -24,14 +24,9 @@ final class Fence extends SecurityManager {
 
   @Override
   public void checkConnect(String host, int port) {
-    if (!LOOPBACK.contains(host) || !(port == LOOK_UP || PORTS.contains(port) || isLane())) {
+    if (!LOOPBACK.contains(host) || !(port == LOOK_UP || PORTS.contains(port))) {
       throw new SecurityException(host + ":" + port + " is no port of this suite");
     }
-  }
-
-  /** The members tell each other the ports of their data lanes. */
-  private static boolean isLane() {
-    return Thread.currentThread().getName().startsWith("troupe-raft");
   }
 
   @Override
@@ -42,7 +37,7 @@ final class Fence extends SecurityManager {
   /** zkCli, which some tests run, would end the JVM of all. */
   @Override
   public void checkExit(int status) {
-    if (!Thread.currentThread().getName().matches("main|SIG.*")) {
+    if (!Thread.currentThread().getName().matches("main|abort|SIG.*")) {
       throw new SecurityException("a test must not end the JVM");
     }
   }

@@ -6,11 +6,12 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,7 +29,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs test methods side by side, and writes verdicts.txt. Arguments: a file of class names, a
+ * Runs test methods side by side, and writes their verdicts. Arguments: a file of class names, a
  * pattern for the methods, and how many run at a time.
  */
 public final class Suite {
@@ -37,17 +38,32 @@ public final class Suite {
   /** Some tests take standard error for themselves. */
   private static final PrintStream PROGRESS = System.err;
 
-  private record Method(String name, String id) {}
+  /** The methods of each of these share the standard streams or one port, or take all processors. */
+  private static final Pattern IN_TURN =
+      Pattern.compile("(ZooKeeperTest|ACLTest|SessionTest|TestInterProcessSemaphore).*");
 
-  /** Halts in any case, as the tests and the members leave threads behind. */
+  private record Method(String name, String id) {
+    String batch() {
+      return IN_TURN.matcher(name).replaceFirst("$1");
+    }
+  }
+
+  /** Halts in any case, as the tests leave threads behind. */
   public static void main(String[] args) {
     try {
       run(Files.readAllLines(Path.of(args[0])), Pattern.compile(args[1]), Integer.parseInt(args[2]));
       Runtime.getRuntime().halt(0);
     } catch (Exception | Error e) {
-      e.printStackTrace(PROGRESS);
-      Runtime.getRuntime().halt(1);
+      throw abort(e);
     }
+  }
+
+  /** Does not return. */
+  static Error abort(Throwable why) {
+    why.printStackTrace(PROGRESS);
+    Thread.currentThread().setName("abort"); // which the fence lets through
+    Runtime.getRuntime().halt(1);
+    return new AssertionError(why);
   }
 
   private static void run(List<String> classes, Pattern wanted, int atOnce) throws Exception {
@@ -56,42 +72,37 @@ public final class Suite {
     requireStandIn(ServerCnxnFactory.class);
     Scope.divideSystemProperties();
     List<Method> methods = find(classes, wanted);
-    Ensemble.startNodes(Path.of(System.getProperty("java.io.tmpdir")));
+    Clusters.keep(atOnce + 2);
     AtomicInteger done = new AtomicInteger();
-    List<Callable<List<Verdict>>> tasks = new ArrayList<>();
+    Queue<String> lines = new ConcurrentLinkedQueue<>();
+    List<Callable<Void>> tasks = new ArrayList<>();
     for (List<Method> batch : batches(methods)) {
       tasks.add(
           () -> {
-            List<Verdict> all = new ArrayList<>();
             for (Method method : batch) {
-              List<Verdict> verdicts = judge(method);
-              String count = done.incrementAndGet() + "/" + methods.size() + "\t";
-              verdicts.forEach(verdict -> PROGRESS.println(count + verdict.line()));
-              all.addAll(verdicts);
+              long began = System.nanoTime();
+              List<Verdict> verdicts = attempt(method);
+              long seconds = (System.nanoTime() - began) / 1_000_000_000;
+              String count = done.incrementAndGet() + "/" + methods.size() + "\t" + seconds + " s\t";
+              for (Verdict verdict : verdicts) {
+                PROGRESS.println(count + verdict.line());
+                lines.add(verdict.line());
+              }
             }
-            return all;
+            return null;
           });
     }
-    List<String> lines = new ArrayList<>();
-    for (Future<List<Verdict>> task : Executors.newFixedThreadPool(atOnce).invokeAll(tasks)) {
-      task.get().forEach(verdict -> lines.add(verdict.line()));
+    for (Future<Void> task : Executors.newFixedThreadPool(atOnce).invokeAll(tasks)) {
+      task.get();
     }
-    Files.write(Path.of("verdicts.txt"), lines.stream().sorted().toList());
+    Files.write(Path.of(System.getProperty("run") + ".txt"), lines.stream().sorted().toList());
   }
 
-  /**
-   * What one thread runs in a row. ZooKeeperTest's methods read the standard streams, so they take
-   * turns. The others are mixed, so that those which compute do not all run together.
-   */
-  private static List<List<Method>> batches(List<Method> methods) {
-    Map<Boolean, List<Method>> inTurn =
-        methods.stream()
-            .collect(Collectors.partitioningBy(one -> one.name().startsWith("ZooKeeperTest.")));
-    List<List<Method>> batches = new ArrayList<>();
-    inTurn.get(false).forEach(method -> batches.add(List.of(method)));
-    Collections.shuffle(batches, new Random(0));
-    batches.add(0, inTurn.get(true));
-    return batches;
+  /** What one thread runs in a row. The order stays, so that tests with like settings follow. */
+  private static Collection<List<Method>> batches(List<Method> methods) {
+    return methods.stream()
+        .collect(Collectors.groupingBy(Method::batch, LinkedHashMap::new, Collectors.toList()))
+        .values();
   }
 
   /** No server of ZooKeeper's can run without these classes. */
@@ -118,24 +129,6 @@ public final class Suite {
       throw new IllegalArgumentException("no test matches " + wanted);
     }
     return methods;
-  }
-
-  /** Many of these tests race against sleeps, and Curator's own build gives each three tries. */
-  private static List<Verdict> judge(Method method) {
-    List<Verdict> first = attempt(method);
-    if (first.stream().noneMatch(Verdict::failed)) {
-      return first;
-    }
-    List<Verdict> second = attempt(method);
-    second.replaceAll(
-        verdict ->
-            first.stream()
-                .filter(earlier -> earlier.failed() && earlier.name().equals(verdict.name()))
-                .filter(earlier -> verdict.reason().isEmpty())
-                .map(earlier -> new Verdict(Verdict.Kind.SECOND_TRY, earlier.name(), earlier.reason()))
-                .findAny()
-                .orElse(verdict));
-    return second;
   }
 
   private static List<Verdict> attempt(Method method) {

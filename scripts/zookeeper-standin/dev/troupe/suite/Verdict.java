@@ -12,20 +12,14 @@ import org.slf4j.LoggerFactory;
 record Verdict(Kind kind, String name, String reason) {
   enum Kind {
     PASS,
-    /** It has passed without a connection to a member, so it says nothing about them. */
+    /** It has passed without a connection to a node, so it says nothing about them. */
     UNCONNECTED,
-    /** It has failed, and then passed. */
-    SECOND_TRY,
     FAIL,
     TIMEOUT,
     /** It reaches into ZooKeeper's server. */
     INAPPLICABLE,
     /** By its authors. */
     DISABLED
-  }
-
-  boolean failed() {
-    return kind == Kind.FAIL || kind == Kind.TIMEOUT;
   }
 
   String line() {
