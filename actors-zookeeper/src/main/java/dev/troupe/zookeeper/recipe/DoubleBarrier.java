@@ -7,7 +7,10 @@ import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
@@ -23,14 +26,15 @@ import org.apache.zookeeper.Op;
  *
  * <p>Here {@code ready} holds the sequence number of the last participant that was let in. So the
  * barrier serves round after round: a quick participant that enters again does not hold up a slow
- * one that is still leaving.
+ * one that is still leaving. Further rounds may have moved {@code ready} on before a participant
+ * reads it, so each finds the bounds of its round in its own znode.
  *
  * <pre>
- * outside -> registering -> counting -> inside -> leaving -> outside
+ * outside -> registering -> counting -> admitted -> inside -> leaving -> outside
  * </pre>
  */
 public final class DoubleBarrier extends Recipe {
-  /** All participants of a round are checked in one request. */
+  /** All participants of a round are let in by one request. */
   public static final int MAX_SIZE = 1_000;
 
   /** What the participant's actor takes. */
@@ -64,6 +68,26 @@ public final class DoubleBarrier extends Recipe {
   /** The number of the last participant that was let in, and all that are registered. */
   private record Count(int admitted, int version, List<Sequential> registered) {}
 
+  /** The numbers of the first and the last of those that were let in together. */
+  private record Round(int first, int last) {
+    private static final Pattern FORM = Pattern.compile("(-?[0-9]{1,10}) (-?[0-9]{1,10})");
+
+    static Optional<Round> parse(byte[] data) {
+      Matcher bounds = FORM.matcher(text(data));
+      return bounds.matches()
+          ? Optional.of(new Round(number(bounds.group(1)), number(bounds.group(2))))
+          : Optional.empty();
+    }
+
+    byte[] data() {
+      return bytes(first + " " + last);
+    }
+
+    boolean has(Sequential one) {
+      return one.isAfter(first - 1) && !one.isAfter(last);
+    }
+  }
+
   private final int size;
   private final String ready;
   private OwnZnode znode;
@@ -73,7 +97,7 @@ public final class DoubleBarrier extends Recipe {
   private ActorRef<Reply> asker;
 
   private boolean inside;
-  private int lastOfRound;
+  private Round round;
 
   private DoubleBarrier(Setup setup, int size) {
     super(setup);
@@ -114,40 +138,60 @@ public final class DoubleBarrier extends Recipe {
 
   private Count count(Znodes.Content mark, List<String> names) {
     String digits = text(mark.data());
-    int admitted = digits.matches("-?[0-9]{1,10}") ? (int) Long.parseLong(digits) : -1;
+    int admitted = digits.matches("-?[0-9]{1,10}") ? number(digits) : -1;
     return new Count(admitted, mark.stat().getVersion(), Sequential.inOrder(names));
+  }
+
+  private static int number(String digits) {
+    return (int) Long.parseLong(digits);
   }
 
   private Behavior<Object> counted(Count count, Watch watch) {
     if (!count.registered().contains(own)) {
-      return outside(new Failure(Failure.Reason.REFUSED, path + ": the own znode was deleted"));
+      return refused("the own znode was deleted");
     }
     if (!own.isAfter(count.admitted())) {
-      inside = true;
-      lastOfRound = count.admitted();
-      return answer(new Entered());
+      return admitted();
     }
-    List<Sequential> round =
+    List<Sequential> next =
         count.registered().stream()
             .filter(one -> one.isAfter(count.admitted()))
             .limit(size)
             .toList();
-    return round.size() < size
+    return next.size() < size
         ? awaiting(watch.fired(), event -> counting(own)).build()
-        : asking(asked -> admit(asked, round, count.version()), tried -> counting(own)).build();
+        : asking(asked -> admit(asked, next, count.version()), tried -> counting(own)).build();
   }
 
   /** Does nothing if another participant was quicker, or if one has given up meanwhile. */
-  private CompletionStage<Void> admit(Znodes znodes, List<Sequential> round, int version) {
+  private CompletionStage<Void> admit(Znodes znodes, List<Sequential> next, int version) {
+    Round bounds = new Round(next.get(0).number(), next.get(size - 1).number());
     List<Op> all = new ArrayList<>();
-    round.forEach(one -> all.add(Op.check(Znodes.child(path, one.name()), Znodes.ANY_VERSION)));
-    all.add(Op.setData(ready, bytes(Integer.toString(round.get(size - 1).number())), version));
+    next.forEach(one -> all.add(Op.setData(pathOf(one), bounds.data(), Znodes.ANY_VERSION)));
+    all.add(Op.setData(ready, bytes(Integer.toString(bounds.last())), version));
     CompletionStage<Void> tried = znodes.multi(all).thenAccept(results -> {});
     return Znodes.recover(Znodes.recover(tried, Code.BADVERSION, null), Code.NONODE, null);
   }
 
+  private Behavior<Object> admitted() {
+    String ownPath = pathOf(own);
+    return asking(
+            asked -> asked.getData(ownPath),
+            content ->
+                Round.parse(content.data())
+                    .map(this::entered)
+                    .orElseGet(() -> refused("the own znode names no round")))
+        .build();
+  }
+
+  private Behavior<Object> entered(Round admitted) {
+    inside = true;
+    round = admitted;
+    return answer(new Entered());
+  }
+
   private Behavior<Object> leaving() {
-    String ownPath = Znodes.child(path, own.name());
+    String ownPath = pathOf(own);
     return asking(asked -> Steps.delete(asked, ownPath), deleted -> lookingBack()).build();
   }
 
@@ -156,7 +200,7 @@ public final class DoubleBarrier extends Recipe {
             asked -> asked.getChildren(path),
             names ->
                 Sequential.inOrder(names).stream()
-                    .filter(one -> !one.isAfter(lastOfRound))
+                    .filter(round::has)
                     .reduce((earlier, later) -> later)
                     .map(this::waitingFor)
                     .orElseGet(() -> outside(new Left())))
@@ -166,12 +210,20 @@ public final class DoubleBarrier extends Recipe {
   private Behavior<Object> waitingFor(Sequential other) {
     Watch watch = newWatch();
     return asking(
-            asked -> Znodes.optional(asked.getData(Znodes.child(path, other.name()), watch)),
+            asked -> Znodes.optional(asked.getData(pathOf(other), watch)),
             found ->
                 found.isEmpty()
                     ? lookingBack()
                     : awaiting(watch.fired(), event -> lookingBack()).build())
         .build();
+  }
+
+  private String pathOf(Sequential participant) {
+    return Znodes.child(path, participant.name());
+  }
+
+  private Behavior<Object> refused(String why) {
+    return outside(new Failure(Failure.Reason.REFUSED, path + ": " + why));
   }
 
   private Behavior<Object> outside(Reply reply) {
