@@ -103,6 +103,15 @@ public final class ZooKeeperMember {
         server, replyTo -> new ZooKeeperServer.Report(detail, replyTo), limit, system.scheduler());
   }
 
+  /**
+   * A znode of this member's newest tree, which may lag behind. It needs no leader.
+   *
+   * @param offset how many children to pass over; the call's time grows with it
+   */
+  public ZnodeView view(String path, int offset) {
+    return ZnodeView.Shown.of(setup.feed().newest(), path, offset);
+  }
+
   /** Sets the counts of packets and latencies to zero: the connections', or the server's own. */
   public void resetTraffic(boolean ofConnections) {
     server.tell(new ZooKeeperServer.ResetTraffic(ofConnections));

@@ -12,6 +12,7 @@ import dev.troupe.raft.Raft;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -70,9 +71,18 @@ final class MembersHttp {
 
   /** A page's GET has no Origin, but a browser tells it from an address that its user typed. */
   static boolean isOfAWebPage(HttpRequest request) {
+    return isFromOutside(request, Set.of("none"));
+  }
+
+  /** The same, but the port's own pages pass. Another port of this machine is "same-site". */
+  static boolean isOfAnotherSite(HttpRequest request) {
+    return isFromOutside(request, Set.of("none", "same-origin"));
+  }
+
+  private static boolean isFromOutside(HttpRequest request, Set<String> sites) {
     String host = request.getUri().getHost().address();
     return request.getHeader("Origin").isPresent()
-        || request.getHeader("Sec-Fetch-Site").filter(it -> !it.value().equals("none")).isPresent()
+        || request.getHeader("Sec-Fetch-Site").filter(it -> !sites.contains(it.value())).isPresent()
         || !(host.equals(NodeHttp.HOST) || host.equals("localhost"));
   }
 

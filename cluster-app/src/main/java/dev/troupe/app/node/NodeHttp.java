@@ -3,12 +3,14 @@ package dev.troupe.app.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.Ports;
+import dev.troupe.app.zookeeper.TreeRoutes;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +63,9 @@ final class NodeHttp {
   private ServerBinding binding;
 
   private NodeHttp(NodeSystem node, Map<String, NodeService.Route> routes) {
-    this.routes = routes;
+    // The service's own routes replace those that tell of its absence.
+    this.routes = new TreeMap<>(TreeRoutes.of(node.system(), Optional.empty()));
+    this.routes.putAll(routes);
     this.node = node;
     this.others = StatusExchange.start(node);
   }
@@ -101,9 +105,9 @@ final class NodeHttp {
     int second = path.indexOf('/', 1);
     NodeService.Route route = routes.get(second < 0 ? path : path.substring(0, second));
     if (route != null) {
-      return MembersHttp.isOfAWebPage(request)
-          ? reject(request, MembersHttp.notForWebPages())
-          : route.answer(request);
+      boolean foreign =
+          route.isPage() ? MembersHttp.isOfAnotherSite(request) : MembersHttp.isOfAWebPage(request);
+      return foreign ? reject(request, MembersHttp.notForWebPages()) : route.answer(request);
     }
     Function<NodeStatus, HttpResponse> page = page(path);
     boolean changes = path.equals("/members") || path.equals("/shards");

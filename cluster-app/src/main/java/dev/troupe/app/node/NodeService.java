@@ -69,10 +69,18 @@ public interface NodeService {
    */
   default void standBy(NodeContext node) {}
 
-  /** Answers requests at the node's HTTP port, without blocking. None comes from a web page. */
+  /**
+   * Answers requests at the node's HTTP port, without blocking. None comes from another site's
+   * page.
+   */
   @FunctionalInterface
   interface Route {
     CompletionStage<HttpResponse> answer(HttpRequest request);
+
+    /** Whether the links of the port's own pages may lead here. Such a route changes nothing. */
+    default boolean isPage() {
+      return false;
+    }
   }
 
   /** The part of one ActorSystem. */

@@ -20,7 +20,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Allow;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 
 /** The routes of ZooKeeper's AdminServer, at the node's HTTP port. ADMIN.md lists them. */
@@ -96,8 +95,7 @@ final class CommandRoutes implements AutoCloseable {
             member.settings(), request.getHeader("Authorization").map(header -> header.value()));
     if (refusal.isPresent()) {
       HttpResponse response =
-          error(StatusCodes.UNAUTHORIZED, name, refusal.get())
-              .addHeader(RawHeader.create("WWW-Authenticate", "Basic realm=\"zookeeper\""));
+          error(StatusCodes.UNAUTHORIZED, name, refusal.get()).addHeader(SuperUsers.CHALLENGE);
       return afterBody(request, system, response);
     }
     return name.equals(TreeTransfers.SNAPSHOT)

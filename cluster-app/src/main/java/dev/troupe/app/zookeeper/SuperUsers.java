@@ -7,9 +7,13 @@ import dev.troupe.zookeeper.ZooKeeperSettings;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
-/** Who may pass all ACLs over HTTP. */
+/** Who may pass all ACLs over HTTP, and who may read within them. */
 final class SuperUsers {
+  static final RawHeader CHALLENGE =
+      RawHeader.create("WWW-Authenticate", "Basic realm=\"zookeeper\"");
+
   private static final String KEY = "troupe.zookeeper.auth.super-users";
 
   private SuperUsers() {}
@@ -32,6 +36,21 @@ final class SuperUsers {
     return settings.superUsers().contains(AclRules.digest(secret.get()))
         ? Optional.empty()
         : Optional.of("this name and password are not among " + KEY);
+  }
+
+  /** The same for what world:anyone may read: whoever ZooKeeper's port would serve may see it. */
+  static Optional<String> refusalOfReader(
+      ZooKeeperSettings settings, Optional<String> authorization) {
+    boolean known =
+        authorization
+            .flatMap(SuperUsers::secret)
+            .map(AclRules::digest)
+            .filter(id -> settings.users().contains(id) || settings.superUsers().contains(id))
+            .isPresent();
+    return known || !settings.authRequired()
+        ? Optional.empty()
+        : Optional.of(
+            "give the name and password of one of troupe.zookeeper.auth.users or super-users");
   }
 
   private static Optional<byte[]> secret(String header) {

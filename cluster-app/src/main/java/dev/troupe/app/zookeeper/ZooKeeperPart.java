@@ -22,6 +22,7 @@ import java.net.BindException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -35,6 +36,7 @@ final class ZooKeeperPart implements NodeService.Running {
   private final String host;
   private final ZooKeeperPort port;
   private final CommandRoutes routes;
+  private final Map<String, NodeService.Route> tree;
 
   ZooKeeperPart(NodeContext node) throws IOException {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
@@ -58,6 +60,7 @@ final class ZooKeeperPart implements NodeService.Running {
       throw failure;
     }
     routes = new CommandRoutes(node.system(), member, admin);
+    tree = TreeRoutes.of(node.system(), Optional.of(member));
   }
 
   /** By ZooKeeper's keys, in milliseconds. All groups of the node share these syncs. */
@@ -111,7 +114,9 @@ final class ZooKeeperPart implements NodeService.Running {
 
   @Override
   public Map<String, NodeService.Route> routes() {
-    return Map.of(CommandRoutes.ROOT, routes::answer);
+    Map<String, NodeService.Route> all = new TreeMap<>(tree);
+    all.put(CommandRoutes.ROOT, routes::answer);
+    return all;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import static dev.troupe.app.node.ZooKeeperUser.command;
+import static dev.troupe.app.node.ZooKeeperUser.route;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zookeeper.Watcher.Event.KeeperState.SyncConnected;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -128,6 +129,22 @@ class ZooKeeperSecurityTest {
     assertThat(status(restore.header("Authorization", basic(ROOT)))).isEqualTo(400);
     assertThat(status(command(node, "/snapshot").header("Authorization", basic(ROOT))))
         .isEqualTo(200);
+  }
+
+  @Test
+  void theTreeIsShownToUsersAloneAndWithinTheAcls() throws Exception {
+    as(ADA, tls()).create("/hers", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+    for (String tree : List.of("/tree", "/tree.json")) {
+      assertThat(user.send(route(node, tree)).headers().firstValue("WWW-Authenticate")).isPresent();
+      assertThat(status(route(node, tree + "?path=/none"))).isEqualTo(401);
+      assertThat(status(route(node, tree).header("Authorization", basic("ada:a guess"))))
+          .isEqualTo(401);
+      for (String secret : List.of(ADA, ROOT)) {
+        assertThat(status(route(node, tree).header("Authorization", basic(secret)))).isEqualTo(200);
+        assertThat(status(route(node, tree + "?path=/hers").header("Authorization", basic(secret))))
+            .isEqualTo(403);
+      }
+    }
   }
 
   private static String basic(String secret) {

@@ -69,8 +69,11 @@ final class ZooKeeperUser {
   }
 
   static HttpRequest.Builder command(Place node, String name) {
-    return HttpRequest.newBuilder(
-            URI.create("http://127.0.0.1:" + node.http() + "/commands" + name))
+    return route(node, "/commands" + name);
+  }
+
+  static HttpRequest.Builder route(Place node, String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.http() + path))
         .timeout(LIMIT);
   }
 
