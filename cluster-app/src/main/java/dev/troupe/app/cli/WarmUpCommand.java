@@ -28,6 +28,7 @@ import dev.troupe.app.ops.StatusTable;
 import dev.troupe.app.ops.Waits;
 import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkNodes;
+import dev.troupe.app.zk.ZkTransport;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.WriteOptions;
 import java.io.IOException;
@@ -100,7 +101,8 @@ final class WarmUpCommand implements Callable<Integer> {
   }
 
   private static void useZooKeeper(ClusterFile file) {
-    try (ZkConnection tree = new ZkNodes(KnownCluster.of(file)).connect(Optional.empty(), LIMIT)) {
+    try (ZkConnection tree =
+        new ZkNodes(KnownCluster.of(file)).connect(ZkTransport.PLAIN, Optional.empty(), LIMIT)) {
       tree.write(session -> session.ensure("/a", CreateMode.PERSISTENT));
       tree.read(session -> session.getData("/a"));
       tree.read(session -> session.getChildren("/"));

@@ -5,6 +5,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkNodes;
+import dev.troupe.app.zk.ZkTransport;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ final class ZkCommand implements Runnable {
       paramLabel = "HOST:PORT",
       description =
           "Speak with this ZooKeeper port, of any machine, or with a list of them. "
-              + "There is no TLS. Not for sessions, backup, restore and import.")
+              + "Not for sessions, backup, restore and import.")
   private String servers;
 
   @Option(
@@ -68,6 +69,30 @@ final class ZkCommand implements Runnable {
       description =
           "A file with USER:PASSWORD in its first line (default: the value of TROUPE_ZK_AUTH).")
   private Path authFile;
+
+  @Option(
+      names = "--tls",
+      scope = ScopeType.INHERIT,
+      description = "Speak TLS; without it the password and the data travel in the clear.")
+  private boolean tls;
+
+  @Option(
+      names = "--cacert",
+      scope = ScopeType.INHERIT,
+      paramLabel = "FILE",
+      description =
+          "Trust every certificate of the authorities in this PEM file; implies --tls (default: "
+              + "Java's authorities, and the certificate must name the host).")
+  private Path cacert;
+
+  @Option(
+      names = "--cert",
+      scope = ScopeType.INHERIT,
+      paramLabel = "FILE",
+      description =
+          "Prove an x509 identity by this PEM file, which has a certificate and its key; "
+              + "implies --tls.")
+  private Path cert;
 
   @Option(
       names = "--json",
@@ -91,6 +116,10 @@ final class ZkCommand implements Runnable {
   Duration limit() {
     TimeLimit.check(timeoutSeconds, 1);
     return Duration.ofSeconds(timeoutSeconds);
+  }
+
+  ZkTransport transport() {
+    return ZkTransport.of("--", tls, cacert, cert);
   }
 
   Optional<String> auth() {
@@ -126,19 +155,24 @@ final class ZkCommand implements Runnable {
 
   ZkConnection connect() {
     Optional<String> auth = auth();
+    ZkTransport transport = transport();
     if (servers == null) {
-      return nodes().connect(auth, limit());
+      return nodes().connect(transport, auth, limit());
     }
     if (cluster.isGiven()) {
       throw CommandFailure.usage("--server names the cluster: give no other option for that");
     }
-    return connect(checkServers("--server", servers), auth);
+    return connect(checkServers("--server", servers), transport, auth);
   }
 
-  ZkConnection connect(String list, Optional<String> auth) {
+  ZkConnection connect(String list, ZkTransport transport, Optional<String> auth) {
     String silent = "no ZooKeeper answers at %s within %s s".formatted(list, timeoutSeconds);
     return ZkConnection.open(
-        list, auth, limit(), () -> new CommandFailure(ExitCode.NOBODY, silent));
+        list,
+        transport,
+        auth,
+        limit(),
+        () -> new CommandFailure(ExitCode.NOBODY, silent + transport.doubt()));
   }
 
   static String checkServers(String what, String list) {

@@ -10,6 +10,7 @@ import dev.troupe.app.zk.TreeImport;
 import dev.troupe.app.zk.ZkAdmin;
 import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkNodes;
+import dev.troupe.app.zk.ZkTransport;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -48,6 +49,18 @@ final class ZkImportCommand extends ZkBase {
           "A file with the source's USER:PASSWORD (default: the value of TROUPE_ZK_SOURCE_AUTH).")
   private Path authFile;
 
+  @Option(names = "--source-tls", description = "As --tls, for the source.")
+  private boolean tls;
+
+  @Option(
+      names = "--source-cacert",
+      paramLabel = "FILE",
+      description = "As --cacert, for the source.")
+  private Path cacert;
+
+  @Option(names = "--source-cert", paramLabel = "FILE", description = "As --cert, for the source.")
+  private Path cert;
+
   @Option(
       names = "--skip-unreadable",
       description = "Leave out znodes that the source's ACLs hide, with all below them.")
@@ -68,14 +81,15 @@ final class ZkImportCommand extends ZkBase {
       throw CommandFailure.usage(target + " is the service's own; --to names another path");
     }
     Optional<String> auth = ZkCommand.secret("--source-auth", authFile, "TROUPE_ZK_SOURCE_AUTH");
+    ZkTransport transport = ZkTransport.of("--source-", tls, cacert, cert);
     ZkNodes nodes = zk.nodes();
     List<String> ancestors;
-    try (ZkConnection cluster = nodes.connect(zk.auth(), zk.limit())) {
+    try (ZkConnection cluster = nodes.connect(zk.transport(), zk.auth(), zk.limit())) {
       ancestors = TreeImport.missingAncestors(cluster, target);
     }
     TreeImport.Plan plan = new TreeImport.Plan(from, target, ancestors, skipUnreadable, openAcl);
     try (Draft draft = Draft.temporary()) {
-      TreeImport.LeftOut leftOut = copy(servers, auth, plan, draft);
+      TreeImport.LeftOut leftOut = copy(servers, transport, auth, plan, draft);
       report(
           plan,
           new ZkAdmin(nodes.first(), zk.auth(), zk.limit(), screen()).restore(draft.file()),
@@ -85,9 +99,14 @@ final class ZkImportCommand extends ZkBase {
   }
 
   private TreeImport.LeftOut copy(
-      String servers, Optional<String> auth, TreeImport.Plan plan, Draft draft) throws IOException {
+      String servers,
+      ZkTransport transport,
+      Optional<String> auth,
+      TreeImport.Plan plan,
+      Draft draft)
+      throws IOException {
     Screen screen = screen();
-    try (ZkConnection connection = zk.connect(servers, auth);
+    try (ZkConnection connection = zk.connect(servers, transport, auth);
         OutputStream out = draft.write()) {
       return TreeImport.copy(connection, plan, out, screen);
     } catch (ZooKeeperFailure.Refused refused) {

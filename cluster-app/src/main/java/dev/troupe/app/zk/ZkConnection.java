@@ -9,6 +9,7 @@ import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import dev.troupe.zookeeper.client.ZooKeeperSession;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,9 @@ public final class ZkConnection implements AutoCloseable {
   private static final int MAX_REPLY_BYTES = 64 << 20;
 
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(15);
+
+  /** Servers may log a probe, so a connection that comes about in good time has none. */
+  private static final Duration PROBE_AFTER = Duration.ofSeconds(2);
 
   private final ZooKeeperClient client;
   private final ZooKeeperSession session;
@@ -41,17 +45,27 @@ public final class ZkConnection implements AutoCloseable {
    * @param unreachable the failure if no server grants a session within the limit
    */
   public static ZkConnection open(
-      String servers, Optional<String> auth, Duration limit, Supplier<CommandFailure> unreachable) {
+      String servers,
+      ZkTransport transport,
+      Optional<String> auth,
+      Duration limit,
+      Supplier<CommandFailure> unreachable) {
     ClientSettings settings =
-        ClientSettings.of(servers)
+        transport
+            .applyTo(ClientSettings.of(servers))
             .withSessionTimeout(SESSION_TIMEOUT)
             .withRequestLimit(limit)
             .withProperty("jute.maxbuffer", Integer.toString(MAX_REPLY_BYTES));
     ZooKeeperClient client = ZooKeeperClient.open(auth.map(settings::withAuth).orElse(settings));
+    CompletableFuture<Void> connected = client.whenConnected().toCompletableFuture();
+    failIfHopeless(connected, servers, transport);
     try {
-      client.whenConnected().toCompletableFuture().join();
+      connected.join();
     } catch (CompletionException e) {
       client.closeAsync();
+      if (e.getCause() instanceof CommandFailure obstacle) {
+        throw obstacle;
+      }
       throw e.getCause() instanceof ZooKeeperFailure.Refused refused ? refused : unreachable.get();
     }
     ZkConnection connection = new ZkConnection(client);
@@ -62,6 +76,22 @@ public final class ZkConnection implements AutoCloseable {
       connection.close();
       throw e;
     }
+  }
+
+  private static void failIfHopeless(
+      CompletableFuture<Void> connected, String servers, ZkTransport transport) {
+    Thread probe =
+        new Thread(
+            () -> transport.obstacle(servers).ifPresent(connected::completeExceptionally),
+            "zk-probe");
+    probe.setDaemon(true);
+    CompletableFuture.delayedExecutor(PROBE_AFTER.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(
+            () -> {
+              if (!connected.isDone()) {
+                probe.start();
+              }
+            });
   }
 
   /** Begins a step that is repeated if the connection breaks; {@link #await} ends it. */

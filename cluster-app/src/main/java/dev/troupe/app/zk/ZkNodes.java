@@ -43,12 +43,14 @@ public final class ZkNodes {
     return nodes.get(0).place();
   }
 
-  public ZkConnection connect(Optional<String> auth, Duration limit) {
+  public ZkConnection connect(ZkTransport transport, Optional<String> auth, Duration limit) {
     String servers = nodes.stream().map(ZkNodes::address).collect(Collectors.joining(","));
     String problem = service(nodes.get(0)).path("problem").asText("");
-    String why = problem.isEmpty() ? "" : "; " + first().name() + " says: " + problem;
+    String why =
+        problem.isEmpty() ? transport.doubt() : "; " + first().name() + " says: " + problem;
     return ZkConnection.open(
         servers,
+        transport,
         auth,
         limit,
         () ->

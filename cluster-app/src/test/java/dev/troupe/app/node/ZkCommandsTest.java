@@ -149,6 +149,10 @@ class ZkCommandsTest {
     "zk watch /a --count 0, --count",
     "zk backup ~, not a regular file",
     "zk import 127.0.0.1/a, HOST:PORT",
+    "zk ls --cacert ~/none.pem, --cacert: ",
+    "zk ls --cert ~/none.pem, none.pem is no file",
+    "zk ls --cert pom.xml, a certificate and its key",
+    "zk import 127.0.0.1:1/a --source-cacert ~/none.pem, --source-cacert: ",
   })
   void wrongUsageIsOneLine(String line, String cause) {
     assertThat(troupe(2, line)).contains(cause).doesNotContain("secret").hasLineCount(1);
@@ -160,6 +164,11 @@ class ZkCommandsTest {
       assertThat(troupe(4, "zk ls --timeout 1 --server 127.0.0.1:" + mute.getLocalPort()))
           .contains("no ZooKeeper answers");
     }
+  }
+
+  @Test
+  void tlsAgainstAPortWithoutItIsExplained() {
+    assertThat(troupe(1, "zk ls --tls")).isEqualTo("troupe: " + server + " does not speak TLS");
   }
 
   @Test
@@ -195,6 +204,24 @@ class ZkCommandsTest {
     assertThat(troupe(0, "zk acl /wholly/shown --auth ~/ann")).contains(user + ":wa");
     assertThat(troupe(0, "zk ls")).doesNotContain("refused");
     troupe(0, "zk rm -r /acl /partly /wholly" + root);
+  }
+
+  @Test
+  void anImportWithOpenAclOpensTheCopiesAndLeavesTheSource() throws IOException {
+    Files.writeString(here.resolve("bob"), "bob:word");
+    troupe(0, "zk create /closed");
+    troupe(0, "zk create /closed/own mine --auth ~/bob --acl auth::cdrwa");
+    troupe(0, "zk acl /closed world:anyone:r digest:" + troupe(0, "zk digest --auth ~/bob") + ":a");
+
+    String copy = "zk import " + server + "/closed --open-acl --to /opened/copy" + root;
+    assertThat(troupe(1, copy)).contains("nothing was", "/closed/own");
+    assertThat(troupe(0, copy + " --source-auth ~/bob")).contains("imported 2 znodes");
+    for (String path : new String[] {"/opened", "/opened/copy", "/opened/copy/own"}) {
+      assertThat(troupe(0, "zk acl " + path)).isEqualTo("world:anyone:cdrwa");
+    }
+    assertThat(json("zk get /opened/copy/own").path("text").asText()).isEqualTo("mine");
+    troupe(1, "zk get /closed/own");
+    troupe(0, "zk rm -r /closed /opened" + root);
   }
 
   @Test
