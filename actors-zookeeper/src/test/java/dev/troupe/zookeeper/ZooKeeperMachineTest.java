@@ -108,6 +108,20 @@ class ZooKeeperMachineTest {
     assertThat(has("/e")).isFalse();
   }
 
+  /** A leader that wakes up stamps a tick and a renewal, and commits both only 0.9 s later. */
+  @Test
+  void theWaitOfALateTickDoesNotCountAgainstARenewalBehindIt() {
+    write(create("/e", CreateMode.EPHEMERAL));
+    time += 1_500;
+    pass(1);
+    apply(new ZooKeeperEvent.Touched(1, 1, new long[] {session}));
+    time += 900;
+    pass(TIMEOUT + 1);
+    assertThat(has("/e")).isTrue();
+    pass(SessionClock.TICK_MILLIS);
+    assertThat(has("/e")).isFalse();
+  }
+
   /** A dead client's locks are freed although the disks stall more often than its timeout. */
   @Test
   void shortStallsDelayASessionsEndAndDoNotPreventIt() {
