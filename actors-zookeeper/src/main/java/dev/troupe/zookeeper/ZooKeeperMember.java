@@ -7,6 +7,7 @@ import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.StateMachine;
+import dev.troupe.raft.lane.NodeLoop;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -44,17 +45,19 @@ public final class ZooKeeperMember {
 
   private final ActorSystem<?> system;
   private final ServerSetup setup;
+  private final NodeLoop loop;
   private final ActorRef<ZooKeeperServer.Command> server;
 
   private ZooKeeperMember(ActorSystem<?> system, ServerSetup setup) {
     this.system = system;
     this.setup = setup;
+    this.loop = NodeLoop.named(system, "zookeeper");
     this.server =
         system.systemActorOf(
             Behaviors.supervise(ZooKeeperServer.create(setup))
                 .onFailure(RuntimeException.class, SupervisorStrategy.restart()),
             SERVER,
-            Props.empty());
+            Props.empty().withDispatcherFromConfig("troupe.zookeeper.dispatcher"));
   }
 
   /**
@@ -95,6 +98,11 @@ public final class ZooKeeperMember {
   /** The actor that a port gives its connections to. */
   public ActorRef<ZooKeeperServer.Command> server() {
     return server;
+  }
+
+  /** The thread of that actor, which a port may share. */
+  public NodeLoop loop() {
+    return loop;
   }
 
   /** How this member stands. It needs no leader. */

@@ -13,6 +13,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.apache.pekko.actor.ActorSystem;
@@ -24,17 +25,19 @@ import org.apache.pekko.actor.ActorSystem;
  */
 public final class NodeLoop {
 
+  static final String OF_MEMBERS = "raft";
+
   /** By the settings of actor systems, which dispatchers know before there is a system. */
-  private static final Map<ActorSystem.Settings, NodeLoop> LOOPS = new WeakHashMap<>();
+  private static final Map<ActorSystem.Settings, Map<String, NodeLoop>> LOOPS = new WeakHashMap<>();
 
   private final boolean epoll = Epoll.isAvailable();
   private final EventLoop loop;
 
-  private NodeLoop() {
+  private NodeLoop(String name) {
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(
             1,
-            new DefaultThreadFactory("troupe-raft", true),
+            new DefaultThreadFactory("troupe-" + name, true),
             epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     loop = group.next();
   }
@@ -44,18 +47,34 @@ public final class NodeLoop {
     return of(system.classicSystem().settings());
   }
 
+  /**
+   * A further one, for a service whose actor and sockets share a thread, and must not hold up the
+   * members. Its dispatcher has the {@link NodeLoopConfigurator}, and this name as {@code loop}.
+   */
+  public static NodeLoop named(org.apache.pekko.actor.typed.ActorSystem<?> system, String name) {
+    ActorSystem classic = system.classicSystem();
+    classic.registerOnTermination(() -> end(classic.settings()));
+    return of(classic.settings(), name);
+  }
+
   static NodeLoop of(ActorSystem.Settings settings) {
+    return of(settings, OF_MEMBERS);
+  }
+
+  static NodeLoop of(ActorSystem.Settings settings, String name) {
     synchronized (LOOPS) {
-      return LOOPS.computeIfAbsent(settings, none -> new NodeLoop());
+      return LOOPS
+          .computeIfAbsent(settings, none -> new HashMap<>())
+          .computeIfAbsent(name, NodeLoop::new);
     }
   }
 
   /** The actor system has ended, and all its actors. */
   static void end(ActorSystem.Settings settings) {
     synchronized (LOOPS) {
-      NodeLoop ended = LOOPS.remove(settings);
+      Map<String, NodeLoop> ended = LOOPS.remove(settings);
       if (ended != null) {
-        ended.loop.parent().shutdownGracefully();
+        ended.values().forEach(each -> each.loop.parent().shutdownGracefully());
       }
     }
   }

@@ -14,16 +14,18 @@ import org.apache.pekko.dispatch.ExecutorServiceFactory;
 public final class NodeLoopConfigurator extends ExecutorServiceConfigurator {
 
   private final DispatcherPrerequisites system;
+  private final String name;
 
   /** Called by Pekko. */
   public NodeLoopConfigurator(Config config, DispatcherPrerequisites prerequisites) {
     super(config, prerequisites);
     this.system = prerequisites;
+    this.name = config.hasPath("loop") ? config.getString("loop") : NodeLoop.OF_MEMBERS;
   }
 
   @Override
   public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
-    return () -> new OnLoop(NodeLoop.of(system.settings()).loop());
+    return () -> new OnLoop(NodeLoop.of(system.settings(), name).loop());
   }
 
   /** Ends by name only: the loop has more to do than this dispatcher's work. */

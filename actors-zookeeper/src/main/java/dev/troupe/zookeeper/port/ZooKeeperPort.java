@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper.port;
 
+import dev.troupe.raft.lane.NodeLoop;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.ZooKeeperSettings;
@@ -13,15 +14,15 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -35,11 +36,16 @@ public final class ZooKeeperPort implements AutoCloseable {
   /** After a node's death all its clients come at once. */
   private static final int BACKLOG = 4096;
 
+  private static final long CLOSE_MILLIS = 5_000;
+
   private final Door door;
   private final Consumer<ChannelPipeline> between;
-  private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final AtomicBoolean refusing = new AtomicBoolean();
   private final EventLoopGroup loops;
+  private final boolean ownLoops;
+  private final Channel listener;
+  private final Future<?> stallChecks;
   private final int port;
 
   /**
@@ -85,23 +91,22 @@ public final class ZooKeeperPort implements AutoCloseable {
             new Budget(room),
             new Budget(room),
             new EventBacklog.Room(settings.maxWatchBytes()));
-    return new ZooKeeperPort(door, between, address);
+    return new ZooKeeperPort(door, member.loop(), between, address);
   }
 
-  private ZooKeeperPort(Door door, Consumer<ChannelPipeline> between, InetSocketAddress address)
+  private ZooKeeperPort(
+      Door door, NodeLoop server, Consumer<ChannelPipeline> between, InetSocketAddress address)
       throws IOException {
     this.door = door;
     this.between = between;
-    boolean epoll = Epoll.isAvailable();
-    this.loops =
-        new MultiThreadIoEventLoopGroup(
-            Math.min(4, Math.max(1, Runtime.getRuntime().availableProcessors() / 2)),
-            new DefaultThreadFactory("troupe-zookeeper", true),
-            epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    // With few processors, threads that wake each other cost more than they gain.
+    int threads = Math.min(4, Runtime.getRuntime().availableProcessors() / 2);
+    this.ownLoops = threads > 1;
+    this.loops = ownLoops ? newLoops(threads) : server.loop();
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
-            .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .channel(server.serverChannel())
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -109,15 +114,24 @@ public final class ZooKeeperPort implements AutoCloseable {
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      close();
+      endOwnLoops();
       throw new IOException(
           "ZooKeeper's port " + address + " cannot be opened: " + bound.cause().getMessage(),
           bound.cause());
     }
-    this.port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    this.listener = bound.channel();
+    this.port = ((InetSocketAddress) listener.localAddress()).getPort();
     long look = door.settings().stallTimeout().toMillis() / 4;
-    var unused = loops.scheduleWithFixedDelay(this::checkStalls, look, look, TimeUnit.MILLISECONDS);
+    this.stallChecks =
+        loops.scheduleWithFixedDelay(this::checkStalls, look, look, TimeUnit.MILLISECONDS);
     LOG.info("ZooKeeper protocol at {}:{}", address.getHostString(), port);
+  }
+
+  private static EventLoopGroup newLoops(int threads) {
+    return new MultiThreadIoEventLoopGroup(
+        threads,
+        new DefaultThreadFactory("troupe-zookeeper-port", true),
+        Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   }
 
   private final class Admission extends ChannelInitializer<Channel> {
@@ -132,7 +146,6 @@ public final class ZooKeeperPort implements AutoCloseable {
       }
       refusing.set(false);
       open.add(channel);
-      var unused = channel.closeFuture().addListener(closed -> open.remove(channel));
       between.accept(channel.pipeline());
       channel.pipeline().addLast(new ClientSocket(door));
     }
@@ -156,6 +169,19 @@ public final class ZooKeeperPort implements AutoCloseable {
   /** Ends all connections. Their sessions stay, and their clients go to other members. */
   @Override
   public void close() {
-    var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5_000);
+    if (loops.isShuttingDown()) { // and closes all sockets itself
+      return;
+    }
+    stallChecks.cancel(false);
+    var unused = listener.close().awaitUninterruptibly(CLOSE_MILLIS);
+    var unusedToo = open.close().awaitUninterruptibly(CLOSE_MILLIS);
+    endOwnLoops();
+  }
+
+  private void endOwnLoops() {
+    if (ownLoops) {
+      var unused =
+          loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_MILLIS);
+    }
   }
 }
