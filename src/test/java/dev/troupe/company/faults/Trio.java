@@ -43,6 +43,7 @@ final class Trio implements AutoCloseable {
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(STATUS_LIMIT).build();
   private String settings = "troupe.redis.request-timeout = 5 s\n"; // for a busy machine
   private String roles = "roles = [store]";
+  private String[] heapAndCollector = NodeLauncher.DEFAULT_JAVA_OPTIONS.split(" ");
   private boolean fullSpeed;
   private Links links;
 
@@ -66,6 +67,12 @@ final class Trio implements AutoCloseable {
   /** The JVM that users get, rather than one that starts quickly: for long runs. */
   Trio atFullSpeed() {
     fullSpeed = true;
+    return this;
+  }
+
+  /** In place of the default heap and collector. */
+  Trio withJavaOptions(String... options) {
+    heapAndCollector = options.clone();
     return this;
   }
 
@@ -132,7 +139,7 @@ final class Trio implements AutoCloseable {
         JavaProcess.of("dev.troupe.app.Main")
             .classPath(classPath)
             .jvmArgs(javaOptions)
-            .jvmArgs(NodeLauncher.DEFAULT_JAVA_OPTIONS.split(" "))
+            .jvmArgs(heapAndCollector)
             .jvmArgs("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData")
             .jvmArgs(
                 "-XX:TieredStopAtLevel=" + (fullSpeed ? 4 : 1),

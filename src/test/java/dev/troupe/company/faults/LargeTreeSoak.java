@@ -1,0 +1,115 @@
+package dev.troupe.company.faults;
+
+import static org.apache.zookeeper.CreateMode.EPHEMERAL;
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** ZooKeeper's service writes snapshots of a tree of a gigabyte, and serves meanwhile. */
+@Tag("soak")
+@Timeout(900)
+class LargeTreeSoak {
+  private static final int ZNODES = 10_000;
+  private static final int BYTES = 100_000;
+
+  /** The log's limit is so high that filling the tree takes few snapshots. */
+  private static final String SETTINGS =
+      """
+      troupe.node.roles = [zookeeper]
+      troupe.zookeeper.max-tree-bytes = 1100 MiB
+      troupe.raft.snapshot.log-bytes = 128 MiB
+      """;
+
+  private final int[] versions = new int[ZNODES];
+
+  @Test
+  void writesGoOnBesideSnapshotsAndTheTreeOutlivesAKill(@TempDir Path folder) throws Exception {
+    try (Trio trio =
+        new Trio(folder).with(SETTINGS).withJavaOptions("-Xmx4g", "-XX:+UseG1GC").atFullSpeed()) {
+      trio.startAll();
+      List<Long> micros;
+      try (ZooKeeper client = client(trio, 0)) {
+        client.create("/alive", null, OPEN_ACL_UNSAFE, EPHEMERAL);
+        for (int i = 0; i < ZNODES; i++) {
+          client.create("/" + i, data(i), OPEN_ACL_UNSAFE, PERSISTENT);
+        }
+        micros = writeUntilAllHaveASnapshot(trio, client);
+        assertThat(client.exists("/alive", false)).isNotNull();
+      }
+      Trio.ALL.forEach(node -> trio.process(node).kill9());
+      long killed = System.nanoTime();
+      trio.startAll();
+      try (ZooKeeper client = client(trio, 1)) {
+        client.sync("/");
+        double seconds = (System.nanoTime() - killed) / 1e9;
+        for (int i = 0; i < ZNODES; i++) {
+          assertThat(Arrays.equals(client.getData("/" + i, false, null), data(i))).isTrue();
+        }
+        SoakReport.write(
+            "zookeeper-large-tree",
+            "%,d writes beside snapshots: p50 %.1f ms, p99 %.1f ms, longest %.0f ms; start %.0f s%n"
+                .formatted(
+                    micros.size(),
+                    micros.get(micros.size() / 2) / 1e3,
+                    micros.get(micros.size() * 99 / 100) / 1e3,
+                    micros.get(micros.size() - 1) / 1e3,
+                    seconds));
+      }
+    }
+  }
+
+  /** Returns how long each write has taken, sorted. A lost connection fails the test. */
+  private List<Long> writeUntilAllHaveASnapshot(Trio trio, ZooKeeper client)
+      throws KeeperException, InterruptedException {
+    long full = group(trio, 0).path("commit").asLong();
+    assertThat(full).isGreaterThan(ZNODES);
+    List<Long> micros = new ArrayList<>();
+    while (micros.size() % 200 != 0 || !allHaveASnapshotBehind(trio, full)) {
+      int i = micros.size() % ZNODES;
+      versions[i]++;
+      byte[] data = data(i);
+      long began = System.nanoTime();
+      client.setData("/" + i, data, versions[i] - 1);
+      micros.add((System.nanoTime() - began) / 1_000);
+      Await.pause(Duration.ofMillis(5));
+    }
+    return micros.stream().sorted().toList();
+  }
+
+  private static boolean allHaveASnapshotBehind(Trio trio, long index) {
+    return Trio.ALL.stream().allMatch(n -> group(trio, n).path("snapshotIndex").asLong() > index);
+  }
+
+  private static JsonNode group(Trio trio, int node) {
+    return trio.status(node).at("/groups/0");
+  }
+
+  private byte[] data(int znode) {
+    byte[] data = new byte[BYTES];
+    new SplittableRandom((long) versions[znode] * ZNODES + znode).nextBytes(data);
+    return data;
+  }
+
+  private static ZooKeeper client(Trio trio, int node) throws Exception {
+    Await.until(
+        "ZooKeeper's group has a leader",
+        Trio.LIMIT,
+        () -> !trio.status(node).at("/services/zookeeper/leader").asText("").isEmpty());
+    int port = trio.status(node).at("/ports/zookeeper").asInt();
+    return new ZooKeeper("127.0.0.1:" + port, 40_000, event -> {});
+  }
+}
