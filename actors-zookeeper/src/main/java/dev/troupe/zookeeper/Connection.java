@@ -80,7 +80,7 @@ final class Connection {
     return events.isTooLong();
   }
 
-  /** Until the next {@link #flush}, all its reads and events go through a long ACL only once. */
+  /** Until the next {@link #flush}, all its reads and events share what is known of long ACLs. */
   Permissions permissions(Credentials asking) {
     if (permissions == null || !permissions.areOf(asking.ids())) {
       permissions = new Permissions(asking.ids());

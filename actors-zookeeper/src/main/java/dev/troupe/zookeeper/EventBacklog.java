@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -10,6 +11,7 @@ public final class EventBacklog {
   /** What all connections of a server, or of a port, may hold together. */
   public static final class Room {
     private final AtomicLong used = new AtomicLong();
+    private final AtomicInteger holders = new AtomicInteger();
     private final long limit;
 
     public Room(long limit) {
@@ -18,9 +20,6 @@ public final class EventBacklog {
   }
 
   private static final long MAX_BYTES = 16 << 20;
-
-  /** A connection may always hold so much, so that it does not pay for the others. */
-  private static final long SMALL_BYTES = 1 << 10;
 
   private static final int OBJECT_BYTES = 64;
   private static final int REFERENCE_BYTES = 8;
@@ -50,21 +49,29 @@ public final class EventBacklog {
       long bytes = OBJECT_BYTES + event.bytes();
       long part = REFERENCE_BYTES + bytes / reply.receivers();
       alone += sign * bytes;
-      share += sign * part;
-      room.used.addAndGet(sign * part);
+      hold(share + sign * part);
     }
   }
 
   public void clear() {
-    if (share != 0) {
-      room.used.addAndGet(-share);
-    }
     alone = 0;
-    share = 0;
+    hold(0);
   }
 
-  /** Whether the connection must end. */
+  private void hold(long bytes) {
+    if (bytes != share) {
+      room.used.addAndGet(bytes - share);
+      room.holders.addAndGet(Long.signum(bytes) - Long.signum(share));
+      share = bytes;
+    }
+  }
+
+  /**
+   * Whether the connection must end. One with far less than an equal part of the room stays, so
+   * that it does not pay for those that have filled it.
+   */
   public boolean isTooLong() {
-    return alone > MAX_BYTES || (share > SMALL_BYTES && room.used.get() > room.limit);
+    return alone > MAX_BYTES
+        || (room.used.get() > room.limit && 4 * share * room.holders.get() > room.limit);
   }
 }

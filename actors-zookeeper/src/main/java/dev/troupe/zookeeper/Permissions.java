@@ -3,9 +3,12 @@ package dev.troupe.zookeeper;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/** What some identities may do. It goes through a long ACL only once. */
+/** What some identities may do. It remembers what the last long ACLs give them. */
 final class Permissions {
   private static final int SHORT = 2;
+
+  /** A watcher who may read nothing gets no reply, so nothing else ends this memory soon. */
+  private static final int MOST_KNOWN = 64;
 
   private final List<Id> ids;
   private IdentityHashMap<List<Acl>, Integer> known;
@@ -22,7 +25,7 @@ final class Permissions {
     if (acl.size() <= SHORT) {
       return AclRules.allows(acl, anyOf, ids);
     }
-    known = known == null ? new IdentityHashMap<>() : known;
+    known = known == null || known.size() >= MOST_KNOWN ? new IdentityHashMap<>() : known;
     return (known.computeIfAbsent(acl, first -> AclRules.granted(acl, ids)) & anyOf) != 0;
   }
 

@@ -22,6 +22,9 @@ final class ZooKeeperMachine implements StateMachine {
   /** Asks for a list of {@link SessionInfo}. */
   static final byte[] SESSIONS_QUERY = {1};
 
+  /** Ticks also come for TTLs, and in bursts. All sessions are looked at only once in so long. */
+  private static final long LOOK_MILLIS = 100;
+
   private static final byte[] NO_REPLY = {};
 
   private final Consumer<Applied> server;
@@ -174,8 +177,12 @@ final class ZooKeeperMachine implements StateMachine {
     if (clock.showsOutage(time)) {
       renewAll(time);
     }
+    long before = clock.served();
     clock = clock.tickedAt(time);
-    long now = clock.at(time);
+    long now = clock.served();
+    if (now / LOOK_MILLIS == before / LOOK_MILLIS) {
+      return;
+    }
     for (Session due : sessions.values().stream().filter(s -> s.deadline() <= now).toList()) {
       commit(end(due.id()), new Applied.Expired(due.id()));
     }
