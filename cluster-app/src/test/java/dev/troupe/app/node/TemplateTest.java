@@ -35,7 +35,6 @@ class TemplateTest {
           "raft.snapshot-plugin",
           "raft.apply-dispatcher",
           "raft.dispatcher",
-          "zookeeper.dispatcher",
           "journal.class",
           "journal.dir",
           "journal.plugin-dispatcher",
