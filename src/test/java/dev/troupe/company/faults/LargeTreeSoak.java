@@ -5,7 +5,10 @@ import static org.apache.zookeeper.CreateMode.PERSISTENT;
 import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,14 +25,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** ZooKeeper's service writes snapshots of a tree of a gigabyte, and serves meanwhile. */
 @Tag("soak")
 @Timeout(900)
+@SuppressWarnings("try") // ZooKeeper's close may be interrupted
 class LargeTreeSoak {
   private static final int ZNODES = 10_000;
   private static final int BYTES = 100_000;
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The log's limit is so high that filling the tree takes few snapshots. */
   private static final String SETTINGS =
       """
-      troupe.node.roles = [zookeeper]
+      troupe.node.roles = [store, zookeeper]
       troupe.zookeeper.max-tree-bytes = 1100 MiB
       troupe.raft.snapshot.log-bytes = 128 MiB
       """;
@@ -39,7 +44,10 @@ class LargeTreeSoak {
   @Test
   void writesGoOnBesideSnapshotsAndTheTreeOutlivesAKill(@TempDir Path folder) throws Exception {
     try (Trio trio =
-        new Trio(folder).with(SETTINGS).withJavaOptions("-Xmx4g", "-XX:+UseG1GC").atFullSpeed()) {
+        new Trio(folder)
+            .with(SETTINGS)
+            .withJavaOptions("-Xmx4g", "-XX:-UseSerialGC", "-XX:+UseG1GC")
+            .atFullSpeed()) {
       trio.startAll();
       List<Long> micros;
       try (ZooKeeper client = client(trio, 0)) {
@@ -53,6 +61,11 @@ class LargeTreeSoak {
       Trio.ALL.forEach(node -> trio.process(node).kill9());
       long killed = System.nanoTime();
       trio.startAll();
+      // A member that loads its snapshot closes the connections that it has taken meanwhile.
+      Await.until(
+          "n2 has loaded its tree",
+          Trio.LIMIT,
+          () -> trio.status(1).at("/services/zookeeper/znodes").asLong() > ZNODES);
       try (ZooKeeper client = client(trio, 1)) {
         client.sync("/");
         double seconds = (System.nanoTime() - killed) / 1e9;
@@ -74,11 +87,9 @@ class LargeTreeSoak {
 
   /** Returns how long each write has taken, sorted. A lost connection fails the test. */
   private List<Long> writeUntilAllHaveASnapshot(Trio trio, ZooKeeper client)
-      throws KeeperException, InterruptedException {
-    long full = group(trio, 0).path("commit").asLong();
-    assertThat(full).isGreaterThan(ZNODES);
+      throws KeeperException, InterruptedException, IOException {
     List<Long> micros = new ArrayList<>();
-    while (micros.size() % 200 != 0 || !allHaveASnapshotBehind(trio, full)) {
+    do {
       int i = micros.size() % ZNODES;
       versions[i]++;
       byte[] data = data(i);
@@ -86,16 +97,21 @@ class LargeTreeSoak {
       client.setData("/" + i, data, versions[i] - 1);
       micros.add((System.nanoTime() - began) / 1_000);
       Await.pause(Duration.ofMillis(5));
-    }
+    } while (micros.size() % 200 != 0 || !allHaveTheWholeTreeInASnapshot(trio));
     return micros.stream().sorted().toList();
   }
 
-  private static boolean allHaveASnapshotBehind(Trio trio, long index) {
-    return Trio.ALL.stream().allMatch(n -> group(trio, n).path("snapshotIndex").asLong() > index);
-  }
-
-  private static JsonNode group(Trio trio, int node) {
-    return trio.status(node).at("/groups/0");
+  private static boolean allHaveTheWholeTreeInASnapshot(Trio trio) throws IOException {
+    for (int node : Trio.ALL) {
+      int port = trio.status(node).at("/ports/http").asInt();
+      URI dirs = URI.create("http://127.0.0.1:" + port + "/commands/dirs");
+      try (InputStream answer = dirs.toURL().openStream()) {
+        if (JSON.readTree(answer).get("datadir_size").asLong() < (long) ZNODES * BYTES) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   private byte[] data(int znode) {
