@@ -54,7 +54,6 @@ final class Connection {
 
   private List<Reply> outbox = new ArrayList<>();
   private final EventBacklog events;
-  private Permissions permissions;
 
   Connection(
       long number,
@@ -80,14 +79,6 @@ final class Connection {
     return events.isTooLong();
   }
 
-  /** Until the next {@link #flush}, all its reads and events share what is known of long ACLs. */
-  Permissions permissions(Credentials asking) {
-    if (permissions == null || !permissions.areOf(asking.ids())) {
-      permissions = new Permissions(asking.ids());
-    }
-    return permissions;
-  }
-
   int posted() {
     return outbox.size();
   }
@@ -104,6 +95,5 @@ final class Connection {
   void discard() {
     outbox = new ArrayList<>();
     events.clear();
-    permissions = null;
   }
 }

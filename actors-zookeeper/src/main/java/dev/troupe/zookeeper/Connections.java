@@ -26,6 +26,9 @@ final class Connections {
   private final Consumer<Connection> flooded;
   private final Logger log;
 
+  /** What watchers may read, until the next {@link #flush}. */
+  private IdentityHashMap<Credentials, Permissions> permissions = new IdentityHashMap<>();
+
   /** {@code flooded} closes a connection for which too many events wait. */
   Connections(ZooKeeperSettings settings, Consumer<Connection> flooded, Logger log) {
     this.eventRoom = new EventBacklog.Room(settings.maxWatchBytes());
@@ -101,9 +104,11 @@ final class Connections {
     }
   }
 
-  private static boolean mayRead(Connection watcher, Change change) {
+  private boolean mayRead(Connection watcher, Change change) {
     return watcher.state == State.CONNECTED
-        && watcher.permissions(watcher.credentials).allow(change.acl(), Acl.READ);
+        && permissions
+            .computeIfAbsent(watcher.credentials, its -> new Permissions(its.ids()))
+            .allow(change.acl(), Acl.READ);
   }
 
   private static Reply eventOf(Change change, long zxid, int receivers) {
@@ -132,6 +137,7 @@ final class Connections {
     List<Connection> held = new ArrayList<>(0);
     List<Connection> due = new ArrayList<>(posted);
     posted.clear();
+    permissions = permissions.isEmpty() ? permissions : new IdentityHashMap<>();
     for (Connection connection : due) {
       if (connection.state == State.CLOSING) {
         send(connection);

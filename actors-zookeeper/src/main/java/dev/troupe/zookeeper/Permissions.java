@@ -3,12 +3,9 @@ package dev.troupe.zookeeper;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/** What some identities may do. It remembers what the last long ACLs give them. */
+/** What some identities may do. A multi, or a run of events, goes through a long ACL only once. */
 final class Permissions {
-  private static final int SHORT = 2;
-
-  /** A watcher who may read nothing gets no reply, so nothing else ends this memory soon. */
-  private static final int MOST_KNOWN = 64;
+  private static final int SHORT = 16;
 
   private final List<Id> ids;
   private IdentityHashMap<List<Acl>, Integer> known;
@@ -17,15 +14,11 @@ final class Permissions {
     this.ids = ids;
   }
 
-  boolean areOf(List<Id> others) {
-    return ids.equals(others);
-  }
-
   boolean allow(List<Acl> acl, int anyOf) {
     if (acl.size() <= SHORT) {
       return AclRules.allows(acl, anyOf, ids);
     }
-    known = known == null || known.size() >= MOST_KNOWN ? new IdentityHashMap<>() : known;
+    known = known == null ? new IdentityHashMap<>() : known;
     return (known.computeIfAbsent(acl, first -> AclRules.granted(acl, ids)) & anyOf) != 0;
   }
 

@@ -137,12 +137,12 @@ class BadRequestsTest {
   }
 
   @Test
-  void anAuthenticationThatIsCutShortProvesNothing() throws Exception {
+  void anAuthenticationThatIsCutShortIsRefused() throws Exception {
     byte[] whole = jute(new AuthPacket(0, "digest", "user:secret".getBytes(UTF_8)));
     for (int length = 0; length < whole.length; length++) {
       try (RawClient client = RawClient.connected(port)) {
         client.send(request(-4, OpCode.auth, Arrays.copyOf(whole, length)));
-        assertThat(client.next().error()).isIn(-5, -115);
+        assertThat(client.next().error()).isEqualTo(-5);
       }
     }
   }
@@ -155,10 +155,10 @@ class BadRequestsTest {
     }
   }
 
-  /** Read anew for each event, the list would hold up the member until its sessions expire. */
+  /** Read anew for each event, the lists would hold up the member until its sessions expire. */
   @Test
   @Timeout(20)
-  void manyEventsAreQuickUnderALongAcl() throws Exception {
+  void manyEventsAreQuickUnderLongAcls() throws Exception {
     List<ACL> acl = new ArrayList<>(OPEN_ACL_UNSAFE);
     for (int i = 0; i < 999; i++) {
       acl.add(
@@ -166,8 +166,12 @@ class BadRequestsTest {
               1,
               new org.apache.zookeeper.data.Id("ip", "10.0.0." + i % 250 + "/" + (29 + i / 250))));
     }
-    healthy.create("/l", null, acl, CreateMode.PERSISTENT);
-    byte[] many = jute(new SetWatches(0, Collections.nCopies(50_000, "/l"), null, null));
+    List<String> paths = new ArrayList<>();
+    for (int i = 0; i < 100; i++) { // each has a list of its own, and they take turns
+      paths.add(healthy.create("/l" + i, null, acl, CreateMode.PERSISTENT));
+    }
+    List<String> inTurn = Collections.nCopies(500, paths).stream().flatMap(List::stream).toList();
+    byte[] many = jute(new SetWatches(0, inTurn, null, null));
     try (RawClient client = RawClient.connected(port)) {
       for (int round = 0; round < 10; round++) {
         client.send(request(-8, OpCode.setWatches, many));
@@ -198,7 +202,7 @@ class BadRequestsTest {
         served += Math.min(1, frames);
       }
     }
-    assertThat(served).isBetween(40, 59);
+    assertThat(served).isEqualTo(58); // 5 MiB hold so many times 10,000 events of 9 bytes
   }
 
   @Test

@@ -53,20 +53,7 @@ final class StoreOptions {
       description = "A file with the password in its first line.")
   private Path passwordFile;
 
-  @Option(
-      names = "--tls",
-      scope = ScopeType.INHERIT,
-      description = "Speak TLS; without it the password travels in the clear.")
-  private boolean tls;
-
-  @Option(
-      names = "--cacert",
-      scope = ScopeType.INHERIT,
-      paramLabel = "FILE",
-      description =
-          "Trust every certificate of the authorities in this PEM file; implies --tls (default: "
-              + "Java's authorities, and the certificate must name the host).")
-  private Path cacert;
+  @Mixin private final TlsOptions trust = new TlsOptions();
 
   @Option(
       names = "--timeout",
@@ -122,11 +109,11 @@ final class StoreOptions {
   }
 
   private Optional<ClientTls> tls() {
-    if (cacert == null) {
-      return tls ? Optional.of(ClientTls.ofSystem()) : Optional.empty();
+    if (trust.cacert == null) {
+      return trust.tls ? Optional.of(ClientTls.ofSystem()) : Optional.empty();
     }
     try {
-      return Optional.of(ClientTls.trusting(cacert));
+      return Optional.of(ClientTls.trusting(trust.cacert));
     } catch (BadTlsFile e) {
       throw CommandFailure.usage("--cacert: " + e.getMessage());
     }

@@ -70,20 +70,7 @@ final class ZkCommand implements Runnable {
           "A file with USER:PASSWORD in its first line (default: the value of TROUPE_ZK_AUTH).")
   private Path authFile;
 
-  @Option(
-      names = "--tls",
-      scope = ScopeType.INHERIT,
-      description = "Speak TLS; without it the password and the data travel in the clear.")
-  private boolean tls;
-
-  @Option(
-      names = "--cacert",
-      scope = ScopeType.INHERIT,
-      paramLabel = "FILE",
-      description =
-          "Trust every certificate of the authorities in this PEM file; implies --tls (default: "
-              + "Java's authorities, and the certificate must name the host).")
-  private Path cacert;
+  @Mixin private final TlsOptions trust = new TlsOptions();
 
   @Option(
       names = "--cert",
@@ -119,7 +106,7 @@ final class ZkCommand implements Runnable {
   }
 
   ZkTransport transport() {
-    return ZkTransport.of("--", tls, cacert, cert);
+    return ZkTransport.of("--", trust.tls, trust.cacert, cert);
   }
 
   Optional<String> auth() {

@@ -82,7 +82,7 @@ public final class ZkConnection implements AutoCloseable {
       CompletableFuture<Void> connected, String servers, ZkTransport transport) {
     Thread probe =
         new Thread(
-            () -> transport.obstacle(servers).ifPresent(connected::completeExceptionally),
+            () -> transport.probe().obstacle(servers).ifPresent(connected::completeExceptionally),
             "zk-probe");
     probe.setDaemon(true);
     CompletableFuture.delayedExecutor(PROBE_AFTER.toMillis(), TimeUnit.MILLISECONDS)

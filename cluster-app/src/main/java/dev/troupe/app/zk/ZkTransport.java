@@ -1,38 +1,20 @@
 package dev.troupe.app.zk;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientTls;
 import dev.troupe.zookeeper.client.ClientSettings;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateException;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
-import javax.net.ssl.SSLException;
-import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.common.X509Util;
 
-/**
- * Whether a command speaks TLS with ZooKeeper's port. ZooKeeper's client tries for ever and tells
- * no reason, so this also finds out why a server cannot be spoken with.
- */
+/** Whether a command speaks TLS with ZooKeeper's port, as properties of ZooKeeper's client. */
 public final class ZkTransport {
   public static final ZkTransport PLAIN = of("--", false, null, null);
-
-  private static final Duration PROBE_LIMIT = Duration.ofSeconds(3);
 
   private final String prefix;
   private final Optional<ClientTls> tls;
@@ -112,80 +94,7 @@ public final class ZkTransport {
         : "; over TLS a server may demand a certificate that it trusts (%scert)".formatted(prefix);
   }
 
-  /** Tries each server, and blocks. Empty unless waiting would help with none of them. */
-  Optional<CommandFailure> obstacle(String servers) {
-    StringJoiner reasons = new StringJoiner("; ");
-    for (InetSocketAddress server : new ConnectStringParser(servers).getServerAddresses()) {
-      Optional<String> reason = tls.isPresent() ? withTls(server) : withoutTls(server);
-      if (reason.isEmpty()) {
-        return Optional.empty();
-      }
-      reasons.add(server.getHostString() + ":" + server.getPort() + " " + reason.get());
-    }
-    return Optional.of(new CommandFailure(ExitCode.FAILED, reasons.toString()));
-  }
-
-  private Optional<String> withTls(InetSocketAddress server) {
-    try {
-      shakeHands(tls.orElseThrow(), server);
-      return Optional.empty();
-    } catch (IOException e) {
-      if (isDistrust(e)) {
-        return Optional.of(
-            "has a certificate that is not trusted (%s); give its authority by %scacert"
-                .formatted(innermost(e).getMessage(), prefix));
-      }
-      // An alert comes from a server with TLS, which may only miss the client's certificate.
-      boolean hangsUp =
-          (e instanceof SSLException || e instanceof SocketException)
-              && !String.valueOf(e.getMessage()).contains("alert");
-      return hangsUp && answersPlainText(server).orElse(false)
-          ? Optional.of("does not speak TLS")
-          : Optional.empty();
-    }
-  }
-
-  private Optional<String> withoutTls(InetSocketAddress server) {
-    if (answersPlainText(server).orElse(true)) {
-      return Optional.empty();
-    }
-    try {
-      shakeHands(ClientTls.ofSystem(), server);
-    } catch (IOException e) {
-      if (!isDistrust(e)) {
-        return Optional.empty();
-      }
-    }
-    return Optional.of("speaks only TLS; give %scacert or %stls".formatted(prefix, prefix));
-  }
-
-  private static void shakeHands(ClientTls tls, InetSocketAddress server) throws IOException {
-    tls.connect(server.getHostString(), server.getPort(), PROBE_LIMIT, PROBE_LIMIT).close();
-  }
-
-  /**
-   * Even a server without a leader, or with the word switched off, answers it with letters. Empty
-   * if the server is absent or silent.
-   */
-  private static Optional<Boolean> answersPlainText(InetSocketAddress server) {
-    int limit = (int) PROBE_LIMIT.toMillis();
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(server.getHostString(), server.getPort()), limit);
-      socket.setSoTimeout(limit);
-      // With the line's end it is as long as the header that TLS waits for.
-      socket.getOutputStream().write("ruok\n".getBytes(US_ASCII));
-      return Optional.of(Character.isLetter(socket.getInputStream().read()));
-    } catch (IOException e) {
-      boolean reset = e instanceof SocketException && !(e instanceof ConnectException);
-      return reset ? Optional.of(false) : Optional.empty();
-    }
-  }
-
-  private static boolean isDistrust(IOException failure) {
-    return failure instanceof SSLException && failure.getCause() instanceof CertificateException;
-  }
-
-  private static Throwable innermost(Throwable failure) {
-    return failure.getCause() == null ? failure : innermost(failure.getCause());
+  TlsProbe probe() {
+    return new TlsProbe(prefix, tls);
   }
 }
