@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -99,14 +100,16 @@ class RaftJournalTest {
           notices(group.node(0), RaftNotice.SnapshotTaken.class);
       TestProbe<RaftNotice.Stopped> stopped = notices(group.node(0), RaftNotice.Stopped.class);
       Diary diary = new Diary(group.node(0), "a").add(noise(400_000));
-      taken.receiveMessage(WAIT);
+      // The log is long before the event is applied, so a checkpoint may come that lacks it.
+      while (taken.receiveMessage(WAIT).bytes() < 200_000) {
+        diary.add("makes the next one due");
+      }
       diary.add("after it");
+      File state = group.folder(0).resolve("raft/replicated/n0/state").toFile();
       File table =
-          group
-              .folder(0)
-              .resolve("raft/replicated/n0/state")
-              .toFile()
-              .listFiles((in, name) -> name.endsWith(".sst"))[0];
+          Stream.of(state.listFiles((in, name) -> name.endsWith(".sst")))
+              .max(Comparator.comparingLong(File::length))
+              .orElseThrow();
       byte[] bytes = Files.readAllBytes(table.toPath());
       bytes[bytes.length / 2] ^= 1;
       Files.write(table.toPath(), bytes, StandardOpenOption.WRITE);
