@@ -2,22 +2,21 @@ package dev.troupe.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.netty.util.NetUtil;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Who may do what with a znode. An ACL holds for its own znode, not for the children. */
 public final class AclRules {
-  /** Each read goes through the list. */
+  /** Each write of a znode goes through the list. */
   private static final int MAX_ENTRIES = 1_000;
 
-  private static final Pattern BITS = Pattern.compile("[0-9]{1,3}");
+  /** Up to here a list has no index, which would take more heap than the list. */
+  private static final int SHORT = 4;
 
   private AclRules() {}
 
@@ -33,18 +32,24 @@ public final class AclRules {
   }
 
   static boolean allows(List<Acl> acl, int anyOf, List<Id> ids) {
-    return (granted(acl, ids) & anyOf) != 0;
+    return (granted(acl, ids) & anyOf) != 0 || ids.contains(Id.SUPER);
   }
 
-  /** The sum of all that a list gives to these identities. */
-  static int granted(List<Acl> acl, List<Id> ids) {
+  static void require(List<Acl> acl, int anyOf, List<Id> ids) throws Refusal {
+    Refusal.unless(allows(acl, anyOf, ids), ErrorCode.NO_AUTH);
+  }
+
+  private static int granted(List<Acl> acl, List<Id> ids) {
+    if (acl instanceof IndexedAcl indexed) {
+      return indexed.granted(ids);
+    }
     int granted = 0;
     for (Acl entry : acl) {
       if (names(entry.id(), ids)) {
         granted |= entry.perms();
       }
     }
-    return granted != Acl.ALL && ids.contains(Id.SUPER) ? Acl.ALL : granted;
+    return granted;
   }
 
   private static boolean names(Id named, List<Id> ids) {
@@ -54,6 +59,21 @@ public final class AclRules {
           ids.stream().anyMatch(id -> id.scheme().equals(Id.IP) && covers(named.id(), id.id()));
       default -> ids.contains(named);
     };
+  }
+
+  private static boolean covers(String range, String address) {
+    return IpRange.parse(range)
+        .flatMap(network -> IpRange.parse(address).filter(network::covers))
+        .isPresent();
+  }
+
+  /** The form in which a znode holds these entries. */
+  static List<Acl> stored(Collection<Acl> entries) {
+    if (entries.size() > SHORT) {
+      return new IndexedAcl(entries);
+    }
+    List<Acl> acl = List.copyOf(entries);
+    return acl.equals(Acl.OPEN) ? Acl.OPEN : acl;
   }
 
   /** The list as it is stored: no entry twice, and the caller's identities for "auth". */
@@ -74,14 +94,14 @@ public final class AclRules {
       }
       Refusal.unless(resolved.size() <= MAX_ENTRIES, ErrorCode.INVALID_ACL);
     }
-    return List.copyOf(resolved);
+    return stored(resolved);
   }
 
   static boolean isValid(Id id) {
     return switch (id.scheme()) {
       case Id.WORLD -> id.equals(Id.ANYONE);
       case Id.DIGEST -> id.id().matches("[^:]*:[^:]+");
-      case Id.IP -> prefixBits(id.id(), addressOf(id.id())) >= 0;
+      case Id.IP -> IpRange.parse(id.id()).isPresent();
       case Id.X509 -> !id.id().isEmpty();
       default -> false;
     };
@@ -98,39 +118,5 @@ public final class AclRules {
     return id.scheme().equals(Id.DIGEST)
         ? new Id(Id.DIGEST, id.id().split(":", 2)[0] + instead)
         : id;
-  }
-
-  /** Whether a range such as 10.0.0.0/8 has the address. No name is looked up. */
-  private static boolean covers(String range, String address) {
-    byte[] network = addressOf(range);
-    byte[] host = addressOf(address);
-    int bits = prefixBits(range, network);
-    if (bits < 0 || host == null || host.length != network.length) {
-      return false;
-    }
-    int first = Arrays.mismatch(network, host);
-    if (first < 0) {
-      return true;
-    }
-    int alikeInByte = Integer.numberOfLeadingZeros((network[first] ^ host[first]) << 24);
-    return first * Byte.SIZE + alikeInByte >= bits;
-  }
-
-  private static byte[] addressOf(String range) {
-    return NetUtil.createByteArrayFromIpAddressString(range.split("/", 2)[0]);
-  }
-
-  /** How many bits of a range count; -1 if it is none. */
-  private static int prefixBits(String range, byte[] network) {
-    if (network == null) {
-      return -1;
-    }
-    int most = network.length * Byte.SIZE;
-    String[] parts = range.split("/", 2);
-    if (parts.length == 1) {
-      return most;
-    }
-    int bits = BITS.matcher(parts[1]).matches() ? Integer.parseInt(parts[1]) : -1;
-    return bits <= most ? bits : -1;
   }
 }

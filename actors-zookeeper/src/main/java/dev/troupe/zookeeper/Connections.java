@@ -26,9 +26,6 @@ final class Connections {
   private final Consumer<Connection> flooded;
   private final Logger log;
 
-  /** What watchers may read, until the next {@link #flush}. */
-  private IdentityHashMap<Credentials, Permissions> permissions = new IdentityHashMap<>();
-
   /** {@code flooded} closes a connection for which too many events wait. */
   Connections(ZooKeeperSettings settings, Consumer<Connection> flooded, Logger log) {
     this.eventRoom = new EventBacklog.Room(settings.maxWatchBytes());
@@ -106,9 +103,7 @@ final class Connections {
 
   private boolean mayRead(Connection watcher, Change change) {
     return watcher.state == State.CONNECTED
-        && permissions
-            .computeIfAbsent(watcher.credentials, its -> new Permissions(its.ids()))
-            .allow(change.acl(), Acl.READ);
+        && AclRules.allows(change.acl(), Acl.READ, watcher.credentials.ids());
   }
 
   private static Reply eventOf(Change change, long zxid, int receivers) {
@@ -137,7 +132,6 @@ final class Connections {
     List<Connection> held = new ArrayList<>(0);
     List<Connection> due = new ArrayList<>(posted);
     posted.clear();
-    permissions = permissions.isEmpty() ? permissions : new IdentityHashMap<>();
     for (Connection connection : due) {
       if (connection.state == State.CLOSING) {
         send(connection);

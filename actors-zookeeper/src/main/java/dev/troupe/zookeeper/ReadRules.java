@@ -8,8 +8,7 @@ import java.util.List;
  *
  * @param maxReplyBytes a client drops the connection at a longer reply, and would ask for ever
  */
-record ReadRules(
-    DataTree tree, long session, Permissions permissions, int maxReplyBytes, Watcher watcher) {
+record ReadRules(DataTree tree, long session, List<Id> ids, int maxReplyBytes, Watcher watcher) {
 
   /** Takes the watches that reads leave. */
   interface Watcher {
@@ -39,7 +38,7 @@ record ReadRules(
       return new Response.Name(sync.path());
     } else if (read instanceof Request.GetAcl get) {
       Znode node = readable(get.path(), Acl.READ | Acl.ADMIN);
-      boolean admin = permissions.allow(node.acl(), Acl.ADMIN);
+      boolean admin = AclRules.allows(node.acl(), Acl.ADMIN, ids);
       return new Response.Acls(
           admin ? node.acl() : AclRules.withoutDigests(node.acl()), node.stat());
     } else if (read instanceof Request.GetAllChildrenNumber get) {
@@ -56,7 +55,7 @@ record ReadRules(
     Paths.check(exists.path());
     Znode node = tree.find(exists.path());
     if (node != null) {
-      permissions.require(node.acl(), Acl.READ);
+      AclRules.require(node.acl(), Acl.READ, ids);
     }
     watchIf(exists.watch(), WatchKind.DATA, exists.path());
     return node == null
@@ -85,7 +84,7 @@ record ReadRules(
 
   private Znode readable(String path, int anyOf) throws Refusal {
     Znode node = tree.get(path);
-    permissions.require(node.acl(), anyOf);
+    AclRules.require(node.acl(), anyOf, ids);
     return QuotaRules.shown(tree, path, node);
   }
 

@@ -173,7 +173,7 @@ final class RequestOrder {
       return new ReadRules(
               tree,
               connection.session,
-              new Permissions(pending.credentials().ids()),
+              pending.credentials().ids(),
               settings.maxReplyBytes(),
               (kind, path) -> watches.add(connection, kind, path))
           .answer(read);

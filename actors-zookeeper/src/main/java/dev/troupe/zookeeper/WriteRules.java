@@ -20,14 +20,12 @@ final class WriteRules {
   private final Transaction transaction;
   private final long session;
   private final List<Id> ids;
-  private final Permissions permissions;
   private final Limits limits;
 
   private WriteRules(Transaction transaction, long session, List<Id> ids, Limits limits) {
     this.transaction = transaction;
     this.session = session;
     this.ids = ids;
-    this.permissions = new Permissions(ids);
     this.limits = limits;
   }
 
@@ -149,7 +147,7 @@ final class WriteRules {
 
   private Znode permitted(String path, int permission) throws Refusal {
     Znode node = transaction.tree().get(path);
-    permissions.require(node.acl(), permission);
+    AclRules.require(node.acl(), permission, ids);
     return node;
   }
 

@@ -97,7 +97,7 @@ final class ZnodeFormat {
     for (int left = in.readInt(); left > 0; left--) {
       acl.add(new Acl(in.readInt(), new Id(readText(in), readText(in))));
     }
-    return acl.equals(Acl.OPEN) ? Acl.OPEN : List.copyOf(acl);
+    return AclRules.stored(acl);
   }
 
   static void writeText(DataOutputStream out, String text) throws IOException {

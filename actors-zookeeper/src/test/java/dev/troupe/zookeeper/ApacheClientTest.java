@@ -103,6 +103,19 @@ class ApacheClientTest {
   }
 
   @Test
+  void withLinearizableReadsAnotherMemberShowsAWriteWithoutSync(@TempDir Path folder)
+      throws Exception {
+    try (TestEnsemble strict = new TestEnsemble(folder, 3, "reads = linearizable")) {
+      List<ZooKeeper> clients = List.of(strict.client(0), strict.client(1), strict.client(2));
+      for (int version = 1; version <= 150; version++) {
+        clients.get(version % 3).setData("/", null, version - 1);
+        assertThat(clients.get((version + 1) % 3).exists("/", false).getVersion())
+            .isEqualTo(version);
+      }
+    }
+  }
+
+  @Test
   void sequenceNumbersCountCreatesAndCversionCountsDeletesToo() throws Exception {
     create("/seq");
     one.delete(one.create("/seq/a-", null, OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL), -1);

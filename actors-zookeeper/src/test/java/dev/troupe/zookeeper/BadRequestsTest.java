@@ -155,10 +155,10 @@ class BadRequestsTest {
     }
   }
 
-  /** Read anew for each event, the lists would hold up the member until its sessions expire. */
+  /** Gone through for each check, the lists would hold up the member until its sessions expire. */
   @Test
   @Timeout(20)
-  void manyEventsAreQuickUnderLongAcls() throws Exception {
+  void manyEventsAndReadsAreQuickUnderLongAcls() throws Exception {
     List<ACL> acl = new ArrayList<>(OPEN_ACL_UNSAFE);
     for (int i = 0; i < 999; i++) {
       acl.add(
@@ -179,6 +179,15 @@ class BadRequestsTest {
           assertThat(client.next().xid()).isEqualTo(Reply.NOTIFICATION);
         }
         assertThat(client.next().xid()).isEqualTo(-8);
+      }
+      byte[] read = request(1, OpCode.exists, jute(new ExistsRequest(paths.get(0), false)));
+      for (int round = 0; round < 100; round++) {
+        for (int i = 0; i < 1_000; i++) {
+          client.send(read);
+        }
+        for (int i = 0; i < 1_000; i++) {
+          assertThat(client.next().error()).isZero();
+        }
       }
     }
   }

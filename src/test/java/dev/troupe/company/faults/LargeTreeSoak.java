@@ -41,6 +41,11 @@ class LargeTreeSoak {
 
   private final int[] versions = new int[ZNODES];
 
+  /** The microseconds of each write, by whether a node was writing a snapshot as it began. */
+  private final List<Long> beside = new ArrayList<>();
+
+  private final List<Long> between = new ArrayList<>();
+
   @Test
   void writesGoOnBesideSnapshotsAndTheTreeOutlivesAKill(@TempDir Path folder) throws Exception {
     try (Trio trio =
@@ -49,13 +54,12 @@ class LargeTreeSoak {
             .withJavaOptions("-Xmx4g", "-XX:-UseSerialGC", "-XX:+UseG1GC")
             .atFullSpeed()) {
       trio.startAll();
-      List<Long> micros;
       try (ZooKeeper client = client(trio, 0)) {
         client.create("/alive", null, OPEN_ACL_UNSAFE, EPHEMERAL);
         for (int i = 0; i < ZNODES; i++) {
           client.create("/" + i, data(i), OPEN_ACL_UNSAFE, PERSISTENT);
         }
-        micros = writeUntilAllHaveASnapshot(trio, client);
+        writeUntilAllHaveASnapshot(trio, client);
         assertThat(client.exists("/alive", false)).isNotNull();
       }
       Trio.ALL.forEach(node -> trio.process(node).kill9());
@@ -74,31 +78,43 @@ class LargeTreeSoak {
         }
         SoakReport.write(
             "zookeeper-large-tree",
-            "%,d writes beside snapshots: p50 %.1f ms, p99 %.1f ms, longest %.0f ms; start %.0f s%n"
-                .formatted(
-                    micros.size(),
-                    micros.get(micros.size() / 2) / 1e3,
-                    micros.get(micros.size() * 99 / 100) / 1e3,
-                    micros.get(micros.size() - 1) / 1e3,
-                    seconds));
+            "beside a snapshot: %s%nbetween snapshots: %s%nstart: %.0f s%n"
+                .formatted(figures(beside), figures(between), seconds));
       }
     }
   }
 
-  /** Returns how long each write has taken, sorted. A lost connection fails the test. */
-  private List<Long> writeUntilAllHaveASnapshot(Trio trio, ZooKeeper client)
+  private static String figures(List<Long> micros) {
+    List<Long> sorted = micros.stream().sorted().toList();
+    return "%,d writes, p50 %.1f ms, p99 %.1f ms, longest %.0f ms"
+        .formatted(
+            sorted.size(),
+            sorted.get(sorted.size() / 2) / 1e3,
+            sorted.get(sorted.size() * 99 / 100) / 1e3,
+            sorted.get(sorted.size() - 1) / 1e3);
+  }
+
+  /** A lost connection fails the test. */
+  private void writeUntilAllHaveASnapshot(Trio trio, ZooKeeper client)
       throws KeeperException, InterruptedException, IOException {
-    List<Long> micros = new ArrayList<>();
+    int writes = 0;
     do {
-      int i = micros.size() % ZNODES;
+      int i = writes++ % ZNODES;
       versions[i]++;
       byte[] data = data(i);
+      List<Long> micros = Trio.ALL.stream().anyMatch(n -> hasDraft(trio, n)) ? beside : between;
       long began = System.nanoTime();
       client.setData("/" + i, data, versions[i] - 1);
       micros.add((System.nanoTime() - began) / 1_000);
       Await.pause(Duration.ofMillis(5));
-    } while (micros.size() % 200 != 0 || !allHaveTheWholeTreeInASnapshot(trio));
-    return micros.stream().sorted().toList();
+    } while (writes % 200 != 0 || !allHaveTheWholeTreeInASnapshot(trio));
+    assertThat(beside).as("writes that were answered beside a snapshot").hasSizeGreaterThan(20);
+  }
+
+  private static boolean hasDraft(Trio trio, int node) {
+    Path snapshots = trio.data(node).resolve("snapshots/zookeeper/n" + (node + 1));
+    String[] drafts = snapshots.toFile().list((in, name) -> name.endsWith(".draft"));
+    return drafts != null && drafts.length > 0;
   }
 
   private static boolean allHaveTheWholeTreeInASnapshot(Trio trio) throws IOException {

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,8 +38,15 @@ public final class QueueConsumer extends Recipe {
   /** What the worker hears. A {@link Failure} is the last. */
   public sealed interface Event permits Item, Failure {}
 
-  /** A piece of work. It has the same name if it comes again. */
-  public record Item(String name, byte[] data) implements Event {}
+  /**
+   * A piece of work. If it comes again, it has the same name and a higher token.
+   *
+   * @param token the czxid of its claim, by which a resource refuses an earlier worker of the item
+   */
+  public record Item(String name, byte[] data, long token) implements Event {}
+
+  /** The token of this consumer's claim and the item's content, each if it is there. */
+  private record Fetched(Optional<Long> token, Optional<byte[]> data) {}
 
   private final ActorRef<Event> worker;
   private final String items;
@@ -115,31 +123,45 @@ public final class QueueConsumer extends Recipe {
   }
 
   private CompletionStage<Boolean> isOwn(ZooKeeperSession asked, String claim) {
+    return tokenOf(asked, claim).thenApply(Optional::isPresent);
+  }
+
+  /** Empty unless the claim is this consumer's. */
+  private CompletionStage<Optional<Long>> tokenOf(ZooKeeperSession asked, String claim) {
     return Znodes.optional(asked.getData(claim))
         .thenApply(
             found ->
-                found.isPresent()
-                    && found.get().stat().getEphemeralOwner() == asked.id()
-                    && text(found.get().data()).equals(id));
+                found
+                    .filter(it -> it.stat().getEphemeralOwner() == asked.id())
+                    .filter(it -> text(it.data()).equals(id))
+                    .map(it -> it.stat().getCzxid()));
   }
 
   /** Another consumer may have finished the item since it was listed. */
   private Behavior<Object> fetching() {
     String itemPath = Znodes.child(items, item);
+    String claim = Znodes.child(claims, item);
     return asking(
-            asked -> Znodes.optional(asked.getData(itemPath)),
+            asked ->
+                tokenOf(asked, claim)
+                    .thenCombine(
+                        Znodes.optional(asked.getData(itemPath)),
+                        (token, found) -> new Fetched(token, found.map(it -> it.data()))),
             found -> {
-              if (found.isPresent()) {
-                return working(found.get().data());
+              if (found.data().isEmpty()) {
+                candidates.clear(); // the others are ahead of this list
+                return finishing();
               }
-              candidates.clear(); // the others are ahead of this list
-              return finishing();
+              return found
+                  .token()
+                  .map(token -> working(found.data().get(), token))
+                  .orElseGet(this::next);
             })
         .build();
   }
 
-  private Behavior<Object> working(byte[] data) {
-    worker.tell(new Item(item, data));
+  private Behavior<Object> working(byte[] data, long token) {
+    worker.tell(new Item(item, data, token));
     return resting()
         .onMessage(Done.class, said -> said.name().equals(item), said -> finishing())
         .build();

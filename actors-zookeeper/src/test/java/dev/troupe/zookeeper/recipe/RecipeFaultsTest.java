@@ -182,7 +182,7 @@ class RecipeFaultsTest extends RecipeStage {
     long first = granted(leader);
     actors.spawn(LeaderElection.create(other, "/x/leader", "near", rival.ref()));
     var group = member.expectMessageClass(GroupMembership.Members.class);
-    String item = worker.expectMessageClass(QueueConsumer.Item.class).name();
+    QueueConsumer.Item item = worker.expectMessageClass(QueueConsumer.Item.class);
     awaitChildren("/x/lock", 2);
     actors
         .spawn(deafFrom(2, relay, Counter.create(far, "/x/counter")))
@@ -197,7 +197,9 @@ class RecipeFaultsTest extends RecipeStage {
     fails(adder, Reason.UNKNOWN);
     TestProbe<QueueConsumer.Event> heir = probe();
     actors.spawn(QueueConsumer.create(other, "/x/queue", heir.ref()));
-    assertThat(heir.expectMessageClass(QueueConsumer.Item.class).name()).isEqualTo(item);
+    QueueConsumer.Item again = heir.expectMessageClass(QueueConsumer.Item.class);
+    assertThat(again.name()).isEqualTo(item.name());
+    assertThat(again.token()).isGreaterThan(item.token());
     actors
         .spawn(ConfigurationWriter.create(other, "/x/config"))
         .tell(
@@ -214,7 +216,7 @@ class RecipeFaultsTest extends RecipeStage {
         .hasSize(1)
         .isNotEqualTo(group.members());
     reader.expectMessageClass(ConfigurationReader.Configuration.class);
-    consumer.tell(new QueueConsumer.Done(item));
+    consumer.tell(new QueueConsumer.Done(item.name()));
     awaitChildren("/x/queue/items", 0);
     assertThat(data("/x/counter")).isEqualTo("1");
   }

@@ -1,0 +1,60 @@
+package dev.troupe.zookeeper;
+
+import io.netty.util.NetUtil;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The addresses that begin with the same {@code bits}, such as 10.0.0.0/8.
+ *
+ * @param width of an address, in bits: 32 or 128
+ * @param high the first 64 bits of the prefix, filled with zeros
+ * @param low its other 64
+ */
+record IpRange(int width, int bits, long high, long low) implements Comparable<IpRange> {
+  private static final Pattern BITS = Pattern.compile("[0-9]{1,3}");
+
+  /** Reads a range, or an address as the range of itself. No name is looked up. */
+  static Optional<IpRange> parse(String text) {
+    int slash = text.indexOf('/');
+    byte[] address =
+        NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
+    if (address == null) {
+      return Optional.empty();
+    }
+    int width = address.length * Byte.SIZE;
+    ByteBuffer padded = ByteBuffer.wrap(Arrays.copyOf(address, 2 * Long.BYTES));
+    IpRange one = new IpRange(width, width, padded.getLong(), padded.getLong());
+    if (slash < 0) {
+      return Optional.of(one);
+    }
+    return Optional.of(text.substring(slash + 1))
+        .filter(bits -> BITS.matcher(bits).matches())
+        .map(Integer::parseInt)
+        .filter(bits -> bits <= width)
+        .map(one::widenedTo);
+  }
+
+  /** The range of the first {@code fewer} bits. */
+  IpRange widenedTo(int fewer) {
+    return new IpRange(width, fewer, first(fewer, high), first(fewer - Long.SIZE, low));
+  }
+
+  private static long first(int bits, long of) {
+    return bits <= 0 ? 0 : bits >= Long.SIZE ? of : of & (-1L << (Long.SIZE - bits));
+  }
+
+  boolean covers(IpRange address) {
+    return equals(address.widenedTo(bits));
+  }
+
+  @Override
+  public int compareTo(IpRange other) {
+    int order = Integer.compare(width, other.width);
+    order = order != 0 ? order : Integer.compare(bits, other.bits);
+    order = order != 0 ? order : Long.compare(high, other.high);
+    return order != 0 ? order : Long.compare(low, other.low);
+  }
+}
