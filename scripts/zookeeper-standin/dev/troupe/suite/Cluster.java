@@ -73,8 +73,12 @@ final class Cluster {
     try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + port(0), 60_000, event -> {})) {
       client.addAuthInfo("digest", SUPER);
       client.setACL("/", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
-      if (client.exists("/", false).getDataLength() > 0) {
-        client.setData("/", new byte[0], -1);
+      client.setACL(ZooDefs.CONFIG_NODE, ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+      // Curator reconnects to the servers that the second names, and one test writes its own there.
+      for (String kept : List.of("/", ZooDefs.CONFIG_NODE)) {
+        if (client.exists(kept, false).getDataLength() > 0) {
+          client.setData(kept, new byte[0], -1);
+        }
       }
       // Ephemerals and containers go by themselves meanwhile, which fails a batch of deletes.
       for (int sweeps = 0; sweep(client, "/") | sweep(client, "/zookeeper/quota/"); sweeps++) {
