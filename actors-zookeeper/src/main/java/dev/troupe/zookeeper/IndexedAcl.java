@@ -39,7 +39,7 @@ final class IndexedAcl extends AbstractList<Acl> implements RandomAccess {
     prefixLengths = toRanges.keySet().stream().mapToInt(IpRange::bits).distinct().toArray();
   }
 
-  /** That makes room for the index in what {@link Znode.Totals} counts for an entry. */
+  /** That saves most of the heap that the index takes, which {@link Znode.Totals} leaves out. */
   private static Acl sharingItsScheme(Acl entry) {
     return new Acl(entry.perms(), new Id(entry.id().scheme().intern(), entry.id().id()));
   }

@@ -109,6 +109,7 @@ class LargeTreeSoak {
       Await.pause(Duration.ofMillis(5));
     } while (writes % 200 != 0 || !allHaveTheWholeTreeInASnapshot(trio));
     assertThat(beside).as("writes that were answered beside a snapshot").hasSizeGreaterThan(20);
+    assertThat(between).as("writes to compare them with").hasSizeGreaterThan(20);
   }
 
   private static boolean hasDraft(Trio trio, int node) {

@@ -32,7 +32,10 @@ public final class QueueConsumer extends Recipe {
   /** So many items are tried before the queue is listed again. */
   private static final int BATCH = 64;
 
-  /** The worker is done with the item of this name, and takes the next one. */
+  /**
+   * The worker is done with the item of this name, and takes the next one. The item leaves the
+   * queue only if the session of its claim still lives.
+   */
   public record Done(String name) {}
 
   /** What the worker hears. A {@link Failure} is the last. */
@@ -182,9 +185,9 @@ public final class QueueConsumer extends Recipe {
   @Override
   Behavior<Object> failed(ZooKeeperFailure cause) {
     if (cause instanceof ZooKeeperFailure.Expired) {
-      session = client.session();
+      // The item stays even if it is done: a resource may have refused this worker for its heir.
       candidates.clear();
-      return done ? finishing() : next();
+      return next();
     }
     worker.tell(Failure.of(cause));
     done = false;

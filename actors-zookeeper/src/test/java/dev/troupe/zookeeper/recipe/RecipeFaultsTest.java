@@ -196,7 +196,7 @@ class RecipeFaultsTest extends RecipeStage {
     assertThat(eventually(leader, Tenure.Lost.class).token()).isEqualTo(first);
     fails(adder, Reason.UNKNOWN);
     TestProbe<QueueConsumer.Event> heir = probe();
-    actors.spawn(QueueConsumer.create(other, "/x/queue", heir.ref()));
+    var heirsConsumer = actors.spawn(QueueConsumer.create(other, "/x/queue", heir.ref()));
     QueueConsumer.Item again = heir.expectMessageClass(QueueConsumer.Item.class);
     assertThat(again.name()).isEqualTo(item.name());
     assertThat(again.token()).isGreaterThan(item.token());
@@ -217,6 +217,13 @@ class RecipeFaultsTest extends RecipeStage {
         .isNotEqualTo(group.members());
     reader.expectMessageClass(ConfigurationReader.Configuration.class);
     consumer.tell(new QueueConsumer.Done(item.name()));
+    actors
+        .spawn(QueueProducer.create(other, "/x/queue", 2))
+        .tell(new QueueProducer.Put(new byte[1], LIMIT, actors.system().ignoreRef()));
+    String later = worker.expectMessageClass(QueueConsumer.Item.class).name();
+    assertThat(children("/x/queue/items")).containsExactlyInAnyOrder(item.name(), later);
+    consumer.tell(new QueueConsumer.Done(later));
+    heirsConsumer.tell(new QueueConsumer.Done(item.name()));
     awaitChildren("/x/queue/items", 0);
     assertThat(data("/x/counter")).isEqualTo("1");
   }
