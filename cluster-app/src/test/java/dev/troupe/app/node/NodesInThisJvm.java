@@ -148,9 +148,15 @@ final class NodesInThisJvm {
     return nodes.get(node).current().map(NodeSystem::system);
   }
 
-  /** The node that leads the store. */
+  /** The node that leads the store, as soon as one does. */
   int leader() {
-    return anyLeader().orElseThrow();
+    int[] leader = new int[1];
+    await(
+        () -> {
+          leader[0] = anyLeader().orElse(-1);
+          return leader[0] >= 0;
+        });
+    return leader[0];
   }
 
   /** The same, if one does just now. */

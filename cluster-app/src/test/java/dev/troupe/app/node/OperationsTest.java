@@ -248,8 +248,11 @@ class OperationsTest {
     Said added = troupeUntilDone("members", "add", n4.name(), "127.0.0.1:" + n4.cluster());
     assertThat(added.out()).containsPattern("n4 +voter").containsPattern("n1 +voter");
 
-    troupeUntilDone("members", "transfer", n4.name());
-    NodesInThisJvm.await(() -> troupe("members").out().matches("(?s).*n4 +voter +leads.*"));
+    // A pause of this JVM may end n4's term before the list shows it, and then another one leads.
+    NodesInThisJvm.await(
+        () ->
+            troupe("members", "transfer", n4.name()).status() == 0
+                && troupe("members").out().matches("(?s).*n4 +voter +leads.*"));
     // A busy machine's node may not answer the first time.
     NodesInThisJvm.await(() -> troupe("status").status() == 0);
 
