@@ -28,12 +28,8 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
       return new File(to, new TreeMap<>(cells.headMap(to)), owner);
     }
 
-    File grown(long offset) {
-      return resized(Math.max(size, offset + Long.BYTES));
-    }
-
     File with(long offset, long value) {
-      File next = grown(offset);
+      File next = resized(Math.max(size, offset + Long.BYTES));
       next.cells().put(offset, value);
       return next;
     }
@@ -57,9 +53,6 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
   record Append(int tag, long value) implements Input {}
 
   record Chown(int tag, int owner) implements Input {}
-
-  /** What a crash may leave of a {@link Store}: the size is in the log, the bytes are not. */
-  record Grow(int tag, long offset) implements Input {}
 
   record Resize(int tag, long size) implements Input {}
 
@@ -136,8 +129,6 @@ final class FileSystemModel implements Model<FileSystemModel.Tree> {
       edit(tree, store.tag(), file -> file.with(store.offset(), store.value()));
     } else if (input instanceof Append append) {
       edit(tree, append.tag(), file -> file.with(file.size(), append.value()));
-    } else if (input instanceof Grow grow) {
-      edit(tree, grow.tag(), file -> file.grown(grow.offset()));
     } else if (input instanceof Resize resize) {
       edit(tree, resize.tag(), file -> file.resized(resize.size()));
     } else if (input instanceof Chown chown) {

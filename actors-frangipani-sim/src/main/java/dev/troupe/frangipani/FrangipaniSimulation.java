@@ -43,17 +43,21 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
             seed, FrangipaniWorld.SETTINGS.withReplayHint(replay), usual -> tuned(usual, seed))) {
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
+      Uploaders uploaders = new Uploaders(world);
       Workload load = new Workload(world);
       Cancellable pollers =
           sim.events("loadPollers", Duration.ofMillis(100), new Pollers(world)::step);
+      Cancellable uploads = sim.events("loadUploaders", Duration.ofMillis(25), uploaders::step);
       Cancellable users = sim.events("load", Duration.ofMillis(4), load::step);
       Cancellable operator = sim.events("loadOperator", Duration.ofMillis(700), load::operate);
       letThingsGoWrong(world);
       operator.cancel();
       pollers.cancel();
+      uploads.cancel();
       sim.runFor(Duration.ofSeconds(3));
       users.cancel();
       load.finish();
+      uploaders.finish();
       world.awaitWholeDisk();
       return load.report();
     }

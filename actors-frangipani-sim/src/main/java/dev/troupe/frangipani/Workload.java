@@ -3,7 +3,6 @@ package dev.troupe.frangipani;
 import dev.troupe.frangipani.FileSystemModel.Append;
 import dev.troupe.frangipani.FileSystemModel.Chown;
 import dev.troupe.frangipani.FileSystemModel.Delete;
-import dev.troupe.frangipani.FileSystemModel.Grow;
 import dev.troupe.frangipani.FileSystemModel.Input;
 import dev.troupe.frangipani.FileSystemModel.Link;
 import dev.troupe.frangipani.FileSystemModel.Load;
@@ -25,12 +24,10 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Two users on each workstation fight over a few names. They move to a new top directory now and
@@ -113,9 +110,7 @@ final class Workload {
   private CompletionStage<Object> perform(Station station, SimUser user, String top, Input input) {
     calls++;
     user.busy = true;
-    History.Operation whole = history.invoke(station.name(), top, input, now());
-    Optional<History.Operation> half =
-        withoutBytes(input).map(part -> history.invoke(station.name(), top, part, now()));
+    History.Operation operation = history.invoke(station.name(), top, input, now());
     return world
         .on(station.name(), fs -> user.perform(fs, top, input))
         .handle(
@@ -128,8 +123,7 @@ final class Workload {
                   "a workstation neither stops nor finds damage",
                   input + ": " + failure);
               if (output instanceof Reason reason && UNAVAILABLE.contains(reason)) {
-                Stream.concat(Stream.of(whole), half.stream())
-                    .forEach(operation -> operation.failed(at));
+                operation.failed(at);
                 user.forgetFile();
               } else {
                 station
@@ -138,21 +132,11 @@ final class Workload {
                         output.equals(FileSystemModel.OK),
                         () -> {
                           answered++;
-                          whole.ok(output, at);
-                          half.ifPresent(operation -> operation.failed(at));
+                          operation.ok(output, at);
                         });
               }
               return output;
             });
-  }
-
-  private static Optional<Input> withoutBytes(Input input) {
-    if (input instanceof Store store) {
-      return Optional.of(new Grow(store.tag(), store.offset()));
-    }
-    return input instanceof Append append
-        ? Optional.of(new Append(append.tag(), 0))
-        : Optional.empty();
   }
 
   private void sync(Station station) {

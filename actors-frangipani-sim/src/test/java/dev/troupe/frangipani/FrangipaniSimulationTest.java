@@ -23,7 +23,11 @@ class FrangipaniSimulationTest {
             .reduce(Counts.NONE, Counts::plus);
     assertThat(all.byName())
         .containsKeys(
-            "downgrades", "writes of replays", "maps with a catch-up", "snapshots checked");
+            "downgrades",
+            "writes of replays",
+            "maps with a catch-up",
+            "snapshots checked",
+            "uploads judged");
   }
 
   /** Not by the trace's hash: Pekko draws the UUIDs of writers, which change checksums. */

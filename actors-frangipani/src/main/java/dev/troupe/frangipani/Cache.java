@@ -24,13 +24,28 @@ final class Cache {
     void read(long block, Consumer<byte[]> then);
   }
 
-  /** All that was dirty at one instant, between two operations. */
-  record Dirty(List<Put> metadata, List<Cut> cuts, List<Put> data, Runnable onWritten) {}
+  /**
+   * All that was dirty at one instant, between two operations.
+   *
+   * @param logged the data of the files that have a cut
+   * @param ordered the data of the other files
+   * @param undo removes those ordered bytes that are beyond the old end of their file
+   */
+  record Dirty(
+      List<Put> metadata,
+      List<Cut> cuts,
+      List<Put> logged,
+      List<Put> ordered,
+      List<Cut> undo,
+      Runnable onWritten) {}
 
   private static final class Covered {
     final long lock;
     final Map<Long, Slot> slots = new HashMap<>(4);
     long changedIn;
+
+    /** Of its pages that no write-back has taken yet. */
+    long dirtyData;
 
     /** Null until the inode is known. */
     StoredLength stored;
@@ -69,6 +84,7 @@ final class Cache {
   private Set<Slot> dirty = new LinkedHashSet<>();
   private long bytes;
   private long dirtyBytes;
+  private long loggedBytes;
   private long nextWriteBack = 1;
   private long lastWritten;
   private long highestVersion;
@@ -123,15 +139,23 @@ final class Cache {
       slot = add(covered, block);
     }
     if (slot.changedIn == nextWriteBack) {
-      dirtyBytes -= slot.weight;
+      countDirty(slot, -slot.weight);
     } else {
       clean.remove(slot);
       dirty.add(slot);
     }
     fill(slot, content);
-    dirtyBytes += slot.weight;
+    countDirty(slot, slot.weight);
     slot.changedIn = nextWriteBack;
     covered.changedIn = nextWriteBack;
+  }
+
+  private void countDirty(Slot slot, int weight) {
+    dirtyBytes += weight;
+    if (slot.content instanceof Page) {
+      slot.covered.dirtyData += weight;
+      loggedBytes += slot.covered.stored.awaitsCut() ? weight : 0;
+    }
   }
 
   private Covered covered(long block) {
@@ -159,7 +183,11 @@ final class Cache {
 
   void truncate(long lock, long size) {
     Covered file = byLock.get(lock);
+    boolean awaitedCut = file.stored.awaitsCut();
     file.stored.truncate(size);
+    if (!awaitedCut && file.stored.awaitsCut()) {
+      loggedBytes += file.dirtyData;
+    }
     long last = Layout.data(Layout.inodeOf(lock), size);
     for (Slot slot : List.copyOf(file.slots.values())) {
       if (slot.block == last && size % Blocks.SIZE > 0 && slot.content instanceof Page page) {
@@ -200,7 +228,7 @@ final class Cache {
     slot.covered.slots.remove(slot.block);
     bytes -= slot.weight;
     if (!clean.remove(slot) && dirty.remove(slot)) {
-      dirtyBytes -= slot.weight;
+      countDirty(slot, -slot.weight);
     }
   }
 
@@ -224,25 +252,40 @@ final class Cache {
     Set<Slot> taken = dirty;
     dirty = new LinkedHashSet<>();
     dirtyBytes = 0;
+    loggedBytes = 0;
     nextWriteBack++;
     List<Covered> files =
         taken.stream()
             .filter(slot -> slot.content instanceof Inode)
             .map(slot -> slot.covered)
             .toList();
-    List<Cut> cuts =
-        files.stream()
-            .flatMap(file -> file.stored.takeCut(Layout.inodeOf(file.lock)).stream())
-            .toList();
     Dirty all =
-        new Dirty(new ArrayList<>(), cuts, new ArrayList<>(), () -> onWritten(taken, files));
+        new Dirty(
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            () -> onWritten(taken, files));
+    Map<Long, Long> dataEnds = new HashMap<>();
     for (Slot slot : taken) {
       if (slot.content instanceof Page page) {
-        all.data().add(new Put(slot.block, page.share()));
-        slot.covered.stored.extend(Layout.offsetOf(slot.block) + page.length());
+        (slot.covered.stored.awaitsCut() ? all.logged() : all.ordered())
+            .add(new Put(slot.block, page.share()));
+        dataEnds.merge(slot.covered.lock, Layout.offsetOf(slot.block) + page.length(), Math::max);
       } else {
         all.metadata().add(new Put(slot.block, ((Metadata) slot.content).encode()));
       }
+    }
+    for (Covered file : files) {
+      long inode = Layout.inodeOf(file.lock);
+      long end = dataEnds.getOrDefault(file.lock, 0L);
+      file.stored
+          .takeCut(inode)
+          .ifPresentOrElse(
+              all.cuts()::add, () -> file.stored.undoOf(inode, end).ifPresent(all.undo()::add));
+      file.stored.extend(end);
+      file.dirtyData = 0;
     }
     return all;
   }
@@ -286,5 +329,10 @@ final class Cache {
   /** Of the blocks that no write-back has taken yet. */
   long dirtyBytes() {
     return dirtyBytes;
+  }
+
+  /** The part of {@link #dirtyBytes} that is data for the log. */
+  long loggedBytes() {
+    return loggedBytes;
   }
 }

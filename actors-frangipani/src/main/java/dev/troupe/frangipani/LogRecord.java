@@ -12,17 +12,35 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The metadata of one write-back: whole operations, committed as a group (§4). A record is in place
  * before the next is written, so the log is a ring of two. Each of a record's blocks begins with
  * the same header; a record that was half written is known by a block with another one.
+ *
+ * @param data the new bytes of the files that have a cut
+ * @param undo present if other bytes go to Petal before the metadata. The record then counts only
+ *     once a block of its metadata is in place; until then these cuts remove what has come of them
+ *     beyond the files' old ends
  */
 record LogRecord(
-    long lease, long sequence, List<Put> metadata, List<Cut> cuts, List<Long> orphans) {
+    long lease,
+    long sequence,
+    List<Put> metadata,
+    List<Cut> cuts,
+    List<Long> orphans,
+    List<Put> data,
+    Optional<List<Cut>> undo) {
   private static final byte FORMAT = 1;
   private static final int HEADER = 1 + 2 * Long.BYTES + Integer.BYTES;
   private static final int PAYLOAD = Blocks.SIZE - HEADER;
+  private static final int CUT_BYTES = 20;
+
+  /** Of metadata alone. */
+  LogRecord(long lease, long sequence, List<Put> metadata, List<Cut> cuts, List<Long> orphans) {
+    this(lease, sequence, metadata, cuts, orphans, List.of(), Optional.empty());
+  }
 
   List<Put> blocks(int slot) {
     byte[] body = body();
@@ -44,20 +62,35 @@ record LogRecord(
     return blocks;
   }
 
+  /** The last two lists are optional: a reader that does not know them stops before them. */
   private byte[] body() {
     ByteBuffer out =
         ByteBuffer.allocate(
-            12
-                + metadata.stream().mapToInt(put -> 12 + put.bytes().length).sum()
-                + 20 * cuts.size()
-                + 8 * orphans.size());
-    out.putInt(metadata.size());
-    metadata.forEach(put -> out.putLong(put.block()).putInt(put.bytes().length).put(put.bytes()));
-    out.putInt(cuts.size());
-    cuts.forEach(cut -> out.putLong(cut.block()).putInt(cut.keep()).putLong(cut.end()));
+            5 * Integer.BYTES
+                + Stream.concat(metadata.stream(), data.stream())
+                    .mapToInt(put -> 12 + put.bytes().length)
+                    .sum()
+                + CUT_BYTES * (cuts.size() + undo.map(List::size).orElse(0))
+                + Long.BYTES * orphans.size());
+    writePuts(out, metadata);
+    writeCuts(out, cuts);
     out.putInt(orphans.size());
     orphans.forEach(out::putLong);
-    return out.array();
+    if (!data.isEmpty() || undo.isPresent()) {
+      writePuts(out, data);
+      undo.ifPresent(all -> writeCuts(out, all));
+    }
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  private static void writePuts(ByteBuffer out, List<Put> puts) {
+    out.putInt(puts.size());
+    puts.forEach(put -> out.putLong(put.block()).putInt(put.bytes().length).put(put.bytes()));
+  }
+
+  private static void writeCuts(ByteBuffer out, List<Cut> cuts) {
+    out.putInt(cuts.size());
+    cuts.forEach(cut -> out.putLong(cut.block()).putInt(cut.keep()).putLong(cut.end()));
   }
 
   /** How many blocks the record has that begins with this one; 0 if none does. */
@@ -85,9 +118,19 @@ record LogRecord(
         new LogRecord(
             header.getLong(),
             header.getLong(),
-            list(in, () -> new Put(in.getLong(), bytes(in))),
-            list(in, () -> new Cut(in.getLong(), in.getInt(), in.getLong())),
-            list(in, in::getLong)));
+            puts(in),
+            cuts(in),
+            list(in, in::getLong),
+            in.hasRemaining() ? puts(in) : List.of(),
+            in.hasRemaining() ? Optional.of(cuts(in)) : Optional.empty()));
+  }
+
+  private static List<Put> puts(ByteBuffer in) {
+    return list(in, () -> new Put(in.getLong(), bytes(in)));
+  }
+
+  private static List<Cut> cuts(ByteBuffer in) {
+    return list(in, () -> new Cut(in.getLong(), in.getInt(), in.getLong()));
   }
 
   private static <T> List<T> list(ByteBuffer in, Supplier<T> element) {
@@ -103,7 +146,7 @@ record LogRecord(
   /**
    * What is still to do, given the blocks of {@link #metadata} as Petal has them: only onto a lower
    * version (§4). A block with a lower version is still under the dead workstation's lock, so a
-   * replay needs none. A cut comes before its inode, so it is due while the inode is.
+   * replay needs none. Cuts and data come before their inode, so they are due while the inode is.
    */
   LogRecord missingFrom(List<byte[]> stored) {
     List<Put> due =
@@ -111,13 +154,18 @@ record LogRecord(
             .filter(i -> isOlder(stored.get(i), metadata.get(i).bytes()))
             .mapToObj(metadata::get)
             .toList();
+    if (undo.isPresent() && due.size() == metadata.size()) {
+      return new LogRecord(lease, sequence, List.of(), undo.get(), orphans);
+    }
     Set<Long> blocks = due.stream().map(Put::block).collect(Collectors.toSet());
     return new LogRecord(
         lease,
         sequence,
         due,
         cuts.stream().filter(cut -> blocks.contains(Layout.lockOf(cut.block()))).toList(),
-        orphans);
+        orphans,
+        data.stream().filter(put -> blocks.contains(Layout.lockOf(put.block()))).toList(),
+        Optional.empty());
   }
 
   private static boolean isOlder(byte[] stored, byte[] logged) {

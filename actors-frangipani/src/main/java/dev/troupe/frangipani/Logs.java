@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads and erases the logs in Petal. */
+/** Reads, carries out and erases the logs in Petal. */
 record Logs(PetalClient petal) {
   private static final Logger LOG = LoggerFactory.getLogger(Logs.class);
 
@@ -70,6 +70,13 @@ record Logs(PetalClient petal) {
           });
     }
     all.whenAllEnded(() -> then.accept(Arrays.asList(found)));
+  }
+
+  /**
+   * Of a record that counts. The inodes come last, since they tell a replay that the rest is done.
+   */
+  void putInPlace(List<Cut> cuts, List<Put> data, List<Put> metadata, Runnable then) {
+    petal.cut(cuts, () -> petal.write(data, () -> petal.write(metadata, then)));
   }
 
   /** Of records with so many blocks at most. */

@@ -3,7 +3,6 @@ package dev.troupe.frangipani;
 import dev.troupe.frangipani.lock.LockMessage.Recover;
 import dev.troupe.frangipani.lock.LockMessage.Recovered;
 import dev.troupe.frangipani.lock.LockMessage.Step;
-import dev.troupe.frangipani.petal.PetalClient;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +15,6 @@ final class Recovery {
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
   private final LiveMount mount;
-  private final PetalClient petal;
   private final Logs logs;
   private final Consumer<Step> toServer;
   private final Set<Long> underWay = new HashSet<>();
@@ -24,8 +22,7 @@ final class Recovery {
   Recovery(LiveMount mount, Consumer<Step> toServer) {
     this.mount = mount;
     this.toServer = toServer;
-    petal = mount.petal;
-    logs = new Logs(petal);
+    logs = new Logs(mount.petal);
   }
 
   void onRecover(Recover dead) {
@@ -46,7 +43,7 @@ final class Recovery {
         due.metadata().size(),
         dead.lease());
     Runnable erase = () -> logs.erase(dead.slot(), Layout.LOG_BLOCKS, () -> end(dead));
-    petal.cut(due.cuts(), () -> petal.write(due.metadata(), () -> adopt(due.orphans(), erase)));
+    logs.putInPlace(due.cuts(), due.data(), due.metadata(), () -> adopt(due.orphans(), erase));
   }
 
   private void adopt(List<Long> orphans, Runnable whenLogged) {

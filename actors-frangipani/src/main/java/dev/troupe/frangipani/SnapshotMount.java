@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  */
 final class SnapshotMount extends Mount {
   private final Map<Long, byte[]> replayed = new HashMap<>();
+  private final Map<Long, byte[]> loggedData = new HashMap<>();
   private final Map<Long, Cut> cutsByLock = new HashMap<>();
   private final Set<Long> orphans = new HashSet<>();
   private boolean usable;
@@ -60,6 +61,7 @@ final class SnapshotMount extends Mount {
 
   private void replay(LogRecord due) {
     due.metadata().forEach(put -> replayed.put(put.block(), put.bytes()));
+    due.data().forEach(put -> loggedData.put(put.block(), put.bytes()));
     due.cuts().forEach(cut -> cutsByLock.put(Layout.lockOf(cut.block()), cut));
     orphans.addAll(due.orphans());
   }
@@ -70,11 +72,12 @@ final class SnapshotMount extends Mount {
         block,
         stored -> {
           byte[] bytes = replayed.getOrDefault(block, stored);
-          then.accept(bytes == null ? null : Arrays.copyOf(bytes, lengthOf(block, bytes.length)));
+          byte[] kept = bytes == null ? null : Arrays.copyOf(bytes, lengthOf(block, bytes.length));
+          then.accept(loggedData.getOrDefault(block, kept));
         });
   }
 
-  /** Of a block after the replay. */
+  /** Of a stored block after the replay's cuts. */
   int lengthOf(long block, int stored) {
     Cut cut = cutsByLock.get(Layout.lockOf(block));
     return cut == null ? stored : cut.lengthOf(block, stored);

@@ -34,6 +34,10 @@ final class StoredLength {
     }
   }
 
+  boolean awaitsCut() {
+    return cutAt != UNCUT;
+  }
+
   /** When a write-back begins. */
   Optional<Cut> takeCut(long inode) {
     if (cutAt == UNCUT) {
@@ -43,6 +47,11 @@ final class StoredLength {
     extent = cutAt;
     cutAt = UNCUT;
     return Optional.of(cut);
+  }
+
+  /** The cut that takes back a write of bytes up to {@code end}, if those go beyond the extent. */
+  Optional<Cut> undoOf(long inode, long end) {
+    return end > extent ? Optional.of(Layout.cut(inode, extent, end)) : Optional.empty();
   }
 
   void extend(long end) {

@@ -18,4 +18,11 @@ public record WorkstationSettings(
   long dirtyLimit() {
     return Math.min(cache / 4, 64 << 20);
   }
+
+  /**
+   * Of the bytes of files in one log record: they are written twice, and a recoverer reads them.
+   */
+  long loggedLimit() {
+    return Math.min(dirtyLimit(), 2 << 20);
+  }
 }

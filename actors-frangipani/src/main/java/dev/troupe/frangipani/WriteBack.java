@@ -5,20 +5,30 @@ import dev.troupe.frangipani.petal.PetalClient;
 import dev.troupe.frangipani.petal.Put;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Takes all that is dirty to Petal, one write-back at a time: the log record first, then the blocks
  * in place (§4). So a crash loses the last operations of a workstation, never one from the middle.
+ *
+ * <p>Beyond the paper, no metadata counts before the data that it tells of, as in ext4's ordered
+ * mode. The data go between the record and the metadata, whose first block commits the record. A
+ * file with a cut has its data in the record: its old bytes must stay until the commit.
  */
 final class WriteBack {
   private final LiveMount mount;
   private final Cache cache;
   private final PetalClient petal;
+  private final Logs logs;
   private final WorkstationSettings settings;
   private List<Call<Void>> awaitingNext = new ArrayList<>();
   private List<Call<Void>> awaitingThis = new ArrayList<>();
   private final List<Runnable> heldBack = new ArrayList<>();
+  private List<Long> orphans = List.of();
   private boolean wanted;
   private boolean running;
   private boolean refused;
@@ -31,6 +41,7 @@ final class WriteBack {
     this.mount = mount;
     cache = mount.cache;
     petal = mount.petal;
+    logs = new Logs(petal);
     settings = mount.settings.workstation();
     cleanAtNanos = mount.world.clock().monotonicNanos();
   }
@@ -39,9 +50,14 @@ final class WriteBack {
   void admit(String subject) {
     if (refused) {
       throw Reason.NO_SPACE.at(subject);
-    } else if (cache.dirtyBytes() >= settings.dirtyLimit()) {
+    } else if (isFull()) {
       throw new Transaction.Miss(heldBack::add);
     }
+  }
+
+  private boolean isFull() {
+    return cache.dirtyBytes() >= settings.dirtyLimit()
+        || cache.loggedBytes() >= settings.loggedLimit();
   }
 
   /** Asks for a write-back, even of nothing but the list of orphans, and returns its number. */
@@ -68,7 +84,7 @@ final class WriteBack {
 
   /** After each message of the workstation. */
   void beginIfDue() {
-    if (running || !(wanted || cache.dirtyBytes() >= settings.dirtyLimit())) {
+    if (running || !(wanted || isFull())) {
       return;
     }
     running = true;
@@ -78,24 +94,45 @@ final class WriteBack {
     awaitingThis = awaitingNext;
     awaitingNext = new ArrayList<>();
     Cache.Dirty dirty = cache.takeDirty();
-    List<Put> log =
-        new LogRecord(
-                mount.lease(), ++sequence, dirty.metadata(), dirty.cuts(), mount.orphans().all())
-            .blocks(mount.slot());
+    List<Put> log = nextRecord(dirty).blocks(mount.slot());
     mostParts = Math.max(mostParts, log.size());
-    petal.write(log, () -> writeInPlace(dirty));
+    Runnable commit = () -> commit(dirty);
+    if (dirty.undo().isEmpty()) {
+      petal.write(Stream.concat(log.stream(), dirty.ordered().stream()).toList(), commit);
+    } else {
+      petal.write(log, () -> petal.write(dirty.ordered(), commit));
+    }
     releaseWriters();
   }
 
-  /** A replay repeats a cut until its inode is in place, so new data must wait for that inode. */
-  private void writeInPlace(Cache.Dirty dirty) {
-    Runnable end = () -> end(dirty);
-    if (dirty.cuts().isEmpty()) {
-      petal.write(Stream.concat(dirty.metadata().stream(), dirty.data().stream()).toList(), end);
-    } else {
-      petal.cut(
-          dirty.cuts(), () -> petal.write(dirty.metadata(), () -> petal.write(dirty.data(), end)));
-    }
+  /** It has the last record's orphans too: if it is undone, those that it frees are still there. */
+  private LogRecord nextRecord(Cache.Dirty dirty) {
+    List<Long> before = orphans;
+    orphans = mount.orphans().all();
+    return new LogRecord(
+        mount.lease(),
+        ++sequence,
+        dirty.metadata(),
+        dirty.cuts(),
+        Stream.concat(orphans.stream(), before.stream()).distinct().toList(),
+        dirty.logged(),
+        dirty.ordered().isEmpty() ? Optional.empty() : Optional.of(dirty.undo()));
+  }
+
+  /**
+   * Nothing undoes a cut, so a record that could be undone is committed by other metadata first.
+   */
+  private void commit(Cache.Dirty dirty) {
+    Set<Long> cutInodes =
+        dirty.cuts().stream().map(cut -> Layout.lockOf(cut.block())).collect(Collectors.toSet());
+    Map<Boolean, List<Put>> isEarly =
+        dirty.metadata().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    put -> !dirty.ordered().isEmpty() && !cutInodes.contains(put.block())));
+    petal.write(
+        isEarly.get(true),
+        () -> logs.putInPlace(dirty.cuts(), dirty.logged(), isEarly.get(false), () -> end(dirty)));
   }
 
   private void end(Cache.Dirty dirty) {
@@ -140,7 +177,7 @@ final class WriteBack {
     if (mostParts == 0) {
       then.run();
     } else {
-      new Logs(petal).erase(mount.slot(), mostParts, then);
+      logs.erase(mount.slot(), mostParts, then);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.frangipani;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.petal.Cut;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.Put;
 import dev.troupe.kryo.KryoCodec;
@@ -54,5 +55,25 @@ class StoredFormsTest {
             .formatted(
                 log.block(), map.partitionOf(log.block()), HexFormat.of().formatHex(log.bytes())));
     assertThat(StoredForms.changed(FORMS, now)).isEmpty();
+  }
+
+  /** So a recoverer that knows only the first three lists replays those. */
+  @Test
+  void dataAndUndoFollowTheOtherListsOfARecord() {
+    List<Cut> cuts = List.of(Layout.cut(9, 70_000, 200_000));
+    LogRecord plain = new LogRecord(1, 3, List.of(), cuts, List.of(9L));
+    List<Put> data = List.of(new Put(Layout.data(9, 0), new byte[] {7}));
+    LogRecord full = new LogRecord(1, 3, List.of(), cuts, List.of(9L), data, Optional.of(cuts));
+    byte[] head = plain.blocks(5).get(0).bytes();
+    byte[] whole = full.blocks(5).get(0).bytes();
+    assertThat(HexFormat.of().formatHex(whole))
+        .isEqualTo(
+            HexFormat.of().formatHex(head)
+                + "00000001 0000000980000000 00000001 07".replace(" ", "")
+                + "00000001 0000000980000001 00001170 0000000980000004".replace(" ", ""));
+    assertThat(LogRecord.of(List.of(head))).hasValue(plain);
+    assertThat(LogRecord.of(List.of(whole)).orElseThrow())
+        .usingRecursiveComparison()
+        .isEqualTo(full);
   }
 }

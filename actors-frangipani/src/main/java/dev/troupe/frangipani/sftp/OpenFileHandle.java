@@ -8,6 +8,7 @@ import static org.apache.sshd.sftp.common.SftpConstants.SSH_FXF_TRUNC;
 import static org.apache.sshd.sftp.common.SftpConstants.SSH_FXF_WRITE;
 
 import dev.troupe.frangipani.FileStatus;
+import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.OpenFile;
 import dev.troupe.frangipani.OpenFlag;
 import java.io.IOException;
@@ -19,10 +20,14 @@ import org.apache.sshd.sftp.server.SftpSubsystem;
 
 /** An open file of a client. It stays the same file when its name moves or goes. */
 final class OpenFileHandle extends Handle {
+  /** Where a write has failed that the client has not repeated yet. */
+  private record Gap(long position, FrangipaniException cause) {}
+
   private final Volume volume;
   private final OpenFile file;
   private final boolean appends;
   private boolean changed;
+  private Gap gap;
 
   OpenFileHandle(
       SftpSubsystem channel, String handle, Volume volume, String path, int flags, int mode) {
@@ -54,7 +59,27 @@ final class OpenFileHandle extends Handle {
     return volume.call(files -> files.read(file, position, into));
   }
 
+  /**
+   * A client has dozens of writes under way. If one fails and the next did not, the file would have
+   * a gap below its size, and a resumed upload would leave it there.
+   */
   void write(long position, ByteBuffer source) {
+    if (gap != null && position > gap.position()) {
+      throw gap.cause();
+    }
+    long end = position + source.remaining();
+    try {
+      writeAll(position, source);
+    } catch (FrangipaniException e) {
+      gap = position < 0 ? gap : new Gap(position, e);
+      throw e;
+    }
+    if (gap != null && end > gap.position()) {
+      gap = null;
+    }
+  }
+
+  private void writeAll(long position, ByteBuffer source) {
     long end = position + source.remaining();
     while (source.hasRemaining()) {
       volume.call(

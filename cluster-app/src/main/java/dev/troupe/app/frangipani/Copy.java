@@ -34,8 +34,8 @@ import java.util.Set;
  * Copies between this machine and Frangipani, in either direction. A file gets its name when it is
  * whole, so a failed copy leaves the file that it was to replace.
  *
- * <p>Frangipani logs names and sizes before it writes contents, so a draft is synced before it is
- * renamed. One sync there writes all that is dirty, so a batch of drafts shares it.
+ * <p>A draft is synced before it is renamed, so a write that fails late costs no old file. One sync
+ * in Frangipani writes all that is dirty, so a batch of drafts shares it.
  */
 public final class Copy {
   /**
