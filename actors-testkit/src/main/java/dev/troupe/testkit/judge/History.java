@@ -1,5 +1,6 @@
 package dev.troupe.testkit.judge;
 
+import dev.troupe.testkit.sim.Sim;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 /**
  * What clients asked and what they were told, with virtual or real times. Of an operation that
  * timed out nobody knows whether it took effect; it stays {@link Outcome#UNKNOWN}. Not for use by
- * several threads at once.
+ * several threads at once. It ignores the rest of a {@linkplain Sim#isUnwinding killed task}.
  */
 public final class History {
   /** How an operation ended. */
@@ -50,6 +51,9 @@ public final class History {
     }
 
     private void end(Outcome how, Object answer, long at) {
+      if (Sim.isUnwinding()) {
+        return;
+      }
       if (outcome != Outcome.UNKNOWN || at < invoked) {
         throw new IllegalStateException("an operation ends once, after its start: " + this);
       }
@@ -70,7 +74,9 @@ public final class History {
   /** A client asks; the operation is unknown until it is told otherwise. */
   public Operation invoke(String client, String key, Object input, long at) {
     Operation operation = new Operation(client, key, input, at);
-    operations.add(operation);
+    if (!Sim.isUnwinding()) {
+      operations.add(operation);
+    }
     return operation;
   }
 

@@ -127,7 +127,10 @@ final class Incarnation {
    * @throws Unwound if it does not live to see the end of the pause
    */
   void point(String what) {
-    if (pointsToPass < 0 || phase != Phase.RUNNING || !kernel.mayPauseMidway(this)) {
+    if (pointsToPass < 0
+        || phase != Phase.RUNNING
+        || Unwound.isUnderWay()
+        || !kernel.mayPauseMidway(this)) {
       return;
     }
     if (--pointsToPass < 0) {

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import scala.concurrent.ExecutionContext;
 
 /**
- * One thread, one virtual time, one queue of tasks. Whatever happens in a simulation happens as a
- * task or a timer of its kernel, so the seed alone decides the whole run.
+ * One task at a time, one virtual time, one queue of tasks. Whatever happens in a simulation
+ * happens as a task or a timer of its kernel, so the seed alone decides the whole run.
  */
 final class Kernel {
   private record Invariant(String name, Supplier<Optional<String>> check) {}
@@ -18,7 +18,7 @@ final class Kernel {
   final Trace trace;
   final Script script;
   private final int variation;
-  private final Thread thread = Thread.currentThread();
+  private final TaskThreads threads = new TaskThreads();
   private final RunQueue ready;
   private final TimerHeap timers = new TimerHeap();
   private final List<Invariant> invariants = new ArrayList<>();
@@ -99,6 +99,9 @@ final class Kernel {
 
   /** Queues a task for the life whose task runs now, or for the test. */
   void executeForRunning(Runnable body) {
+    if (Unwound.isUnderWay()) {
+      return;
+    }
     if (running == null) {
       execute(null, body);
     } else {
@@ -123,8 +126,10 @@ final class Kernel {
   }
 
   VirtualTimer after(long delayNanos, Incarnation owner, Runnable action, long periodNanos) {
-    if (!onKernelThread()) {
-      return new VirtualTimer(timers, owner, action, periodNanos);
+    if (Unwound.isUnderWay() || !onKernelThread()) {
+      VirtualTimer never = new VirtualTimer(timers, owner, action, periodNanos);
+      never.fired();
+      return never;
     }
     return timers.add(now + Math.max(0, delayNanos), owner, action, periodNanos);
   }
@@ -134,7 +139,7 @@ final class Kernel {
   }
 
   private boolean onKernelThread() {
-    if (Thread.currentThread() == thread) {
+    if (threads.isDriver()) {
       return !closed;
     }
     if (!closed && broken == null) {
@@ -160,7 +165,7 @@ final class Kernel {
    * now.
    */
   void fail(Throwable reason) {
-    if (broken == null) {
+    if (broken == null && !Unwound.isUnderWay()) {
       broken = reason;
     }
   }
@@ -194,17 +199,15 @@ final class Kernel {
     Runnable body = ready.take();
     running = ready.takenOwner();
     executing = true;
-    try {
-      body.run();
-    } catch (SimFailure failure) {
-      throw failure;
-    } catch (Unwound end) {
+    Throwable thrown = thrownBy(body);
+    executing = false;
+    running = null;
+    if (Unwound.end()) {
       trace.event(now, "END OF A TASK MIDWAY", "");
-    } catch (Throwable thrown) {
+    } else if (thrown instanceof SimFailure failure) {
+      throw failure;
+    } else if (thrown != null) {
       throw failure("task", "a task threw " + thrown, thrown);
-    } finally {
-      executing = false;
-      running = null;
     }
     steps++;
     now += taskNanos;
@@ -212,6 +215,41 @@ final class Kernel {
     checkInvariants();
     if (steps >= settings.maxSteps()) {
       throw failure("bound", "more than " + settings.maxSteps() + " steps", null);
+    }
+  }
+
+  /** Runs the task; null if it ends normally. */
+  private Throwable thrownBy(Runnable body) {
+    try {
+      if (running != null && running.isToPause() && midway == null) {
+        script.findReplayHint();
+        threads.run(() -> driving(() -> ran(body)));
+      } else {
+        body.run();
+      }
+      return null;
+    } catch (Throwable thrown) {
+      return thrown;
+    }
+  }
+
+  private static boolean ran(Runnable body) {
+    body.run();
+    return true;
+  }
+
+  /**
+   * Ends the calling task if its node is dead: it is being unwound, or has crashed its own node.
+   *
+   * @throws Unwound then
+   */
+  void endIfKilled(String node) {
+    if (Unwound.isUnderWay()) {
+      throw Unwound.begin();
+    }
+    if (running != null && running.isDead() && running.node.equals(node)) {
+      // Further down this thread's stack a living node may wait for the end of its pause.
+      throw midway == null ? threads.freeze() : Unwound.begin();
     }
   }
 
@@ -231,9 +269,9 @@ final class Kernel {
 
   /**
    * Lets a life stand still in the midst of its task, and all others go on, by making their steps
-   * here.
+   * here. If the life ends meanwhile, or the run, the task is frozen.
    *
-   * @throws Unwound if the life ends meanwhile, or the run
+   * @throws Unwound when a frozen task is unwound
    */
   void pauseMidway(Incarnation life, String what, long nanos) {
     long outerLimit = limit;
@@ -243,21 +281,22 @@ final class Kernel {
     midway = life;
     running = null;
     executing = false;
+    boolean failed = false;
     try {
       while (life.isPaused() && step(end)) {
         continue;
       }
-    } catch (SimFailure failure) {
+    } catch (Throwable failure) {
       fail(failure); // if it were thrown here, actors on the way would take it for theirs
-      throw new Unwound();
+      failed = true;
     } finally {
       limit = outerLimit;
       midway = null;
       running = life;
       executing = true;
     }
-    if (life.isDead()) {
-      throw new Unwound();
+    if (failed || life.isDead()) {
+      throw threads.freeze();
     }
     if (life.isPaused()) {
       idleUntil(end);
@@ -311,5 +350,6 @@ final class Kernel {
     ready.clear();
     timers.clear();
     invariants.clear();
+    threads.close();
   }
 }

@@ -20,7 +20,7 @@ final class Script {
 
   private final Kernel kernel;
   private final Selection selection;
-  private final String replayHint;
+  private String replayHint;
   private final Map<String, Long> groups = new HashMap<>();
   private final List<SimEvent> happened = new ArrayList<>();
   private RandomGenerator random;
@@ -84,6 +84,13 @@ final class Script {
 
   List<SimEvent> happened() {
     return Collections.unmodifiableList(happened);
+  }
+
+  /** Looks for the running test on the caller's stack, which a task's own thread cannot see. */
+  void findReplayHint() {
+    if (replayHint.isEmpty()) {
+      replayHint = ReplayCommand.ofRunningTest();
+    }
   }
 
   /** The command that repeats a run with these events only. */

@@ -18,11 +18,11 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * Many nodes in one thread. The seed decides which task runs next, how long a message takes, what a
- * crash destroys; the same seed gives the same run, step by step.
+ * Many nodes, one task at a time. The seed decides which task runs next, how long a message takes,
+ * what a crash destroys; the same seed gives the same run, step by step.
  *
- * <p>All methods are to be called on the thread that made the simulation. Time moves only inside of
- * {@link #runFor}, {@link #runUntil}, {@link #await} and {@link #step}.
+ * <p>All methods are to be called on the thread that made the simulation, or by what it runs. Time
+ * moves only inside of {@link #runFor}, {@link #runUntil}, {@link #await} and {@link #step}.
  */
 public final class Sim implements AutoCloseable {
   private final Kernel kernel;
@@ -119,7 +119,7 @@ public final class Sim implements AutoCloseable {
     return kernel.seed;
   }
 
-  /** Does something once, after this much virtual time, on the simulation's thread. */
+  /** Does something once, after this much virtual time, as a task of the test. */
   public Cancellable schedule(Duration delay, Runnable action) {
     return kernel.after(delay.toNanos(), null, () -> kernel.execute(null, action));
   }
@@ -282,7 +282,9 @@ public final class Sim implements AutoCloseable {
    * as in an actor. Only the first finding counts.
    */
   public void found(String invariant, String what) {
-    kernel.fail(failure(invariant, what));
+    if (!isUnwinding()) {
+      kernel.fail(failure(invariant, what));
+    }
   }
 
   /** A failure of this run, for checks that the test makes itself. */
@@ -294,11 +296,26 @@ public final class Sim implements AutoCloseable {
     return kernel;
   }
 
-  /** Ends all nodes without a shutdown; nothing of this simulation remains. */
+  /**
+   * Whether the caller is what is left of a killed node's task: a catch or finally block, or a
+   * stage of a future, that runs because the task must leave its thread. The kit ignores such a
+   * caller. A record of your own that is read after {@link #close} should do the same.
+   */
+  public static boolean isUnwinding() {
+    return Unwound.isUnderWay();
+  }
+
+  /**
+   * Ends all nodes without a shutdown; nothing of this simulation remains. Tasks that were killed
+   * midway are {@linkplain #isUnwinding unwound} here.
+   */
   @Override
   public void close() {
-    kernel.close();
-    nodes.values().forEach(SimNode::powerOff);
-    nodes.clear();
+    try {
+      kernel.close();
+    } finally {
+      nodes.values().forEach(SimNode::powerOff);
+      nodes.clear();
+    }
   }
 }

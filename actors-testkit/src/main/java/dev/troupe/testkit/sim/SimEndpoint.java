@@ -39,7 +39,7 @@ public final class SimEndpoint {
    * @throws IllegalArgumentException if there is no node of that name
    */
   public void send(String toNode, String toAddressee, Object message) {
-    if (!life.isDead()) {
+    if (!life.isDead() && !Unwound.isUnderWay()) {
       life.point("sends to " + toNode);
       network.send(this, toNode, toAddressee, message);
     }

@@ -84,7 +84,7 @@ public final class SimNode {
    * Sends a message to the node's root behaviour, not over the network; lost if the node is down.
    */
   public void tell(Object message) {
-    if (isUp()) {
+    if (isUp() && !Unwound.isUnderWay()) {
       system.tell(message);
     }
   }
@@ -160,7 +160,9 @@ public final class SimNode {
    * nodes go on meanwhile, and invariants see the node as the half of its task has left it.
    *
    * <p>It lasts no longer than the {@link Sim#runFor} in which it falls. Only one node at a time
-   * stands so; a second one waits with its pause for a later point.
+   * stands so; a second one waits with its pause for a later point. If the node is killed
+   * meanwhile, the rest of its task does not run while the simulation is open, not even a catch or
+   * finally block. For that, its tasks run on another thread while a pause is to come.
    *
    * @param pointsToPass how many points to pass before the one at which it stops
    * @param lasting how long it stands
@@ -209,6 +211,7 @@ public final class SimNode {
   }
 
   private void fileIsChanged() {
+    kernel.endIfKilled(name); // the files outlive a life, so the next one would see the change
     pausePoint("changes a file");
   }
 

@@ -56,8 +56,6 @@ final class SimRoot {
         TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
       try {
         return target.apply(context, message);
-      } catch (Unwound end) {
-        throw end;
       } catch (Throwable thrown) {
         report(thrown);
         throw thrown;
@@ -69,8 +67,6 @@ final class SimRoot {
         TypedActorContext<Object> context, Signal signal, SignalTarget<Object> target) {
       try {
         return target.apply(context, signal);
-      } catch (Unwound end) {
-        throw end;
       } catch (Throwable thrown) {
         report(thrown);
         throw thrown;
@@ -78,6 +74,9 @@ final class SimRoot {
     }
 
     private void report(Throwable thrown) {
+      if (Unwound.isUnderWay()) {
+        return;
+      }
       kernel.trace.event(kernel.now(), "ROOT OF " + life.node + " FAILED", thrown);
       if (!mayFail) {
         kernel.fail(kernel.failure("root behaviour of " + life.node, "threw " + thrown, thrown));

@@ -50,6 +50,9 @@ final class Trace {
 
   /** Records an event; {@code what} goes into the hash, {@code detail} only into the text. */
   void event(long at, String what, Object detail) {
+    if (Unwound.isUnderWay()) {
+      return;
+    }
     mix(at);
     mix(what);
     note(at, what, detail);
