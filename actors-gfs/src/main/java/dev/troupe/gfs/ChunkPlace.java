@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.util.List;
@@ -12,6 +13,16 @@ import java.util.List;
  * @param version a replica of a lower one is stale (§4.5)
  * @param replicas the chunkservers that are known to have it, in no order; none while the master
  *     has not heard from them
+ * @param lost whether the master has given up waiting for a replica
+ * @param lastOn the nodes that last had it, where there are no replicas and the master knows them
  */
-public record ChunkPlace(int index, long handle, long version, List<Address> replicas)
-    implements KryoMessage {}
+@Growing
+public record ChunkPlace(
+    int index, long handle, long version, List<Address> replicas, boolean lost, List<String> lastOn)
+    implements KryoMessage {
+
+  /** Of a chunk that is not lost. */
+  public ChunkPlace(int index, long handle, long version, List<Address> replicas) {
+    this(index, handle, version, replicas, false, List.of());
+  }
+}

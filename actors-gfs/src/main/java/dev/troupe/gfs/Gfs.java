@@ -5,6 +5,7 @@ import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -19,7 +20,8 @@ import org.apache.pekko.util.ByteString;
  *
  * <p>Whatever fails does so with a {@link GfsException}: in the {@code CompletionStage}, or as the
  * failure of the stream. Until its time is over a request is repeated by itself, so that neither a
- * chunkserver nor the master is missed while it starts again.
+ * chunkserver nor the master is missed while it starts again. A read of a chunk that the master
+ * takes for lost fails at once.
  *
  * <p>Safe for all threads; never blocks.
  */
@@ -118,6 +120,28 @@ public interface Gfs extends AutoCloseable {
    * @param chunk its {@link FileChunk#index()}
    */
   Source<ByteString, NotUsed> records(String path, int chunk);
+
+  /**
+   * Has the chunkserver of a node hand over its chunks to the others, and tells how far it is. Call
+   * it again until the node {@link Retirement#mayLeave() may leave}. The node may be down.
+   *
+   * <p>The chunkserver gets no new chunks until {@link #endRetirement}, whoever is the master. A
+   * master of a version without retirements does not answer, so the call fails after {@code
+   * troupe.gfs.client.time-limit}.
+   *
+   * @param node its name
+   */
+  default CompletionStage<Retirement> retire(String node) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("retire"));
+  }
+
+  /**
+   * Lets a chunkserver of this name have chunks again: because the node stays after all, is gone,
+   * or is added anew. One that does not retire is fine.
+   */
+  default CompletionStage<Done> endRetirement(String node) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("endRetirement"));
+  }
 
   /** Ends what is under way with a failure; the ActorSystem and the network stay. */
   @Override

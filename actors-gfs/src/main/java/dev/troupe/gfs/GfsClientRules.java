@@ -48,9 +48,14 @@ final class GfsClientRules {
    * @param last what one of them said last; null if none has answered
    */
   static GfsException unreadable(String path, ChunkPlace place, Refused last) {
+    if (place.lost()) {
+      return new GfsException(Refusal.FAILED, path, lost(place.index(), place.lastOn()));
+    }
     if (place.replicas().isEmpty()) {
       return new GfsException(
-          Refusal.FAILED, path, "no node that is there has chunk " + place.index());
+          Refusal.FAILED,
+          path,
+          "no node that is there has chunk " + place.index() + lastOn(place.lastOn()));
     }
     String nodes =
         place.replicas().stream().map(Address::node).sorted().collect(Collectors.joining(", "));
@@ -59,6 +64,15 @@ final class GfsClientRules {
             Refusal.FAILED, path, "no answer from " + nodes + ", which have chunk " + place.index())
         : new GfsException(
             last.why(), path, "chunk " + place.index() + " on " + nodes + ": " + last.text());
+  }
+
+  /** What readers and writers of a lost chunk are told. */
+  static String lost(int chunk, List<String> lastOn) {
+    return "chunk " + chunk + " is lost: no running node has a good copy" + lastOn(lastOn);
+  }
+
+  private static String lastOn(List<String> nodes) {
+    return nodes.isEmpty() ? "" : "; it was last on " + String.join(", ", nodes);
   }
 
   /**

@@ -269,6 +269,23 @@ final class GfsClientStreams implements Gfs {
   }
 
   @Override
+  public CompletionStage<Retirement> retire(String node) {
+    String what = "retiring " + node;
+    return askMaster(what, (self, id) -> new GfsMessage.Retire(self, id, node))
+        .thenCompose(
+            done -> askMaster(what, (self, id) -> new GfsMessage.AskRetirement(self, id, node)))
+        .thenApply(answer -> ((GfsMessage.Retiring) answer).progress());
+  }
+
+  @Override
+  public CompletionStage<Done> endRetirement(String node) {
+    return askMaster(
+            "ending the retirement of " + node,
+            (self, id) -> new GfsMessage.EndRetirement(self, id, node))
+        .thenApply(answer -> Done.getInstance());
+  }
+
+  @Override
   public void close() {
     client.tell(GfsClient.Stop.INSTANCE);
   }

@@ -1,11 +1,13 @@
 package dev.troupe.gfs;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 
 /**
- * What the master's operation log says (§2.6.3): all that must survive the master. Where chunks
- * are, who holds leases and how full disks are is not here; the chunkservers know it (§2.6.2).
+ * What the master's operation log says (§2.6.3): all that must survive the master. Which replicas
+ * can be read, who holds leases and how full disks are is not here; the chunkservers know it
+ * (§2.6.2).
  */
 public sealed interface GfsEvent extends KryoMessage {
 
@@ -13,8 +15,24 @@ public sealed interface GfsEvent extends KryoMessage {
    * What was decided together, and is durable together: one event of the journal.
    *
    * @param millis the master's time of day
+   * @param retirements stand apart, so that a master of a version without them skips them and reads
+   *     the rest; no other event depends on them
    */
-  record Batch(long millis, List<GfsEvent> events) implements KryoMessage {}
+  @Growing
+  record Batch(long millis, List<GfsEvent> events, List<GfsEvent> retirements)
+      implements KryoMessage {
+    /** Puts each event into its list. */
+    public Batch(long millis, List<GfsEvent> events) {
+      this(
+          millis,
+          events.stream().filter(event -> !isOfRetirement(event)).toList(),
+          events.stream().filter(Batch::isOfRetirement).toList());
+    }
+
+    private static boolean isOfRetirement(GfsEvent event) {
+      return event instanceof RetirementBegun || event instanceof RetirementEnded;
+    }
+  }
 
   /** A folder is there, and all above it. */
   record FolderMade(String path) implements GfsEvent {}
@@ -47,8 +65,24 @@ public sealed interface GfsEvent extends KryoMessage {
   /** Replicas may have this version from now on; no mutation of it is allowed yet. */
   record VersionRaised(long handle, long version) implements GfsEvent {}
 
-  /** All that were asked to take the version have it: who has a lower one is stale (§4.5). */
-  record VersionSettled(long handle, long version) implements GfsEvent {}
+  /**
+   * All that were asked to take the version have it: who has a lower one is stale (§4.5).
+   *
+   * @param holders the names of their nodes; none if they are not known
+   */
+  @Growing
+  record VersionSettled(long handle, long version, List<String> holders) implements GfsEvent {
+    /** With holders that are not known. */
+    public VersionSettled(long handle, long version) {
+      this(handle, version, List.of());
+    }
+  }
+
+  /** The chunkserver of this node hands over its chunks, and gets no more. */
+  record RetirementBegun(String node) implements GfsEvent {}
+
+  /** A chunkserver of this name is one like the others again. */
+  record RetirementEnded(String node) implements GfsEvent {}
 
   /** What a client was told, to be told again when it repeats its request. */
   record Answered(String node, String actor, long id, GfsMessage.Answer answer)

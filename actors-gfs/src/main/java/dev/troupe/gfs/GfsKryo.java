@@ -67,6 +67,13 @@ public final class GfsKryo implements KryoModule {
     table.add(346, GfsMessage.NodeReachable.class);
     table.add(347, GfsMessage.FindMaster.class);
     table.add(348, GfsMessage.VerifyReplica.class);
+    table.add(353, GfsMessage.Retire.class);
+    table.add(354, GfsMessage.AskRetirement.class);
+    table.add(355, GfsMessage.EndRetirement.class);
+    table.add(356, GfsMessage.Retiring.class);
+    table.add(357, Retirement.class);
+    table.add(358, GfsEvent.RetirementBegun.class);
+    table.add(359, GfsEvent.RetirementEnded.class);
     table.add(360, GfsEvent.Batch.class);
     table.add(361, GfsEvent.FolderMade.class);
     table.add(362, GfsEvent.DraftOpened.class);

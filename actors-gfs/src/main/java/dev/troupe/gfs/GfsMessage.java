@@ -135,6 +135,22 @@ public sealed interface GfsMessage extends KryoMessage {
   /** Not done, by whoever was asked. */
   record Refused(long id, Refusal why, String text) implements Answer, ToChunkServer {}
 
+  // ---- Operators and the master: chunkservers that leave for good ----
+
+  /**
+   * The chunkserver of this node is to hand over its chunks, and get no more. Answer: {@link Done}.
+   */
+  record Retire(Address replyTo, long id, String node) implements MasterRequest {}
+
+  /** How far that is. Answer: {@link Retiring}. */
+  record AskRetirement(Address replyTo, long id, String node) implements MasterRequest {}
+
+  /** A chunkserver of this name is one like the others again. Answer: {@link Done}. */
+  record EndRetirement(Address replyTo, long id, String node) implements MasterRequest {}
+
+  /** The retirement as it stands now. */
+  record Retiring(long id, Retirement progress) implements Answer {}
+
   // ---- Clients and chunkservers: data (§3.2, §3.3) ----
 
   /**

@@ -26,6 +26,7 @@ final class MasterChunks {
 
   private final GfsSettings settings;
   private final MasterServers servers;
+  private final MasterLocations locations;
   private final MasterLeases leases;
   private final Address self;
   private final RandomGenerator random;
@@ -35,11 +36,13 @@ final class MasterChunks {
   MasterChunks(
       GfsSettings settings,
       MasterServers servers,
+      MasterLocations locations,
       MasterLeases leases,
       Address self,
       RandomGenerator random) {
     this.settings = settings;
     this.servers = servers;
+    this.locations = locations;
     this.leases = leases;
     this.self = self;
     this.random = random;
@@ -75,8 +78,7 @@ final class MasterChunks {
       Set<String> failed,
       List<Address> joiners,
       boolean forLease) {
-    List<MasterServer> members = servers.withGood(chunk);
-    members.removeIf(server -> cannotTake(server, failed, turn.nanos()));
+    List<MasterServer> members = members(turn, chunk, failed, joiners);
     MasterFile file = turn.state().names().file(chunk.fileId());
     List<MasterServer> makers = chunk.isNew() ? makers(turn, file, members, failed) : List.of();
     if (members.isEmpty() && makers.isEmpty()) {
@@ -102,6 +104,21 @@ final class MasterChunks {
     return true;
   }
 
+  /**
+   * Retiring holders are left behind as soon as the others are enough. A torn replica is not, since
+   * only the others can show that it has lost nothing.
+   */
+  private List<MasterServer> members(
+      MasterTurn turn, MasterChunk chunk, Set<String> failed, List<Address> joiners) {
+    List<MasterServer> members = servers.withGood(chunk);
+    members.removeIf(server -> cannotTake(server, failed, turn.nanos()));
+    members.removeIf(server -> !turn.state().holders().mayBeMember(server.node(), chunk));
+    List<MasterServer> staying = locations.staying(turn, members);
+    List<MasterServer> whole = new ArrayList<>(staying);
+    whole.removeIf(server -> server.replicas.get(chunk.handle()).torn());
+    return joiners.isEmpty() && locations.areEnough(turn, chunk, whole) ? staying : members;
+  }
+
   private boolean cannotTake(MasterServer server, Set<String> failed, long nanos) {
     return failed.contains(server.node()) || servers.isSuspected(server, nanos);
   }
@@ -111,7 +128,7 @@ final class MasterChunks {
       MasterTurn turn, MasterFile file, List<MasterServer> members, Set<String> failed) {
     Set<String> racks = new TreeSet<>();
     members.forEach(server -> racks.add(server.rack));
-    List<MasterServer> candidates = new ArrayList<>(servers.all());
+    List<MasterServer> candidates = locations.staying(turn);
     candidates.removeAll(members);
     candidates.removeIf(server -> cannotTake(server, failed, turn.nanos()));
     int missing = file.replication() - members.size();
@@ -201,11 +218,17 @@ final class MasterChunks {
     boolean known = leastLength(turn, next) > 0;
     if (!next.tooShort().isEmpty()) {
       leaveBehind(turn, next, next.tooShort());
-    } else if (!known && servers.withGood(next.chunk).stream().anyMatch(next::needs)) {
+    } else if (!known && isAnotherNeeded(turn, next)) {
       moving.remove(next.handle()); // Tried again until that holder answers or is missing.
     } else {
       cut(turn, next);
     }
+  }
+
+  private boolean isAnotherNeeded(MasterTurn turn, NewVersion next) {
+    return servers.withGood(next.chunk).stream()
+        .filter(server -> turn.state().holders().mayBeMember(server.node(), next.chunk))
+        .anyMatch(next::needs);
   }
 
   private void cut(MasterTurn turn, NewVersion next) {
@@ -290,7 +313,15 @@ final class MasterChunks {
   }
 
   private void settle(MasterTurn turn, NewVersion next) {
-    turn.record(new GfsEvent.VersionSettled(next.handle(), next.version()));
+    List<String> holders = List.copyOf(next.members.keySet());
+    Set<String> retired = new TreeSet<>(holders);
+    retired.removeIf(node -> turn.state().holders().mayBeMember(node, next.chunk));
+    if (!retired.isEmpty()) {
+      // They were chosen before they retired, and may have been told since that they can leave.
+      leaveBehind(turn, next, retired);
+      return;
+    }
+    turn.record(new GfsEvent.VersionSettled(next.handle(), next.version(), holders));
     if (!next.forLease || leases.isClosed(next.chunk.fileId())) {
       moving.remove(next.handle());
       return;

@@ -1,9 +1,11 @@
 package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.AskLease;
+import dev.troupe.gfs.GfsMessage.AskRetirement;
 import dev.troupe.gfs.GfsMessage.CreateRecords;
 import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.Done;
+import dev.troupe.gfs.GfsMessage.EndRetirement;
 import dev.troupe.gfs.GfsMessage.Heartbeat;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
 import dev.troupe.gfs.GfsMessage.ListFolder;
@@ -20,10 +22,10 @@ import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.GfsMessage.RenewDraft;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaLost;
+import dev.troupe.gfs.GfsMessage.Retire;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Unknown;
 import dev.troupe.net.Address;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,11 +43,12 @@ final class MasterDesk {
 
   private final GfsSettings settings;
   private final Address self;
-  private final long sinceNanos;
   private final MasterServers servers;
+  private final MasterLocations locations;
   private final MasterLeases leases;
   private final MasterChunks chunks;
   private final MasterCopies copies;
+  private final MasterRetirements retirements;
   private final MasterGarbage garbage;
   private final MasterRevocations revocations;
   private final MasterRoom room;
@@ -57,13 +60,15 @@ final class MasterDesk {
   MasterDesk(GfsSettings settings, Address self, RandomGenerator random, long sinceNanos) {
     this.settings = settings;
     this.self = self;
-    this.sinceNanos = sinceNanos;
     this.servers = new MasterServers(settings);
-    this.leases = new MasterLeases(settings, servers);
-    this.chunks = new MasterChunks(settings, servers, leases, self, random);
-    this.copies = new MasterCopies(settings, servers, leases, chunks, random);
+    this.locations = new MasterLocations(settings, servers, sinceNanos);
+    this.leases = new MasterLeases(settings, servers, locations);
+    this.chunks = new MasterChunks(settings, servers, locations, leases, self, random);
+    this.copies = new MasterCopies(settings, servers, locations, leases, chunks, random);
+    this.retirements = new MasterRetirements(settings, servers, locations, leases, chunks);
     this.garbage = new MasterGarbage(settings, servers, chunks);
-    this.revocations = new MasterRevocations(settings, servers, leases, chunks, sinceNanos);
+    this.revocations =
+        new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.room = new MasterRoom(settings.master().files());
   }
 
@@ -90,6 +95,8 @@ final class MasterDesk {
       askLease(turn, ask);
     } else if (request instanceof RenewDraft ask) {
       renewDraft(turn, ask);
+    } else if (request instanceof AskRetirement ask) {
+      turn.send(ask.replyTo(), retirements.answer(turn, ask));
     } else if (MasterReads.isOne(request)) {
       turn.send(request.replyTo(), decideSafely(turn, request).answer());
     } else {
@@ -122,6 +129,7 @@ final class MasterDesk {
         return;
       }
       decision.events().forEach(turn::record);
+      retirements.forgetEnded(turn);
       answer = decision.answer();
       // A refusal too: the request may come again, late, when it could be done.
       turn.record(new GfsEvent.Answered(key.node(), key.actor(), key.id(), answer));
@@ -146,13 +154,17 @@ final class MasterDesk {
     } else if (request instanceof ListFolder ask) {
       return MasterDecision.answer(MasterReads.list(state.names(), ask));
     } else if (request instanceof Locate ask) {
-      return MasterDecision.answer(MasterReads.locate(state, servers, ask, turn.nanos()));
+      return MasterDecision.answer(MasterReads.locate(turn, servers, locations, ask));
     } else if (request instanceof MakeFolder ask) {
       return NamespaceRules.makeFolder(state.names(), ask);
     } else if (request instanceof Delete ask) {
       return NamespaceRules.delete(state.names(), ask);
     } else if (request instanceof Rename ask) {
       return NamespaceRules.rename(state.names(), ask);
+    } else if (request instanceof Retire ask) {
+      return RetirementRules.begin(state.holders(), ask);
+    } else if (request instanceof EndRetirement ask) {
+      return RetirementRules.end(state.holders(), ask);
     } else if (request instanceof OpenDraft ask) {
       return MasterFileRules.openDraft(settings, ask, state.nextFileId(), turn.millis());
     } else if (request instanceof Publish ask) {
@@ -222,18 +234,9 @@ final class MasterDesk {
   }
 
   private void beginForLease(MasterTurn turn, MasterChunk chunk, MasterFile file) {
-    List<MasterServer> known = chunk.isNew() ? List.copyOf(servers.all()) : servers.withGood(chunk);
-    if (LeaseRules.mayBegin(known, file.replication(), hasJustBegun(turn))) {
+    if (locations.mayBegin(turn, chunk, file)) {
       chunks.begin(turn, chunk, List.of(), true);
     }
-  }
-
-  private boolean hasJustBegun(MasterTurn turn) {
-    return isWithin(turn, settings.master().startWait());
-  }
-
-  private boolean isWithin(MasterTurn turn, Duration time) {
-    return turn.nanos() - sinceNanos < time.toNanos();
   }
 
   // ---- Chunkservers ----
@@ -292,6 +295,11 @@ final class MasterDesk {
       server.replicas.remove(done.handle());
     }
     chunks.done(turn, done);
+    if (chunks.moving(done.handle()) == null) {
+      // Small chunks take far less than a tick.
+      copies.goOn(turn);
+      retirements.goOn(turn);
+    }
   }
 
   private void replicaLost(MasterTurn turn, ReplicaLost lost) {
@@ -307,15 +315,21 @@ final class MasterDesk {
 
   MasterStatus status(MasterTurn turn) {
     Namespace names = turn.state().names();
+    MasterCensus census = copies.census();
     return new MasterStatus(
         true,
         names.entries().size() - names.folders(),
         names.folders(),
         turn.state().chunks().size(),
-        copies.below(),
+        census.below(),
         copies.underWay(),
         0,
-        servers.all().stream().map(server -> status(server, turn.nanos())).toList());
+        servers.all().stream().map(server -> status(server, turn.nanos())).toList(),
+        census.below() - census.lost(),
+        census.lost(),
+        census.lostFiles(),
+        census.awaitsReports(),
+        retirements.progress(turn));
   }
 
   private MasterStatus.ChunkServerStatus status(MasterServer server, long nanos) {
@@ -329,6 +343,7 @@ final class MasterDesk {
   }
 
   void tick(MasterTurn turn) {
+    locations.tick(turn.nanos());
     servers.dropMissing(turn.nanos());
     chunks.tick(turn);
     revocations.tick(turn, (request, untilNanos) -> change(turn, request, untilNanos));
@@ -339,7 +354,8 @@ final class MasterDesk {
         beginForLease(turn, chunk, turn.state().names().file(chunk.fileId()));
       }
     }
-    copies.tick(turn, isWithin(turn, settings.master().missingAfter()));
+    copies.tick(turn);
+    retirements.tick(turn);
     garbage.tick(turn);
   }
 }

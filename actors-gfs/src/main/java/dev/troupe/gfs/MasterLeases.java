@@ -16,21 +16,29 @@ final class MasterLeases {
 
   private final GfsSettings settings;
   private final MasterServers servers;
+  private final MasterLocations locations;
   private final MasterWaiting waiting;
   private final TreeMap<Long, HeldLease> held = new TreeMap<>();
 
   /** Files whose chunks get no lease, by id. */
   private final TreeSet<Long> closed = new TreeSet<>();
 
-  MasterLeases(GfsSettings settings, MasterServers servers) {
+  MasterLeases(GfsSettings settings, MasterServers servers, MasterLocations locations) {
     this.settings = settings;
     this.servers = servers;
+    this.locations = locations;
     this.waiting = new MasterWaiting(settings);
   }
 
   /** Null if nobody has it. */
   HeldLease of(long handle) {
     return held.get(handle);
+  }
+
+  /** Whether somebody writes to the chunk. */
+  boolean isInUse(MasterChunk chunk, MasterFile file, long nanos) {
+    HeldLease lease = held.get(chunk.handle());
+    return lease != null && file.isOpen() && LeaseRules.isInUse(lease, settings, nanos);
   }
 
   /** No chunk of this file gets a lease, or keeps it for longer, until the file is opened again. */
@@ -57,6 +65,11 @@ final class MasterLeases {
         && LeaseRules.isGood(
             lease, ask.failedVersion(), servers, settings.heartbeat(), turn.nanos())) {
       answer(turn, ask, chunk, lease);
+      return false;
+    }
+    if (locations.isLost(turn, chunk)) {
+      String text = GfsClientRules.lost(chunk.index(), turn.state().holders().of(chunk));
+      turn.send(ask.replyTo(), new Refused(ask.id(), Refusal.FAILED, text));
       return false;
     }
     if (waiting.add(chunk.handle(), ask, turn.nanos())) {
@@ -161,6 +174,9 @@ final class MasterLeases {
       return new Refused(ask.id(), Refusal.NOT_YET, "no chunkserver answers");
     }
     MasterChunk chunk = turn.state().chunk(file.chunks().get(ask.chunk()));
+    if (chunk.isNew() && locations.staying(turn).isEmpty()) {
+      return new Refused(ask.id(), Refusal.NO_ROOM, "all chunkservers retire");
+    }
     return chunk.isNew()
         ? new Refused(ask.id(), Refusal.NO_ROOM, "no chunkserver has room for one more chunk")
         : new Refused(ask.id(), Refusal.NOT_YET, "no chunkserver that has the chunk answers");

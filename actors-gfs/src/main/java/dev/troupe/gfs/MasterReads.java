@@ -77,7 +77,8 @@ final class MasterReads {
 
   /** A deleted file is still found until it is forgotten, by those who were reading it. */
   static GfsMessage.Answer locate(
-      MasterState state, MasterServers servers, Locate ask, long nanos) {
+      MasterTurn turn, MasterServers servers, MasterLocations locations, Locate ask) {
+    MasterState state = turn.state();
     MasterFile file = state.names().file(ask.fileId());
     if (file == null) {
       return new Refused(ask.id(), Refusal.NOT_FOUND, "the file is deleted");
@@ -90,8 +91,10 @@ final class MasterReads {
     for (int index = ask.firstChunk(); index < end && places.size() < MOST_AT_ONCE; index++) {
       MasterChunk chunk = state.chunk(file.chunks().get(index));
       List<Address> replicas =
-          servers.readable(chunk, nanos).stream().map(server -> server.address).toList();
-      places.add(new ChunkPlace(index, chunk.handle(), chunk.settled(), replicas));
+          servers.readable(chunk, turn.nanos()).stream().map(server -> server.address).toList();
+      List<String> lastOn = replicas.isEmpty() ? state.holders().of(chunk) : List.of();
+      boolean lost = locations.isLost(turn, chunk);
+      places.add(new ChunkPlace(index, chunk.handle(), chunk.settled(), replicas, lost, lastOn));
     }
     return new Places(ask.id(), file.status(), places);
   }

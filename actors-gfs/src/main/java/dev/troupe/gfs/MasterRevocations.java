@@ -35,6 +35,7 @@ final class MasterRevocations {
 
   private final GfsSettings settings;
   private final MasterServers servers;
+  private final MasterLocations locations;
   private final MasterLeases leases;
   private final MasterChunks chunks;
   private final long sinceNanos;
@@ -47,11 +48,13 @@ final class MasterRevocations {
   MasterRevocations(
       GfsSettings settings,
       MasterServers servers,
+      MasterLocations locations,
       MasterLeases leases,
       MasterChunks chunks,
       long sinceNanos) {
     this.settings = settings;
     this.servers = servers;
+    this.locations = locations;
     this.leases = leases;
     this.chunks = chunks;
     this.sinceNanos = sinceNanos;
@@ -114,6 +117,7 @@ final class MasterRevocations {
     ending.neededNanos = turn.nanos();
     // Where nobody can be reached, the lease ends by itself: it has not been extended since.
     return chunk.settled() >= ending.version
+        || (chunk.raised() < ending.version && !mayHaveLease(turn, chunk))
         || turn.nanos() - ending.beganNanos >= settings.lease().toNanos();
   }
 
@@ -136,8 +140,7 @@ final class MasterRevocations {
     NewVersion moving = chunks.moving(chunk.handle());
     Set<String> failed = moving == null ? Set.of() : moving.failed;
     List<Address> joiners = moving == null ? List.of() : moving.joiners;
-    boolean justBegun = turn.nanos() - sinceNanos < settings.master().startWait().toNanos();
-    if (LeaseRules.mayBegin(servers.withGood(chunk), file.replication(), justBegun)) {
+    if (locations.mayBegin(turn, chunk, file)) {
       chunks.begin(turn, chunk, failed, joiners, false);
     }
   }

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +20,22 @@ final class MasterState {
   /** Handles and file ids of one operation log have the same upper half. */
   private static final int HALF = 32;
 
-  /** A checkpoint: what a snapshot holds. */
+  /**
+   * A checkpoint: what a snapshot holds.
+   *
+   * @param holders with {@code holdersOfChunks} a {@link ChunkHolders.Table}
+   */
+  @Growing
   record Checkpoint(
       List<Folder> folders,
       List<MasterFile> files,
       List<MasterChunk> chunks,
       List<MasterAnswers.Given> answers,
       long lastFileId,
-      long lastHandle)
+      long lastHandle,
+      List<String> retiring,
+      List<List<String>> holders,
+      List<Integer> holdersOfChunks)
       implements KryoMessage {
 
     /** A folder and when it was made. */
@@ -35,6 +44,7 @@ final class MasterState {
 
   private final Namespace names;
   private final TreePMap<Long, MasterChunk> chunks;
+  private final ChunkHolders holders;
   private final MasterAnswers answers;
   private final long lastFileId;
   private final long lastHandle;
@@ -42,11 +52,13 @@ final class MasterState {
   private MasterState(
       Namespace names,
       TreePMap<Long, MasterChunk> chunks,
+      ChunkHolders holders,
       MasterAnswers answers,
       long lastFileId,
       long lastHandle) {
     this.names = names;
     this.chunks = chunks;
+    this.holders = holders;
     this.answers = answers;
     this.lastFileId = lastFileId;
     this.lastHandle = lastHandle;
@@ -54,7 +66,8 @@ final class MasterState {
 
   /** Nothing yet; handles and file ids are counted from this number. */
   private static MasterState numberedFrom(long base) {
-    return new MasterState(Namespace.EMPTY, TreePMap.empty(), MasterAnswers.EMPTY, base, base);
+    return new MasterState(
+        Namespace.EMPTY, TreePMap.empty(), ChunkHolders.EMPTY, MasterAnswers.EMPTY, base, base);
   }
 
   /**
@@ -79,6 +92,10 @@ final class MasterState {
     return chunks.get(handle);
   }
 
+  ChunkHolders holders() {
+    return holders;
+  }
+
   MasterAnswers answers() {
     return answers;
   }
@@ -101,6 +118,9 @@ final class MasterState {
   MasterState after(GfsEvent.Batch batch) {
     MasterState now = this;
     for (GfsEvent event : batch.events()) {
+      now = now.after(event, batch.millis());
+    }
+    for (GfsEvent event : batch.retirements()) {
       now = now.after(event, batch.millis());
     }
     return now;
@@ -145,6 +165,7 @@ final class MasterState {
       return new MasterState(
           names,
           chunks,
+          holders,
           answers.with(new MasterAnswers.Given(key, millis, answered.answer())),
           lastFileId,
           lastHandle);
@@ -159,28 +180,38 @@ final class MasterState {
       return new MasterState(
           names.withFile(file.withChunk(added.handle(), millis)),
           chunks.plus(added.handle(), chunk),
+          holders,
           answers,
           lastFileId,
           added.handle());
     } else if (event instanceof GfsEvent.VersionRaised raised) {
       return with(chunk(raised.handle()).raisedTo(raised.version()));
     } else if (event instanceof GfsEvent.VersionSettled settled) {
-      return with(chunk(settled.handle()).settledAt(settled.version()));
+      return with(chunk(settled.handle()).settledAt(settled.version()))
+          .with(holders.with(settled.handle(), settled.holders()));
+    } else if (event instanceof GfsEvent.RetirementBegun begun) {
+      return with(holders.withRetiring(begun.node()));
+    } else if (event instanceof GfsEvent.RetirementEnded ended) {
+      return with(holders.withoutRetiring(ended.node()));
     }
     throw new IllegalStateException("unknown event " + event);
   }
 
   private MasterState with(Namespace newNames) {
-    return new MasterState(newNames, chunks, answers, lastFileId, lastHandle);
+    return new MasterState(newNames, chunks, holders, answers, lastFileId, lastHandle);
+  }
+
+  private MasterState with(ChunkHolders newHolders) {
+    return new MasterState(names, chunks, newHolders, answers, lastFileId, lastHandle);
   }
 
   private MasterState with(MasterChunk chunk) {
     return new MasterState(
-        names, chunks.plus(chunk.handle(), chunk), answers, lastFileId, lastHandle);
+        names, chunks.plus(chunk.handle(), chunk), holders, answers, lastFileId, lastHandle);
   }
 
   private MasterState withFile(MasterFile file) {
-    return new MasterState(names.withFile(file), chunks, answers, file.id(), lastHandle);
+    return new MasterState(names.withFile(file), chunks, holders, answers, file.id(), lastHandle);
   }
 
   private MasterState published(GfsEvent.Published event, long millis) {
@@ -190,6 +221,7 @@ final class MasterState {
     return new MasterState(
         names.withPublished(file, millis),
         chunks.minusAll(behind),
+        holders.without(behind),
         answers,
         lastFileId,
         lastHandle);
@@ -198,11 +230,13 @@ final class MasterState {
   private MasterState forgotten(List<Long> fileIds) {
     Namespace left = names;
     TreePMap<Long, MasterChunk> kept = chunks;
+    ChunkHolders known = holders;
     for (Long fileId : fileIds) {
       kept = kept.minusAll(left.file(fileId).chunks());
+      known = known.without(left.file(fileId).chunks());
       left = left.forgotten(fileId);
     }
-    return new MasterState(left, kept, answers, lastFileId, lastHandle);
+    return new MasterState(left, kept, known, answers, lastFileId, lastHandle);
   }
 
   /** Only gathers references: the snapshot store turns them into bytes on a thread of its own. */
@@ -213,13 +247,18 @@ final class MasterState {
         folders.add(new Checkpoint.Folder(entry.getKey(), entry.getValue().madeMillis()));
       }
     }
+    List<MasterChunk> all = new ArrayList<>(chunks.values());
+    ChunkHolders.Table table = holders.table(all);
     return new Checkpoint(
         folders,
         new ArrayList<>(names.files().values()),
-        new ArrayList<>(chunks.values()),
+        all,
         answers.all(),
         lastFileId,
-        lastHandle);
+        lastHandle,
+        List.copyOf(holders.retiring()),
+        table.sets(),
+        table.setOfChunk());
   }
 
   /** Clients wait for this when the master moves; an immutable tree is built fastest at once. */
@@ -243,6 +282,7 @@ final class MasterState {
             TreePMap.fromSortedMap(files),
             checkpoint.folders().size()),
         TreePMap.fromSortedMap(chunks),
+        ChunkHolders.read(checkpoint),
         MasterAnswers.of(checkpoint.answers()),
         checkpoint.lastFileId(),
         checkpoint.lastHandle());

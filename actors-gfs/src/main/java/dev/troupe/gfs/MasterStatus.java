@@ -9,10 +9,17 @@ import java.util.List;
  * @param files that have a path
  * @param folders without the root
  * @param chunks of all files, also of drafts and of deleted files that are not forgotten yet
- * @param chunksBelowReplication that have fewer replicas than they should
+ * @param chunksBelowReplication that have fewer replicas than they should: the under-replicated and
+ *     the lost ones. Replicas on retiring chunkservers do not count
  * @param copies of chunks that are being made
  * @param waitingRequests of clients, for the master
  * @param chunkServers that are registered, by name
+ * @param chunksUnderReplicated that have too few replicas, and are not lost
+ * @param chunksLost of files that have a path: no chunkserver has a good replica, or has had one
+ *     within {@code missing-after}
+ * @param lostFiles the first ten paths of files with lost chunks
+ * @param awaitsReports whether it is too early to say that no chunk is lost
+ * @param retiring chunkservers that hand over their chunks or have done so, by name
  */
 public record MasterStatus(
     boolean active,
@@ -22,7 +29,38 @@ public record MasterStatus(
     int chunksBelowReplication,
     int copies,
     int waitingRequests,
-    List<ChunkServerStatus> chunkServers) {
+    List<ChunkServerStatus> chunkServers,
+    int chunksUnderReplicated,
+    int chunksLost,
+    List<String> lostFiles,
+    boolean awaitsReports,
+    List<Retirement> retiring) {
+
+  /** Without lost chunks and retiring chunkservers. */
+  public MasterStatus(
+      boolean active,
+      int files,
+      int folders,
+      int chunks,
+      int chunksBelowReplication,
+      int copies,
+      int waitingRequests,
+      List<ChunkServerStatus> chunkServers) {
+    this(
+        active,
+        files,
+        folders,
+        chunks,
+        chunksBelowReplication,
+        copies,
+        waitingRequests,
+        chunkServers,
+        chunksBelowReplication,
+        0,
+        List.of(),
+        !active,
+        List.of());
+  }
 
   /**
    * One chunkserver.
@@ -47,6 +85,18 @@ public record MasterStatus(
 
   private MasterStatus with(boolean isActive, int requests) {
     return new MasterStatus(
-        isActive, files, folders, chunks, chunksBelowReplication, copies, requests, chunkServers);
+        isActive,
+        files,
+        folders,
+        chunks,
+        chunksBelowReplication,
+        copies,
+        requests,
+        chunkServers,
+        chunksUnderReplicated,
+        chunksLost,
+        lostFiles,
+        awaitsReports,
+        retiring);
   }
 }

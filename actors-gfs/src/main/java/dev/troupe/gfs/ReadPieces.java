@@ -118,7 +118,8 @@ final class ReadPieces {
 
     void begin() {
       place = places.get(chunk);
-      if (place == null) {
+      // Only the master's word of this moment ends a read: the holder may be back.
+      if (place == null || place.lost()) {
         locate(this);
       } else {
         tryAll();
@@ -136,6 +137,8 @@ final class ReadPieces {
                 Refusal.NOT_FOUND,
                 piece.path(),
                 "the file has no chunk " + chunk.index() + " any more"));
+      } else if (place.lost()) {
+        fail(GfsClientRules.unreadable(piece.path(), place, null));
       } else {
         tryAll();
       }

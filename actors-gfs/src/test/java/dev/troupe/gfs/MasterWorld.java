@@ -127,7 +127,26 @@ final class MasterWorld implements AutoCloseable {
   }
 
   FileStatus draft() {
-    return ((Status) ask(id -> new OpenDraft(CLIENT, id, 0, 0))).file();
+    return draft(0);
+  }
+
+  FileStatus draft(int replication) {
+    return ((Status) ask(id -> new OpenDraft(CLIENT, id, 0, replication))).file();
+  }
+
+  /** A plain file with one chunk of 100 bytes. */
+  FileStatus published(String path, int replication) {
+    long fileId = draft(replication).fileId();
+    long handle = lease(fileId, 0, 0).handle();
+    servers.values().forEach(server -> server.grow(handle, 100));
+    servers.values().forEach(server -> server.leases.remove(handle));
+    return ((Status) publish(fileId, path, 100)).file();
+  }
+
+  /** Where the first chunk of a file is. */
+  ChunkPlace place(FileStatus file) {
+    Answer answer = ask(id -> new GfsMessage.Locate(CLIENT, id, file.fileId(), 0, 1));
+    return ((GfsMessage.Places) answer).chunks().get(0);
   }
 
   FileStatus records(String path) {

@@ -1,0 +1,128 @@
+package dev.troupe.gfs;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Compares who should have a chunk, by the operation log, with who has reported it: which holders
+ * are only away, which count, and when a chunk is lost.
+ */
+final class MasterLocations {
+  private final GfsSettings settings;
+  private final MasterServers servers;
+  private final long sinceNanos;
+  private long tickNanos;
+  private long awaitsUntilNanos;
+
+  /**
+   * @param sinceNanos when this life of the master began
+   */
+  MasterLocations(GfsSettings settings, MasterServers servers, long sinceNanos) {
+    this.settings = settings;
+    this.servers = servers;
+    this.sinceNanos = sinceNanos;
+    this.tickNanos = sinceNanos;
+    this.awaitsUntilNanos = sinceNanos + settings.master().missingAfter().toNanos();
+  }
+
+  /** A master that stood still has heard nobody, so the chunkservers' silence means nothing. */
+  void tick(long nanos) {
+    Duration standstill = Duration.ofNanos(nanos - tickNanos);
+    if (standstill.compareTo(settings.master().missingAfter().dividedBy(2)) > 0) {
+      awaitsUntilNanos = nanos + settings.master().missingAfter().toNanos();
+    }
+    tickNanos = nanos;
+  }
+
+  /** Whether even chunkservers that run may not have registered yet. */
+  boolean hasJustBegun(MasterTurn turn) {
+    return turn.nanos() - sinceNanos < settings.master().startWait().toNanos();
+  }
+
+  /** Whether a chunkserver that is not registered may only be starting again. */
+  boolean awaitsReports(MasterTurn turn) {
+    return turn.nanos() - awaitsUntilNanos < 0;
+  }
+
+  /** Whether no chunkserver has the chunk, or has had it within {@code missing-after}. */
+  boolean isLost(MasterTurn turn, MasterChunk chunk) {
+    return !chunk.isNew() && !awaitsReports(turn) && servers.withGood(chunk).isEmpty();
+  }
+
+  /** Whether enough holders are known for a new version, see {@link LeaseRules#mayBegin}. */
+  boolean mayBegin(MasterTurn turn, MasterChunk chunk, MasterFile file) {
+    List<MasterServer> known = chunk.isNew() ? staying(turn) : servers.withGood(chunk);
+    int expected = Math.max(file.replication(), turn.state().holders().of(chunk).size());
+    return LeaseRules.mayBegin(known, expected, hasJustBegun(turn));
+  }
+
+  /** The registered chunkservers that do not retire. */
+  List<MasterServer> staying(MasterTurn turn) {
+    return staying(turn, List.copyOf(servers.all()));
+  }
+
+  /** Those of them that do not retire. */
+  List<MasterServer> staying(MasterTurn turn, List<MasterServer> all) {
+    List<MasterServer> staying = new ArrayList<>(all);
+    staying.removeIf(server -> turn.state().holders().isRetiring(server.node()));
+    return staying;
+  }
+
+  /** Holders of the chunk that stay and are silent, but not missing yet. */
+  SortedSet<String> away(MasterTurn turn, MasterChunk chunk) {
+    SortedSet<String> away = new TreeSet<>();
+    for (String node : turn.state().holders().of(chunk)) {
+      MasterServer server = servers.get(node);
+      if (server == null ? awaitsReports(turn) : servers.isSuspected(server, turn.nanos())) {
+        away.add(node);
+      }
+    }
+    away.removeAll(turn.state().holders().retiring());
+    return away;
+  }
+
+  /**
+   * Whether all staying holders of the chunk answer. Until then it is not handed over: the new
+   * version would make the replicas of the silent ones stale.
+   */
+  boolean mayHandOver(MasterTurn turn, MasterChunk chunk) {
+    boolean unknown = turn.state().holders().of(chunk).isEmpty() && awaitsReports(turn);
+    return !hasJustBegun(turn) && !unknown && away(turn, chunk).isEmpty();
+  }
+
+  /** Whether these replicas of staying chunkservers are all that the chunk needs, or can get. */
+  boolean areEnough(MasterTurn turn, MasterChunk chunk, List<MasterServer> kept) {
+    int replication = turn.state().names().file(chunk.fileId()).replication();
+    return mayHandOver(turn, chunk)
+        && kept.size() >= RetirementRules.needed(replication, staying(turn).size());
+  }
+
+  /**
+   * Logs the holders of a chunk that an older master has settled without naming them, once they
+   * have reported.
+   *
+   * @return whether there was something to log
+   */
+  boolean learn(MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> good) {
+    ChunkHolders holders = turn.state().holders();
+    if (chunk.raised() != chunk.settled()
+        || (awaitsReports(turn) && good.size() < file.replication())) {
+      return false;
+    }
+    List<String> known = holders.of(chunk);
+    SortedSet<String> nodes = new TreeSet<>(known);
+    for (MasterServer server : good) {
+      if (holders.mayBeMember(server.node(), chunk)) {
+        nodes.add(server.node());
+      }
+    }
+    if (nodes.size() == known.size()) {
+      return false;
+    }
+    turn.record(new GfsEvent.VersionSettled(chunk.handle(), chunk.settled(), List.copyOf(nodes)));
+    return true;
+  }
+}

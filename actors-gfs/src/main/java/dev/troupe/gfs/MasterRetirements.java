@@ -1,0 +1,251 @@
+package dev.troupe.gfs;
+
+import dev.troupe.gfs.GfsMessage.AskRetirement;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Takes the chunks from chunkservers that retire. {@link MasterCopies} makes the replicas that the
+ * staying ones lack. Then the chunk is handed over: it gets a version without the retiring server,
+ * for which the others verify their checksums, and which ends its lease.
+ *
+ * <p>Why the server may leave when one pass has found it among the holders of no chunk: the holders
+ * are in the operation log, so no report is needed for that; each acknowledged byte is on all of
+ * them, see {@link NewVersion}; and {@link ChunkHolders#mayBeMember} keeps the server from becoming
+ * one again.
+ */
+final class MasterRetirements {
+  private static final int SWEEP = 5_000;
+
+  /** What is remembered of chunks that wait for their turn; the sweep finds the others again. */
+  private static final int MOST_READY = 10_000;
+
+  /** Before a chunk that was not handed over is tried again. */
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+
+  /** One chunkserver; its passes begin after its retirement has. */
+  private static final class Retiring {
+    final String node;
+    final Sweep sweep = new Sweep(SWEEP);
+    RetirementCount counting = new RetirementCount();
+
+    /** Of the last whole pass; null before it. */
+    RetirementCount counted;
+
+    /** When a chunk was last handed over, or there was a known reason why none is. */
+    long movedNanos;
+
+    Retiring(String node, long nanos) {
+      this.node = node;
+      this.movedNanos = nanos;
+    }
+
+    boolean mayLeave() {
+      return counted != null && counted.chunks == 0;
+    }
+  }
+
+  private final GfsSettings settings;
+  private final MasterServers servers;
+  private final MasterLocations locations;
+  private final MasterLeases leases;
+  private final MasterChunks chunks;
+  private final TreeMap<String, Retiring> retiring = new TreeMap<>();
+
+  /** Chunks that have enough replicas on staying chunkservers, by handle. */
+  private final TreeSet<Long> ready = new TreeSet<>();
+
+  private final TreeSet<Long> underWay = new TreeSet<>();
+  private final TreeMap<Long, Long> triedNanos = new TreeMap<>();
+
+  MasterRetirements(
+      GfsSettings settings,
+      MasterServers servers,
+      MasterLocations locations,
+      MasterLeases leases,
+      MasterChunks chunks) {
+    this.settings = settings;
+    this.servers = servers;
+    this.locations = locations;
+    this.leases = leases;
+    this.chunks = chunks;
+  }
+
+  /** What was counted holds no longer for a chunkserver that gets chunks again. */
+  void forgetEnded(MasterTurn turn) {
+    retiring.keySet().retainAll(turn.state().holders().retiring());
+  }
+
+  GfsMessage.Answer answer(MasterTurn turn, AskRetirement ask) {
+    if (ask.node() == null || !turn.state().holders().isRetiring(ask.node())) {
+      return new GfsMessage.Refused(ask.id(), Refusal.NOT_FOUND, "the retirement was ended");
+    }
+    if (!retiring.containsKey(ask.node())) {
+      count(turn, ask.node());
+    }
+    return new GfsMessage.Retiring(ask.id(), progress(turn, retiring.get(ask.node())));
+  }
+
+  /** Of all that retire, by name. */
+  List<Retirement> progress(MasterTurn turn) {
+    return retiring.values().stream().map(one -> progress(turn, one)).toList();
+  }
+
+  private Retirement progress(MasterTurn turn, Retiring one) {
+    RetirementCount count = one.counted;
+    if (count == null) {
+      return new Retirement(
+          one.node, false, one.counting.chunks, one.counting.bytes, "", "the master still counts");
+    }
+    MasterServer server = servers.get(one.node);
+    boolean down = server == null || servers.isSuspected(server, turn.nanos());
+    return new Retirement(
+        one.node,
+        one.mayLeave(),
+        count.chunks,
+        count.bytes,
+        one.mayLeave() ? "" : count.obstacle(one.node, down, stalled(turn, one)),
+        count.remark(locations.hasJustBegun(turn) ? -1 : locations.staying(turn).size()));
+  }
+
+  /** Longer than a silent chunkserver is waited for, and than a copy of the largest chunk takes. */
+  private Duration stalled(MasterTurn turn, Retiring one) {
+    Duration since = Duration.ofNanos(turn.nanos() - one.movedNanos);
+    Duration patience =
+        settings
+            .master()
+            .missingAfter()
+            .multipliedBy(3)
+            .plusSeconds(GfsSettings.MOST_CHUNK / settings.master().copyBytesPerSecond());
+    return since.compareTo(patience) > 0 ? since : Duration.ZERO;
+  }
+
+  void tick(MasterTurn turn) {
+    triedNanos.values().removeIf(tried -> turn.nanos() - tried > PAUSE.toNanos());
+    turn.state().holders().retiring().forEach(node -> count(turn, node));
+    goOn(turn);
+  }
+
+  private void count(MasterTurn turn, String node) {
+    Retiring one = retiring.computeIfAbsent(node, name -> new Retiring(name, turn.nanos()));
+    if (one.mayLeave()) {
+      return;
+    }
+    for (MasterChunk chunk : one.sweep.next(turn.state().chunks())) {
+      look(turn, one, chunk);
+    }
+    if (one.sweep.isAtEnd()) {
+      boolean fewer = one.counted == null || one.counting.chunks < one.counted.chunks;
+      if (fewer || !one.counting.obstacle(node, false, Duration.ZERO).isEmpty()) {
+        one.movedNanos = turn.nanos();
+      }
+      one.counted = one.counting;
+      one.counting = new RetirementCount();
+    }
+  }
+
+  private void look(MasterTurn turn, Retiring one, MasterChunk chunk) {
+    MasterFile file = turn.state().names().file(chunk.fileId());
+    RetirementCount count = one.counting;
+    if (file.isDeleted()) {
+      return;
+    }
+    count.mostReplicas = Math.max(count.mostReplicas, file.replication());
+    if (!turn.state().holders().mayHave(one.node, chunk)) {
+      return;
+    }
+    boolean lost = locations.isLost(turn, chunk);
+    if (lost && file.isDraft()) {
+      // Nobody could delete it, and its writer must not publish it.
+      turn.record(new GfsEvent.DraftDropped(file.id()));
+      return;
+    }
+    List<MasterServer> good = servers.withGood(chunk);
+    count.chunks++;
+    count.bytes += length(chunk, file, good);
+    if (lost) {
+      count.lost++;
+      count.lostFiles.add(file);
+    } else if (good.stream().allMatch(server -> servers.isSuspected(server, turn.nanos()))) {
+      count.unreachable++;
+      count.unreachableFiles.add(file);
+    } else if (!locations.mayHandOver(turn, chunk)) {
+      SortedSet<String> away = locations.away(turn, chunk);
+      count.awaited.addAll(away);
+      count.awaitsReports |= away.isEmpty();
+    } else if (!locations.areEnough(turn, chunk, locations.staying(turn, good))) {
+      lookForRoom(turn, count, file, good);
+    } else if (ready.size() < MOST_READY) {
+      ready.add(chunk.handle());
+    }
+  }
+
+  /** Of a chunk that still grows the master knows only what it had at its last version. */
+  private static long length(MasterChunk chunk, MasterFile file, List<MasterServer> good) {
+    long length = file.leastLength(chunk.index());
+    for (MasterServer server : good) {
+      length = Math.max(length, server.replicas.get(chunk.handle()).length());
+    }
+    return length;
+  }
+
+  /** Notes why the chunk cannot be copied, if it cannot. */
+  private void lookForRoom(
+      MasterTurn turn, RetirementCount count, MasterFile file, List<MasterServer> good) {
+    List<MasterServer> others = locations.staying(turn);
+    others.removeAll(good);
+    List<MasterServer> awaited = others.stream().filter(one -> isAwaited(turn, one)).toList();
+    others.removeAll(awaited);
+    if (others.stream().anyMatch(server -> server.freeBytes >= file.chunkSize())) {
+      return;
+    }
+    if (!awaited.isEmpty()) {
+      awaited.forEach(server -> count.awaited.add(server.node()));
+    } else if (!others.isEmpty()) {
+      count.withoutRoom++;
+      others.forEach(server -> count.full.add(server.node()));
+    } else if (locations.awaitsReports(turn)) {
+      count.awaitsReports = true;
+    } else {
+      count.withoutServer++;
+    }
+  }
+
+  /** Whether it is silent, stops, or has only just registered and may not have told its room. */
+  private boolean isAwaited(MasterTurn turn, MasterServer server) {
+    boolean isNew = turn.nanos() - server.sinceNanos < settings.master().suspectAfter().toNanos();
+    return servers.isSuspected(server, turn.nanos())
+        || server.draining
+        || (isNew && server.freeBytes == 0);
+  }
+
+  /** Hands over as many chunks as may be under way at a time. */
+  void goOn(MasterTurn turn) {
+    underWay.removeIf(handle -> !isBusy(chunks.moving(handle)));
+    while (underWay.size() < settings.master().copiesAtOnce() && !ready.isEmpty()) {
+      MasterChunk chunk = turn.state().chunk(ready.pollFirst());
+      if (chunk != null && isReady(turn, chunk)) {
+        MasterFile file = turn.state().names().file(chunk.fileId());
+        triedNanos.put(chunk.handle(), turn.nanos());
+        underWay.add(chunk.handle());
+        chunks.begin(turn, chunk, List.of(), leases.isInUse(chunk, file, turn.nanos()));
+      }
+    }
+  }
+
+  /** One that only waits for a server lease to end keeps no disk busy. */
+  private static boolean isBusy(NewVersion next) {
+    return next != null && next.step != NewVersion.Step.WAIT;
+  }
+
+  private boolean isReady(MasterTurn turn, MasterChunk chunk) {
+    ChunkHolders holders = turn.state().holders();
+    return chunks.moving(chunk.handle()) == null
+        && !triedNanos.containsKey(chunk.handle())
+        && holders.retiring().stream().anyMatch(node -> holders.mayHave(node, chunk))
+        && locations.areEnough(turn, chunk, locations.staying(turn, servers.withGood(chunk)));
+  }
+}
