@@ -167,6 +167,9 @@ public final class ChunkServer {
         if (failures.getAndIncrement() % FAILURES_FOR_A_LINE == 0) {
           context.getLog().error("The folder of chunks cannot be read; it is tried again", failure);
         }
+        watcher.accept(
+            new ChunkServerStatus(
+                ChunkServerStatus.WITHOUT_FOLDER, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         timers.startSingleTimer(Timer.OPEN, DISK_AGAIN);
       }
     }

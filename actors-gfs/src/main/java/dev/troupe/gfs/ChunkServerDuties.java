@@ -16,6 +16,8 @@ import dev.troupe.gfs.GfsMessage.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What a chunkserver does in all of its states. */
 final class ChunkServerDuties {
@@ -29,11 +31,14 @@ final class ChunkServerDuties {
   /** Replicas whose files are looked after with each heartbeat. */
   private static final int INSPECTED = 20;
 
+  private static final Logger LOG = LoggerFactory.getLogger(ChunkServerDuties.class);
+
   private final ChunkServerWorld world;
   private final ReplicaReads reads;
   private final ReplicaWrites writes;
   private final ReplicaCopies copies;
   private final ReplicaOrders orders;
+  private final ReplicaRereads rereads;
   private final Sweep sample = new Sweep(INSPECTED);
   private long inspected = Long.MIN_VALUE;
 
@@ -43,6 +48,7 @@ final class ChunkServerDuties {
     this.writes = new ReplicaWrites(world);
     this.copies = new ReplicaCopies(world);
     this.orders = new ReplicaOrders(world, copies);
+    this.rereads = new ReplicaRereads(world);
   }
 
   void take(ToChunkServer message) {
@@ -147,8 +153,9 @@ final class ChunkServerDuties {
     answer.garbage().forEach(orders::discard);
   }
 
-  /** Looks after a few replicas, others each time. */
+  /** Looks after a few replicas, others each time, and after those that were unreadable. */
   void inspect() {
+    rereads.look();
     List<Replica> next =
         world.replicas.tailMap(inspected, false).values().stream().limit(INSPECTED).toList();
     inspected = next.size() < INSPECTED ? Long.MIN_VALUE : next.get(INSPECTED - 1).handle;
@@ -164,10 +171,24 @@ final class ChunkServerDuties {
     }
   }
 
-  /** Looks how much room the disk has. */
+  /** Looks whether the folder can be read, and how much room the disk has. */
   void measure() {
     world.disk.run(
-        world.store::free, (bytes, failure) -> world.freeOnDisk(failure == null ? bytes : 0));
+        () -> {
+          world.store.checkFolder();
+          return world.store.free();
+        },
+        this::measured);
+  }
+
+  private void measured(Long free, Throwable failure) {
+    if (failure != null && !world.folderUnreadable) {
+      LOG.error("The folder of chunks cannot be read; it is tried again", failure);
+    } else if (failure == null && world.folderUnreadable) {
+      LOG.info("The folder of chunks can be read again");
+    }
+    world.folderUnreadable = failure != null;
+    world.freeOnDisk(failure == null ? free : 0);
   }
 
   ChunkServerStatus status(String state) {

@@ -100,6 +100,10 @@ abstract class ChunkServerState extends AbstractBehavior<Command> {
 
   Behavior<Command> tick() {
     duties.tick();
+    if (world.mustRegister) {
+      world.mustRegister = false;
+      return new ChunkServerRegistering(this).begin();
+    }
     if (world.now() - beatAt >= world.settings.heartbeat().toNanos()) {
       beat();
     }
@@ -109,6 +113,11 @@ abstract class ChunkServerState extends AbstractBehavior<Command> {
   private void beat() {
     beatAt = world.now();
     duties.measure();
+    if (world.folderUnreadable) {
+      // Silent, it is a node that is down to the master, which waits before it replaces replicas.
+      watcher.accept(duties.status(ChunkServerStatus.WITHOUT_FOLDER));
+      return;
+    }
     duties.inspect();
     if (world.master != null) {
       tellMaster();

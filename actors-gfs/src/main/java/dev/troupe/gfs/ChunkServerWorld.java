@@ -76,6 +76,12 @@ final class ChunkServerWorld {
   /** Whether all replicas on disk are known. */
   boolean opened;
 
+  /** Whether the folder as a whole could not be read when that was last tried. */
+  boolean folderUnreadable;
+
+  /** Whether it has replicas whose versions its registration did not tell. */
+  boolean mustRegister;
+
   /** Whether it is about to go. */
   boolean draining;
 

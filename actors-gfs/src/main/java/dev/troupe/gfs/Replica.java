@@ -82,6 +82,10 @@ final class Replica {
     return stored != null && stored.damage() != null;
   }
 
+  boolean isUnreadable() {
+    return stored != null && stored.isUnreadable();
+  }
+
   /**
    * Appends.
    *

@@ -7,6 +7,7 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.disk.Checksums;
 import dev.troupe.gfs.disk.Piece;
 import dev.troupe.gfs.disk.StoredReplica;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -93,10 +94,15 @@ final class ReplicaCopy {
     if (ended) {
       remove();
     } else if (failure != null) {
-      giveUp(ChunkServerWorld.refusal(failure), "the disk does not take the copy", () -> {});
+      giveUp(own(ChunkServerWorld.refusal(failure)), "the disk does not take the copy", () -> {});
     } else {
       goOn();
     }
+  }
+
+  /** The master takes DAMAGED for a word about the source, so this disk must not cause it. */
+  private static Refusal own(Refusal refusal) {
+    return refusal == Refusal.DAMAGED ? Refusal.FAILED : refusal;
   }
 
   private void goOn() {
@@ -200,7 +206,7 @@ final class ReplicaCopy {
     replica.endVersion("a copy takes the place of the replica");
     replica.version = version();
     replica.change(
-        older -> world.store.adopt(target, version()),
+        this::adopt,
         refusal -> {
           copies.ended(this);
           if (replica.stored() == null) {
@@ -208,8 +214,16 @@ final class ReplicaCopy {
           } else if (refusal != null && replica.version == version()) {
             replica.version = replica.stored().version();
           }
-          ReplicaOrders.done(world, order, order.length(), refusal, "");
+          ReplicaOrders.done(world, order, order.length(), own(refusal), "");
         });
+  }
+
+  private StoredReplica adopt(StoredReplica older) throws IOException {
+    if (older != null && older.version() > version()) {
+      world.store.delete(target);
+      throw new IOException("a log that can be read again tells of a higher version");
+    }
+    return world.store.adopt(target, version());
   }
 
   /**

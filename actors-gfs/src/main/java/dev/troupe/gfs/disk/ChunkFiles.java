@@ -7,12 +7,17 @@ import java.util.List;
  * A folder of files, as a chunkserver needs it. Bytes are durable after {@link #sync}, names after
  * {@link #syncFolder}. All methods block; they may be called by several threads at once, but only
  * one at a time changes a file. A file that should be there and is not is a {@link
- * DamagedException}.
+ * DamagedException}; other errors are thrown as they come, and the caller judges them.
  */
 public interface ChunkFiles extends AutoCloseable {
 
   /** The names of all files, sorted. */
   List<String> list() throws IOException;
+
+  /** Fails if the folder as a whole cannot be read. Called with each heartbeat. */
+  default void checkFolder() throws IOException {
+    list();
+  }
 
   /** Makes an empty file; one of that name is emptied. */
   void create(String name) throws IOException;

@@ -21,6 +21,9 @@ public final class ChunkStore implements AutoCloseable {
   /** Before the names of files that are written anew. */
   static final String NEW = "new-";
 
+  /** So many replicas do not all have bad sectors. */
+  private static final int SEVERAL = 4;
+
   private static final String COPY = "copy-";
   private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\.(chunk|sums)");
   private static final Logger LOGGER = LoggerFactory.getLogger(ChunkStore.class);
@@ -37,13 +40,17 @@ public final class ChunkStore implements AutoCloseable {
     this.sync = sync;
   }
 
-  /** Finds all replicas, damaged ones too. */
+  /**
+   * Finds all replicas, damaged ones too.
+   *
+   * @throws IOException only for a failure that is not one replica's
+   */
   public List<StoredReplica> open() throws IOException {
     TreeSet<String> names = new TreeSet<>();
     List<String> all = files.list();
     for (String file : all) {
       if (file.startsWith(COPY) || file.startsWith(NEW)) {
-        files.delete(file);
+        deleteLeftover(file);
       } else if (NAME.matcher(file).matches()) {
         names.add(file.substring(0, file.indexOf('.')));
       }
@@ -55,21 +62,59 @@ public final class ChunkStore implements AutoCloseable {
       }
       load(name, found);
     }
+    if (found.size() >= SEVERAL && found.stream().allMatch(StoredReplica::isUnreadable)) {
+      throw new IOException(
+          "none of the "
+              + found.size()
+              + " replicas can be read, so check the disk and who owns the files: "
+              + found.get(0).damage());
+    }
+    // The process before may have been killed between making a name and syncing it.
+    files.syncFolder();
+    found.stream().filter(replica -> replica.damage() != null).forEach(StoredReplica::logDamage);
     return found;
+  }
+
+  private void deleteLeftover(String file) {
+    try {
+      files.delete(file);
+    } catch (IOException failed) {
+      LOGGER.warn("{} is not needed, and cannot be deleted: {}", file, failed.toString());
+    }
   }
 
   private void load(String name, List<StoredReplica> found) throws IOException {
     long handle = Long.parseUnsignedLong(name, 16);
     StoredReplica replica = StoredReplica.load(files, name, handle, sync, BATCH);
-    if (replica.damage() != null && replica.version() == 0 && files.length(name + DATA) == 0) {
+    boolean noLog = replica.damage() != null && !replica.isUnreadable() && replica.version() == 0;
+    if (noLog && files.length(name + DATA) == 0) {
       // Its making was cut short, so nobody was told of it.
       replica.delete();
       return;
     }
-    if (replica.damage() != null) {
-      LOGGER.warn("Replica {} is damaged: {}", name, replica.damage());
-    }
     found.add(replica);
+  }
+
+  /**
+   * Reads a replica again if it {@link StoredReplica#isUnreadable was unreadable}.
+   *
+   * @return the replica as it is now, which may be good again
+   */
+  public StoredReplica readAgain(StoredReplica replica) throws IOException {
+    if (!replica.isUnreadable()) {
+      return replica;
+    }
+    StoredReplica now = replica;
+    if (replica.version() == 0) {
+      files.syncFolder(); // The files may be those of a copy whose adoption has failed.
+      now = StoredReplica.load(files, name(replica.handle()), replica.handle(), sync, BATCH);
+    } else {
+      replica.verifyAgain();
+    }
+    if (now.damage() == null) {
+      LOGGER.info("Replica {} can be read again", name(now.handle()));
+    }
+    return now;
   }
 
   /** Makes an empty replica, durably. */
@@ -87,15 +132,26 @@ public final class ChunkStore implements AutoCloseable {
   /** Makes a copy the replica of its chunk, durably and in the place of an older one. */
   public StoredReplica adopt(StoredReplica copy, long version) throws IOException {
     copy.takeVersion(version);
-    copy.rename(name(copy.handle()));
+    copy.becomeReplica(name(copy.handle()), sync);
     files.syncFolder();
-    return StoredReplica.load(files, name(copy.handle()), copy.handle(), sync, BATCH);
+    return copy;
   }
 
   /** Removes a replica, durably, or a copy that is not needed. */
   public void delete(StoredReplica replica) throws IOException {
     replica.delete();
     files.syncFolder();
+  }
+
+  /** Fails if the folder as a whole cannot be read, but not for a lack in this process. */
+  public void checkFolder() throws IOException {
+    try {
+      files.checkFolder();
+    } catch (IOException failed) {
+      if (!ReadErrors.isExcused(failed)) {
+        throw failed;
+      }
+    }
   }
 
   /** How many bytes the disk has left. */

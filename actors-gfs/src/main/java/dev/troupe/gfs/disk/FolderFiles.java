@@ -4,18 +4,24 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A real folder. Files stay open as long as they are among the last that were used. */
 public final class FolderFiles implements ChunkFiles {
@@ -35,6 +41,8 @@ public final class FolderFiles implements ChunkFiles {
     T with(FileChannel channel) throws IOException;
   }
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(FolderFiles.class);
+
   private final Path folder;
   private final int mostOpen;
   private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -49,20 +57,69 @@ public final class FolderFiles implements ChunkFiles {
     this.mostOpen = mostOpen;
   }
 
-  /** The files of a folder, which is made if it is not there. */
+  /** The files of a folder, which is made, durably, if it is not there. */
   public static FolderFiles of(Path folder, int mostOpen) throws IOException {
-    Files.createDirectories(folder);
+    makeDurably(folder.toAbsolutePath());
     return new FolderFiles(folder, mostOpen);
+  }
+
+  /**
+   * A name is durable when the folder above it is synced. That goes for folders that are there,
+   * too: whoever made them may not have synced, or was killed before.
+   */
+  private static void makeDurably(Path folder) throws IOException {
+    Path parent = folder.getParent();
+    if (parent == null) {
+      return;
+    }
+    makeDurably(parent);
+    boolean missing = !Files.isDirectory(folder);
+    if (missing) {
+      try {
+        Files.createDirectories(folder);
+      } catch (FileAlreadyExistsException other) {
+        throw new IOException(folder + " is not a folder, so it cannot hold chunks", other);
+      }
+    }
+    try {
+      force(parent);
+    } catch (IOException failed) {
+      if (missing) {
+        throw failed;
+      }
+      // A folder further up may be closed to this user, or on a file system without syncs.
+      LOGGER.debug("{} is not synced", parent, failed);
+    }
+  }
+
+  private static void force(Path folder) throws IOException {
+    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
   }
 
   @Override
   public List<String> list() throws IOException {
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.filter(Files::isRegularFile)
-          .map(p -> p.getFileName().toString())
-          .sorted()
-          .toList();
+    return names(Integer.MAX_VALUE).stream().sorted().toList();
+  }
+
+  @Override
+  public void checkFolder() throws IOException {
+    names(1);
+  }
+
+  /** Whatever has a name counts: a file whose attributes cannot be read must not seem gone. */
+  private List<String> names(int most) throws IOException {
+    List<String> names = new ArrayList<>();
+    // The dot demands the right to enter the folder, which a listing alone does not.
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(folder.resolve("."))) {
+      for (Iterator<Path> next = all.iterator(); names.size() < most && next.hasNext(); ) {
+        names.add(next.next().getFileName().toString());
+      }
+    } catch (DirectoryIteratorException failed) {
+      throw failed.getCause();
     }
+    return names;
   }
 
   @Override
@@ -133,7 +190,11 @@ public final class FolderFiles implements ChunkFiles {
   public void rename(String from, String to) throws IOException {
     forget(from);
     forget(to);
-    Files.move(folder.resolve(from), folder.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+    Path target = folder.resolve(to);
+    if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
+      Files.delete(target); // No rename puts a file in the place of a folder, even an empty one.
+    }
+    Files.move(folder.resolve(from), target, StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Override
@@ -150,9 +211,7 @@ public final class FolderFiles implements ChunkFiles {
         return; // another's sync, which began later, has done it
       }
       long all = namesAsked.get();
-      try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
+      force(folder);
       namesSynced = all;
     }
   }

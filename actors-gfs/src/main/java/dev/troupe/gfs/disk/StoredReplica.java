@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +25,8 @@ public final class StoredReplica {
 
   private final ChunkFiles files;
   private final long handle;
-  private final boolean sync;
+  private final AtomicReference<DamagedException> damage = new AtomicReference<>();
+  private boolean sync;
   private String name;
   private int logLength;
   private int check;
@@ -38,7 +40,6 @@ public final class StoredReplica {
   private boolean renamed;
 
   private volatile Extent extent = Extent.EMPTY;
-  private volatile String damage;
   private volatile boolean torn;
   private long verifiedVersion;
 
@@ -55,6 +56,10 @@ public final class StoredReplica {
    * @param length of the replica at that moment
    */
   public record Found(byte[] bytes, long length) {}
+
+  private interface Change {
+    void run() throws IOException;
+  }
 
   /** Makes an empty replica; its names are not durable yet. */
   static StoredReplica create(
@@ -79,19 +84,20 @@ public final class StoredReplica {
     try {
       replica.load(mostBehind);
     } catch (DamagedException damaged) {
-      replica.damage = damaged.getMessage();
+      replica.damage.set(damaged);
     }
     return replica;
   }
 
   private void load(long mostBehind) throws IOException {
-    int bytes = (int) files.length(log());
-    ReplicaLog.State state = ReplicaLog.read(handle, files.read(log(), 0, bytes));
+    long dataBytes = lengthOf(data());
+    int bytes = (int) lengthOf(log());
+    ReplicaLog.State state = ReplicaLog.read(handle, bytesOf(log(), 0, bytes));
     version = state.version();
     extent = state.extent();
     logLength = state.length();
     check = state.check();
-    long behind = files.length(data()) - extent.length();
+    long behind = dataBytes - extent.length();
     torn = behind > 0;
     grownInVersion = state.grownInVersion() || torn;
     unsettled = torn || bytes > logLength;
@@ -134,12 +140,22 @@ public final class StoredReplica {
 
   /** What is wrong with it; null if nothing is known to be. */
   public String damage() {
-    return damage;
+    DamagedException known = damage.get();
+    return known == null ? null : known.getMessage();
+  }
+
+  /** Whether all that is known to be wrong with it is that the disk fails to read it. */
+  public boolean isUnreadable() {
+    DamagedException known = damage.get();
+    return known != null && known.isUnreadable();
   }
 
   /** Appends, all or nothing, with one sync for all pieces. */
   public void append(List<Piece> pieces) throws IOException {
-    settle();
+    change(() -> grow(pieces));
+  }
+
+  private void grow(List<Piece> pieces) throws IOException {
     dropTornTail();
     Extent grown = extent;
     for (Piece piece : pieces) {
@@ -197,7 +213,10 @@ public final class StoredReplica {
 
   /** Takes a higher version, durably. */
   public void takeVersion(long newVersion) throws IOException {
-    settle();
+    change(() -> writeVersion(newVersion));
+  }
+
+  private void writeVersion(long newVersion) throws IOException {
     unsettled = true;
     syncData();
     write(ReplicaLog.after(check, 1).version(newVersion), true);
@@ -215,7 +234,10 @@ public final class StoredReplica {
 
   /** Cuts off, durably, what lies beyond a length that it has. */
   public void cut(long length) throws IOException {
-    settle();
+    change(() -> shrink(length));
+  }
+
+  private void shrink(long length) throws IOException {
     dropTornTail();
     if (length == extent.length()) {
       return;
@@ -234,9 +256,17 @@ public final class StoredReplica {
    * Reads whole blocks, checks them, and gives what was asked for of them (§5.2).
    *
    * @return fewer bytes only where the replica ends
-   * @throws DamagedException if a block does not fit its checksum
+   * @throws DamagedException if a block does not fit its checksum, or cannot be read
    */
   public Found read(long offset, int most) throws IOException {
+    try {
+      return readBlocks(offset, most);
+    } catch (DamagedException damaged) {
+      throw note(damaged);
+    }
+  }
+
+  private Found readBlocks(long offset, int most) throws IOException {
     Extent now = extent;
     long end = Math.min(now.length(), offset + most);
     if (end <= offset) {
@@ -246,7 +276,7 @@ public final class StoredReplica {
     int last = (int) ((end - 1) / GfsLimits.BLOCK);
     long from = (long) first * GfsLimits.BLOCK;
     int count = (last - first) * GfsLimits.BLOCK + now.filled(last);
-    byte[] bytes = files.read(data(), from, count);
+    byte[] bytes = bytesOf(data(), from, count);
     for (int block = first; block <= last; block++) {
       verify(now, block, bytes, (block - first) * GfsLimits.BLOCK);
     }
@@ -259,8 +289,7 @@ public final class StoredReplica {
   private void verify(Extent now, int block, byte[] bytes, int from) throws DamagedException {
     int filled = now.filled(block);
     if (bytes.length < from + filled || Checksums.of(bytes, from, filled) != now.sum(block)) {
-      damage = "block " + block + " is not what was written";
-      throw new DamagedException(damage);
+      throw new DamagedException("block " + block + " is not what was written");
     }
   }
 
@@ -270,22 +299,34 @@ public final class StoredReplica {
    * @throws DamagedException if a read or a restart would find damage
    */
   public void verifyAll() throws IOException {
-    settle();
-    if (verifiedVersion == version) {
-      return;
+    change(() -> {});
+    if (verifiedVersion != version) {
+      verifyFiles();
+      verifiedVersion = version;
     }
+  }
+
+  /** Forgets that it was unreadable if both files can be read whole, and pass their checks. */
+  void verifyAgain() throws IOException {
+    DamagedException known = damage.get();
+    verifyFiles();
+    if (known.isUnreadable()) {
+      damage.compareAndSet(known, null);
+    }
+  }
+
+  private void verifyFiles() throws IOException {
     try {
-      if (ReplicaLog.read(handle, files.read(log(), 0, logLength)).length() != logLength) {
+      ReplicaLog.State state = ReplicaLog.read(handle, bytesOf(log(), 0, logLength));
+      if (state.length() != logLength || state.check() != check) {
         throw new DamagedException("its log has lost its end");
       }
       for (long at = 0; at < length(); at += GfsLimits.BLOCK) {
-        read(at, GfsLimits.BLOCK);
+        readBlocks(at, GfsLimits.BLOCK);
       }
     } catch (DamagedException damaged) {
-      damage = damaged.getMessage();
-      throw damaged;
+      throw note(damaged);
     }
-    verifiedVersion = version;
   }
 
   /**
@@ -294,11 +335,11 @@ public final class StoredReplica {
    */
   public void inspect() throws IOException {
     try {
-      if (files.length(data()) < extent.length() || files.length(log()) < logLength) {
-        damage = "its files are shorter than they were";
+      if (lengthOf(data()) < extent.length() || lengthOf(log()) < logLength) {
+        throw new DamagedException("its files are shorter than they were");
       }
-    } catch (DamagedException gone) {
-      damage = gone.getMessage();
+    } catch (DamagedException damaged) {
+      note(damaged);
     }
   }
 
@@ -314,7 +355,9 @@ public final class StoredReplica {
     files.delete(log());
   }
 
-  void rename(String newName) throws IOException {
+  /** Gives a copy that is durable the name and the syncs of a replica. */
+  void becomeReplica(String newName, boolean newSync) throws IOException {
+    sync = newSync;
     String oldData = data();
     String oldLog = log();
     name = newName;
@@ -322,11 +365,59 @@ public final class StoredReplica {
     files.rename(oldLog, log());
   }
 
+  /**
+   * Changes the files, unless the replica is damaged. To write a part of a sector the operating
+   * system reads the rest, so a change may fail for a bad one. Reading the files' ends tells that
+   * from a failure to write, which leaves the replica as good as it was.
+   */
+  private void change(Change change) throws IOException {
+    requireUndamaged();
+    try {
+      settle();
+      change.run();
+    } catch (IOException failed) {
+      try {
+        bytesOf(data(), Math.max(0, length() - 1), 1);
+        bytesOf(log(), logLength - 1, 1);
+      } catch (DamagedException damaged) {
+        throw note(damaged);
+      } catch (IOException too) {
+        // It says nothing about the replica, so the first failure stands.
+      }
+      throw failed;
+    }
+  }
+
+  private void requireUndamaged() throws DamagedException {
+    String known = damage();
+    if (known != null) {
+      throw new DamagedException(known);
+    }
+  }
+
+  /** Wrong bytes stay wrong, so a failure to read them does not take their place. */
+  private DamagedException note(DamagedException found) {
+    if (damage.getAndUpdate(known -> known == null || known.isUnreadable() ? found : known)
+        == null) {
+      logDamage();
+    }
+    return found;
+  }
+
+  void logDamage() {
+    LOGGER.warn("Replica {} is damaged: {}", name, damage());
+  }
+
+  private long lengthOf(String file) throws IOException {
+    return ReadErrors.judged(files, file, () -> files.length(file));
+  }
+
+  private byte[] bytesOf(String file, long offset, int count) throws IOException {
+    return ReadErrors.judged(files, file, () -> files.read(file, offset, count));
+  }
+
   /** Cuts off what a failed write, or a crash, has left behind the end. */
   private void settle() throws IOException {
-    if (damage != null) {
-      throw new DamagedException(damage);
-    }
     if (renamed) {
       files.syncFolder();
       renamed = false;

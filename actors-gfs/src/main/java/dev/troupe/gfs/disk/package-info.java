@@ -5,6 +5,7 @@
  * <p>Reading order: {@link dev.troupe.gfs.disk.ChunkStore} has all replicas, {@link
  * dev.troupe.gfs.disk.StoredReplica} is one of them, {@link dev.troupe.gfs.disk.Extent} its length
  * and checksums, {@link dev.troupe.gfs.disk.ReplicaLog} how these lie in a file, {@link
- * dev.troupe.gfs.disk.ChunkFiles} what is asked of the file system. Everything here blocks.
+ * dev.troupe.gfs.disk.ChunkFiles} what is asked of the file system, {@link
+ * dev.troupe.gfs.disk.ReadErrors} which of its errors are damage. Everything here blocks.
  */
 package dev.troupe.gfs.disk;

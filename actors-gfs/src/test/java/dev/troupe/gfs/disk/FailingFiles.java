@@ -1,14 +1,19 @@
 package dev.troupe.gfs.disk;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Files of which one change fails, half done. */
+/** Files of which one change fails, half done, and some cannot be read. */
 final class FailingFiles implements ChunkFiles {
   private final ChunkFiles files;
 
   /** The change that fails, counted down; none if below 0. */
   int failIn = -1;
+
+  /** By file, how reads and appends fail until another file takes its place. */
+  final Map<String, IOException> unreadable = new HashMap<>();
 
   FailingFiles(ChunkFiles files) {
     this.files = files;
@@ -22,6 +27,17 @@ final class FailingFiles implements ChunkFiles {
     if (fails()) {
       throw new IOException("as it was told");
     }
+  }
+
+  private void touch(String name) throws IOException {
+    if (unreadable.containsKey(name)) {
+      throw unreadable.get(name);
+    }
+  }
+
+  @Override
+  public void checkFolder() throws IOException {
+    files.checkFolder();
   }
 
   @Override
@@ -42,6 +58,7 @@ final class FailingFiles implements ChunkFiles {
 
   @Override
   public void append(String name, long at, byte[] bytes, int count) throws IOException {
+    touch(name);
     if (fails()) {
       files.append(name, at, bytes, count / 2);
       throw new IOException("no space left, as it was told");
@@ -51,6 +68,7 @@ final class FailingFiles implements ChunkFiles {
 
   @Override
   public byte[] read(String name, long offset, int count) throws IOException {
+    touch(name);
     return files.read(name, offset, count);
   }
 
@@ -70,6 +88,7 @@ final class FailingFiles implements ChunkFiles {
   public void rename(String from, String to) throws IOException {
     mayFail();
     files.rename(from, to);
+    unreadable.remove(to);
   }
 
   @Override

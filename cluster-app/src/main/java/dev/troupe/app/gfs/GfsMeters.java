@@ -22,7 +22,9 @@ final class GfsMeters {
     GfsMeters meters = new GfsMeters(registry, status);
     meters.gauge("replicas", "Replicas on this chunkserver", ChunkServerStatus::replicas);
     meters.gauge(
-        "replicas.damaged", "Replicas that fail their checksums", ChunkServerStatus::damaged);
+        "replicas.damaged",
+        "Replicas that fail their checksums or cannot be read",
+        ChunkServerStatus::damaged);
     meters.gauge("leases", "Chunks whose primary is this chunkserver", ChunkServerStatus::leases);
     meters.gauge("used.bytes", "Size of this chunkserver's replicas", ChunkServerStatus::usedBytes);
     meters.gauge("free.bytes", "Disk space left for new chunks", ChunkServerStatus::freeBytes);

@@ -23,7 +23,6 @@ import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -95,7 +94,6 @@ public final class GfsService implements NodeService {
   public Running start(NodeContext node) throws Exception {
     Config config = node.system().settings().config();
     Path folder = node.folder(this);
-    Files.createDirectories(folder);
     ChunkServerSettings settings = ChunkServerSettings.of(config);
     Part part = new Part(node);
     part.server =
