@@ -13,6 +13,7 @@ import dev.troupe.testkit.sim.SimSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -73,6 +74,7 @@ final class GfsWorld implements AutoCloseable {
   final Sim sim;
   final ProtocolWatch watch;
   private final List<String> servers = new ArrayList<>();
+  private final Map<String, FailingFolder> folders = new TreeMap<>();
 
   /**
    * @param chunkServers how many, in racks of two
@@ -92,6 +94,12 @@ final class GfsWorld implements AutoCloseable {
 
   List<String> servers() {
     return servers;
+  }
+
+  /** That of a chunkserver. */
+  FailingFolder folder(String server) {
+    return folders.computeIfAbsent(
+        server, name -> new FailingFolder(new SimulatedFolder(sim.node(name).files(), DISK_BYTES)));
   }
 
   private Behavior<Void> master(SimNodeContext world) {
@@ -120,7 +128,7 @@ final class GfsWorld implements AutoCloseable {
                       watch.over(network),
                       network,
                       world.random(),
-                      new SimulatedFolder(world.files(), DISK_BYTES),
+                      folder(world.nodeName()),
                       context
                           .getSystem()
                           .dispatchers()

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What befalls files behind the chunkservers' backs: bits that rot, files that are cut or gone, a
- * disk that is lost as a whole. Of each chunk at least one good replica is spared.
+ * What befalls files behind the chunkservers' backs: bits that rot, bad sectors, files that are cut
+ * or gone, a disk that is out of reach for a moment, or lost as a whole. Of each chunk at least one
+ * good replica is spared.
  */
 final class ReplicaDamage {
 
@@ -21,6 +22,7 @@ final class ReplicaDamage {
   private long damaged;
   private long lostDisks;
   private long slowDisks;
+  private long outages;
 
   ReplicaDamage(GfsWorld world) {
     this.world = world;
@@ -33,8 +35,10 @@ final class ReplicaDamage {
     int kind = random.nextInt(10);
     if (kind == 0) {
       loseDisk(victim, Duration.ofMillis(random.nextLong(50, 2_000)));
-    } else if (kind < 3) {
+    } else if (kind == 1) {
       slowDown(victim, random);
+    } else if (kind == 2) {
+      outage(victim, random);
     } else {
       damage(victim, random);
     }
@@ -50,6 +54,15 @@ final class ReplicaDamage {
     world.sim.schedule(
         Duration.ofMillis(random.nextLong(1_000)),
         () -> victim.slowDown(GfsWorld.DISK_DISPATCHER, Duration.ZERO));
+  }
+
+  private void outage(SimNode victim, RandomGenerator random) {
+    outages++;
+    String error = random.nextBoolean() ? FailingFolder.EIO : FailingFolder.EMFILE;
+    world.sim.trace("NO FILE CAN BE REACHED on " + victim.name() + ": " + error);
+    FailingFolder folder = world.folder(victim.name());
+    folder.outage(error);
+    world.sim.schedule(Duration.ofMillis(random.nextLong(700)), () -> folder.outage(null));
   }
 
   private void loseDisk(SimNode victim, Duration away) {
@@ -76,12 +89,15 @@ final class ReplicaDamage {
     byte[] bytes = files.durable(data);
     byte[] sums = files.durable(log);
     boolean whole = bytes != null && sums != null && sums.length > 0;
-    if (!whole || !isElsewhere(victim, handle)) {
+    FailingFolder folder = world.folder(victim.name());
+    // Rot could turn the bit of a bad sector back, and the replica would pass for a good one.
+    boolean spoilt = folder.hasBadSector(data) || folder.hasBadSector(log);
+    if (!whole || spoilt || !isElsewhere(victim, handle)) {
       world.sim.trace("NO DAMAGE NOW");
       return;
     }
     damaged++;
-    int kind = random.nextInt(5);
+    int kind = random.nextInt(8);
     String where = " of " + data + " on " + victim.name();
     if (kind == 0) {
       world.sim.trace("LOST: all" + where);
@@ -92,6 +108,10 @@ final class ReplicaDamage {
     } else if (kind == 2) {
       world.sim.trace("BIT ROT in the checksums" + where);
       rot(files, log, random.nextInt(sums.length));
+    } else if (kind > 4 && FoundReplica.of(files, handle).intact()) {
+      boolean inLog = kind == 5 || bytes.length == 0;
+      world.sim.trace("BAD SECTOR" + (inLog ? " in the checksums" : "") + where);
+      folder.spoil(inLog ? log : data, random.nextInt(inLog ? sums.length : bytes.length));
     } else if (bytes.length > 0) {
       world.sim.trace("BIT ROT" + where);
       rot(files, data, random.nextInt(bytes.length));
@@ -145,6 +165,10 @@ final class ReplicaDamage {
   Counts exercised() {
     return Counts.NONE
         .with("files damaged", damaged)
+        .with(
+            "bad sectors read",
+            world.servers().stream().mapToLong(server -> world.folder(server).badReads()).sum())
+        .with("disks out of reach", outages)
         .with("logs shortened", shortened)
         .with("disks lost", lostDisks)
         .with("slow disks", slowDisks);

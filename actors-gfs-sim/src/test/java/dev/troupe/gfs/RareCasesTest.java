@@ -6,6 +6,7 @@ import dev.troupe.gfs.GfsMessage.Bytes;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
+import dev.troupe.gfs.disk.FoundReplica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,28 @@ class RareCasesTest {
       assertThat(world.await(ReplicaDone.class, done -> done.id() == copy).refusal())
           .isEqualTo(Refusal.STALE);
       assertThat(((Bytes) world.read("n2", 3, 0, 0)).length()).isEqualTo(110);
+    }
+  }
+
+  @Test
+  void aCopyThatFailsOnItsOwnDiskDoesNotBlameItsSource() {
+    try (ChunkServerSim world = new ChunkServerSim(1, "n1", "n2")) {
+      world.begin(1, "n1");
+      world.write("n1", 1, world.push(new byte[100], "n1"), 0);
+      world.sim.runFor(Duration.ofSeconds(2));
+      world.sim.node("n1").pause();
+      long copy = world.nextId();
+      world.tell(
+          "n2",
+          new CopyReplica(world.master, copy, HANDLE, 2, 100, ChunkServerSim.server("n1"), 1, 0));
+      world.sim.runFor(Duration.ofMillis(200));
+      world.sim.node("n2").files().lose("copy-" + FoundReplica.data(HANDLE));
+
+      world.sim.node("n1").resume();
+
+      ReplicaDone done = world.await(ReplicaDone.class, answer -> answer.id() == copy);
+      assertThat(done.refusal()).isEqualTo(Refusal.FAILED);
+      assertThat(done.text()).contains("the disk does not take the copy");
     }
   }
 
