@@ -158,12 +158,12 @@ class FrangipaniSoak {
                   .findValuesAsText("partitions"))
           .containsExactly("12", "12", "12", "12");
       load.awaitMore();
-      assertThat(troupe.run("members", "remove", "n4").ok().err()).contains("n4 has blocks");
+      assertThat(troupe.run("members", "remove", "n4").ok().err()).contains("may be switched off");
+      fourth.terminate();
       Await.until(
-          "n4 has handed them over",
+          "the others have all partitions",
           Trio.LIMIT,
           () -> petal(0).path("replicaSets").toString().equals("[[\"n1\",\"n2\",\"n3\"]]"));
-      fourth.terminate();
       load.assertNothingLost(other);
     }
   }

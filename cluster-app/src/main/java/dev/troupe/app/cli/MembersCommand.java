@@ -1,10 +1,12 @@
 package dev.troupe.app.cli;
 
+import static dev.troupe.app.cli.MembersRequest.best;
+import static dev.troupe.app.cli.MembersRequest.group;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.frangipani.PetalRemoval;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.HandStarted;
 import dev.troupe.app.ops.Json;
@@ -12,17 +14,12 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Majority;
 import dev.troupe.app.ops.MembersClient;
 import dev.troupe.app.ops.MembersTable;
-import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
-import dev.troupe.app.ops.Waits;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,7 +58,8 @@ final class MembersCommand implements Callable<Integer> {
       scope = ScopeType.INHERIT,
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "How long a change may take, 1 to 60 (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long a change may take, or a removal may make no progress, 1 to 60 (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
   @Override
@@ -76,13 +74,14 @@ final class MembersCommand implements Callable<Integer> {
   int change(ObjectNode change) throws Exception {
     Duration limit = limit();
     KnownCluster cluster = options.require();
-    StatusClient client = new StatusClient();
-    NodeView asked = best(client.ask(cluster.places()));
-    JsonNode group = new MembersClient().ask(asked.place(), change, limit);
-    ClusterView view = new ClusterView(client.ask(cluster));
+    JsonNode group = new MembersRequest(cluster).send(change, limit);
+    ClusterView view = new ClusterView(new StatusClient().ask(cluster));
     HandStarted.remember(cluster, change, view);
     if (change.path("change").asText().equals("remove")) {
       warnOfMaster(change.path("member").asText(), view);
+    }
+    if (group.has("warning")) {
+      spec.commandLine().getErr().println(group.path("warning").asText());
     }
     print(group, view);
     return ExitCode.OK;
@@ -95,35 +94,28 @@ final class MembersCommand implements Callable<Integer> {
     return Duration.ofSeconds(timeoutSeconds);
   }
 
-  /** The operator stops a removed node, so it must not have the last copy of a block. */
+  /** The node checks the same once more; asking it step by step gives the progress. */
   int remove(String name, boolean force) throws Exception {
     Duration limit = limit();
     PrintWriter err = spec.commandLine().getErr();
-    StatusClient client = new StatusClient();
-    PetalRemoval petal = petal(client, name);
-    if (!force && petal.isWorthWaiting()) {
-      err.println("waiting until Petal has copied the partitions of " + name);
-      Waits.until(limit, Duration.ofMillis(500), () -> !petal(client, name).isWorthWaiting());
-      petal = petal(client, name);
+    if (!force) {
+      MembersRequest request = new MembersRequest(options.require());
+      RetirementWatch.await(
+          name, () -> request.send(MembersClient.retire(name), limit), limit, err);
     }
-    if (!force && petal.hasData() && petal.hasLastCopies()) {
-      throw new CommandFailure(
-          ExitCode.FAILED,
-          name
-              + " is not removed: no other live member has all its blocks of Frangipani. Ask again when `troupe status` shows another Petal server and no degraded partitions, or give up the files with --force");
-    }
-    int status = change(MembersClient.remove(name));
-    if (petal.hasData() && petal.hasCopies()) {
-      err.println(
-          name
-              + " has blocks of Frangipani: keep its folder until it is stopped and `troupe status` shows no degraded partitions");
-    }
+    int status = change(MembersClient.remove(name).put("force", force));
+    err.println(
+        force
+            ? name + " is removed. Keep its folder until `troupe status` shows no lost data"
+            : name + " is removed, and may be switched off");
     return status;
   }
 
-  private PetalRemoval petal(StatusClient client, String name) {
-    List<NodeView> nodes = client.ask(options.require());
-    return PetalRemoval.of(name, group(best(nodes)).orElseThrow().path("voters"), nodes);
+  int keep(String name) throws Exception {
+    Duration limit = limit();
+    new MembersRequest(options.require()).send(MembersClient.keep(name), limit);
+    spec.commandLine().getErr().println(name + " does not retire");
+    return call();
   }
 
   private void warnOfMaster(String name, ClusterView view) {
@@ -136,34 +128,6 @@ final class MembersCommand implements Callable<Integer> {
               name
                   + " still has the master of GFS: without this node and its folder no file can be read");
     }
-  }
-
-  /** The one that leads, or else whoever has heard of the latest term. */
-  private static NodeView best(List<NodeView> nodes) {
-    return nodes.stream()
-        .filter(node -> group(node).isPresent())
-        .max(
-            Comparator.<NodeView>comparingLong(node -> group(node).get().path("term").asLong())
-                .thenComparing(node -> group(node).get().path("role").asText().equals("leader")))
-        .orElseThrow(() -> nobody(nodes));
-  }
-
-  private static CommandFailure nobody(List<NodeView> nodes) {
-    String asked =
-        nodes.stream()
-            .map(node -> node.place().name() + " at 127.0.0.1:" + node.place().http())
-            .collect(Collectors.joining(", "));
-    boolean answered = nodes.stream().anyMatch(NodeView::reachable);
-    return new CommandFailure(
-        ExitCode.NOBODY,
-        (answered ? "no node that answers has a member of the store: " : "nobody answers: ")
-            + asked);
-  }
-
-  private static Optional<JsonNode> group(NodeView node) {
-    return node.groups().stream()
-        .filter(group -> group.path("group").asText().equals(ClusterView.STORE))
-        .findFirst();
   }
 
   private void print(JsonNode group, ClusterView view) throws Exception {

@@ -60,20 +60,26 @@ final class MembersCommands {
   @Command(
       name = "remove",
       description = {
-        "Removes a member.",
-        "A removed leader hands over its lead. The node keeps running but refuses "
-            + "clients, so stop it afterwards.",
-        "The command first waits until the members that stay have a copy of all of Frangipani's blocks."
+        "Moves a node's data to the others, and removes it.",
+        "The command shows its progress, and exits with 0 when the node may be switched off. "
+            + "If it is interrupted, the move goes on: run it again. A removed leader hands over "
+            + "its lead. The node keeps running but refuses clients, so stop it afterwards."
       })
   static final class Remove extends Base {
     @Option(
         names = "--force",
-        description = "Remove it even if it has the last copy of blocks of Frangipani.")
+        description = "Move nothing, and give up the data that only this node has.")
     boolean force;
+
+    @Option(names = "--cancel", description = "End an unfinished removal: the node stays.")
+    boolean cancel;
 
     @Override
     public Integer call() throws Exception {
-      return members.remove(name(), force);
+      if (force && cancel) {
+        throw CommandFailure.usage("--force and --cancel exclude each other");
+      }
+      return cancel ? members.keep(name()) : members.remove(name(), force);
     }
   }
 

@@ -2,13 +2,17 @@ package dev.troupe.app.frangipani;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.gfs.GfsService;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.sftp.SftpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The shared file system: a Petal server and an SFTP port on each node that plays it. Petal's
@@ -48,5 +52,11 @@ public final class FrangipaniService implements NodeService {
   @Override
   public void standBy(NodeContext node) {
     new FrangipaniMasters(node);
+  }
+
+  /** Petal's manager follows the retirement that GFS has begun, so this only looks. */
+  @Override
+  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
+    return CompletableFuture.completedFuture(PetalHandover.of(leaving, cluster));
   }
 }

@@ -45,7 +45,18 @@ final class PetalReport {
                 .map(partition -> names(map.up(partition.replicas()).stream()))
                 .distinct()
                 .toList()));
+    ObjectNode byNode = details.putObject("partitionsByNode");
+    map.servers().stream()
+        .filter(Server::up)
+        .forEach(server -> byNode.put(server.address().node(), partitions(map, server.disk())));
     return new ServiceStatus(problem(petal, inState, manager), details);
+  }
+
+  /** Those that a server has, or is to get. */
+  private static long partitions(PetalMap map, long disk) {
+    return map.partitions().stream()
+        .filter(it -> it.replicas().contains(disk) || it.targets().contains(disk))
+        .count();
   }
 
   private static Optional<String> problem(

@@ -3,11 +3,14 @@ package dev.troupe.app.gfs;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.ClusterDirectory;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.gfs.ChunkServer;
 import dev.troupe.gfs.ChunkServerSettings;
@@ -18,6 +21,7 @@ import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Master;
 import dev.troupe.gfs.MasterStatus;
+import dev.troupe.gfs.Retirement;
 import dev.troupe.gfs.disk.FolderFiles;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
@@ -124,6 +128,16 @@ public final class GfsService implements NodeService {
     return part;
   }
 
+  @Override
+  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
+    return GfsHandover.retire(here, leaving, cluster);
+  }
+
+  @Override
+  public CompletionStage<?> keep(NodeContext here, String staying) {
+    return GfsHandover.keep(here, staying);
+  }
+
   /** This node's part of it. */
   private static final class Part implements Running {
 
@@ -147,10 +161,15 @@ public final class GfsService implements NodeService {
     }
 
     private Behavior<?> beginMaster(Masters.Run run) {
-      run.atEnd(() -> files.set(MasterStatus.RECOVERING));
+      run.atEnd(() -> onMaster(MasterStatus.RECOVERING));
       GfsSettings settings = GfsSettings.of(node.system().settings().config());
       return Master.create(
-          settings, run.network(), NodeClock.system(), new SecureRandom(), files::set);
+          settings, run.network(), NodeClock.system(), new SecureRandom(), this::onMaster);
+    }
+
+    private void onMaster(MasterStatus now) {
+      files.set(now);
+      RetiringNodes.of(node.system()).set(now.retiring().stream().map(Retirement::node).toList());
     }
 
     /** The name of its node; empty while that is not known. */

@@ -11,6 +11,7 @@ import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,7 +26,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
-import org.apache.pekko.pattern.Patterns;
 
 /**
  * {@code POST /members}: changes who is in the store's group, or who leads it, for whoever may
@@ -36,14 +36,14 @@ import org.apache.pekko.pattern.Patterns;
 final class MembersHttp {
 
   private static final int MOST_BYTES = 4096;
-  private static final int OTHERS_TRIES = 10;
-  private static final Duration OTHERS_PAUSE = Duration.ofMillis(300);
   private static final Duration READ_LIMIT = Duration.ofSeconds(2);
 
   private final ActorSystem<?> system;
   private final Raft raft;
+  private final MemberRemoval removal;
 
-  MembersHttp(ActorSystem<?> system) {
+  MembersHttp(ActorSystem<?> system, MemberRemoval removal) {
+    this.removal = removal;
     this.system = system;
     this.raft = Raft.get(system);
   }
@@ -101,74 +101,76 @@ final class MembersHttp {
     Duration limit = Duration.ofMillis(millis);
     request
         .getHeader(TimeoutAccess.class)
-        .ifPresent(access -> access.timeoutAccess().updateTimeout(limit.plus(READ_LIMIT)));
+        .ifPresent(
+            access -> access.timeoutAccess().updateTimeout(limit.plus(MembersClient.OVERTIME)));
     return request.getUri().path().equals("/shards")
         ? new ShardsHttp(system).carryOut(wish)
-        : carryOut(wish, limit).thenApply(MembersHttp::response);
+        : carryOut(wish, limit);
   }
 
-  private CompletionStage<GroupAdmin.Reply> carryOut(JsonNode wish, Duration limit) {
-    String store = ClusterView.STORE;
+  private CompletionStage<HttpResponse> carryOut(JsonNode wish, Duration limit) {
     return switch (wish.path("change").asText()) {
-      case "add" -> raft.addMember(store, name(wish), address(wish), limit);
-      case "remove" ->
-          raft.removeMember(store, name(wish), limit)
-              .thenCompose(reply -> alsoFromOthers(reply, name(wish), OTHERS_TRIES));
-      case "transfer" -> raft.transferLeadership(store, Optional.of(name(wish)), limit);
-      default -> throw new IllegalArgumentException("change must be add, remove or transfer");
+      case "add" -> add(name(wish), address(wish), limit);
+      case "retire" -> retire(name(wish));
+      case "keep" -> keep(name(wish));
+      case "remove" -> remove(name(wish), wish.path("force").asBoolean(), limit);
+      case "transfer" ->
+          raft.transferLeadership(ClusterView.STORE, Optional.of(name(wish)), limit)
+              .thenApply(MembersHttp::response);
+      default ->
+          throw new IllegalArgumentException(
+              "change must be add, retire, keep, remove or transfer");
     };
   }
 
   /**
-   * The other groups would follow by themselves, but the operator may stop the node at once, and of
-   * two voters both are needed for that.
+   * An earlier node of this name may have retired. The vote comes first, because the masters may
+   * need it for their majority.
    */
-  private CompletionStage<GroupAdmin.Reply> alsoFromOthers(
-      GroupAdmin.Reply ofStore, String member, int tries) {
-    if (!(ofStore instanceof GroupAdmin.Done)) {
-      return CompletableFuture.completedFuture(ofStore);
-    }
-    if (tries == 0) {
-      return CompletableFuture.completedFuture(
-          new GroupAdmin.Unknown(
-              member
-                  + " has left the store's group, but still votes in another: let it run, and ask again"));
-    }
-    return leavesOthers(member)
+  private CompletionStage<HttpResponse> add(String member, String address, Duration limit) {
+    return raft.addMember(ClusterView.STORE, member, address, limit)
         .thenCompose(
-            left ->
-                left
-                    ? CompletableFuture.completedFuture(ofStore)
-                    : Patterns.after(
-                        OTHERS_PAUSE, system, () -> alsoFromOthers(ofStore, member, tries - 1)));
+            reply ->
+                reply instanceof GroupAdmin.Done done
+                    ? removal.keep(member).thenApply(failures -> added(member, done, failures))
+                    : done(response(reply)));
   }
 
-  /**
-   * Passes over a group of which no leader is known here: nobody can be asked, as during an
-   * upgrade.
-   */
-  private CompletionStage<Boolean> leavesOthers(String member) {
-    return raft.status(READ_LIMIT)
-        .thenCompose(
-            all ->
-                all.stream()
-                    .filter(own -> followsTheStore(own.group()) && own.leader().isPresent())
-                    .map(
-                        own ->
-                            raft.removeMember(own.group(), member, READ_LIMIT)
-                                .handle((reply, late) -> reply instanceof GroupAdmin.Done))
-                    .reduce(
-                        CompletableFuture.completedFuture(true),
-                        (some, one) -> some.thenCombine(one, Boolean::logicalAnd)));
+  private static HttpResponse added(String member, GroupAdmin.Done done, List<String> failures) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    put(json, done.configuration());
+    if (!failures.isEmpty()) {
+      json.put(
+          "warning",
+          "if a node named %s was removed before, it gets no data until `troupe members remove %s --cancel`: %s"
+              .formatted(member, member, String.join("; ", failures)));
+    }
+    return json(StatusCodes.OK, json);
   }
 
-  /** An application's own groups in the same ActorSystem keep their members. */
-  private boolean followsTheStore(String group) {
-    return RoleVoters.keep(group)
-        || (!group.equals(ClusterView.STORE)
-            && StoreGroups.of(system)
-                .filter(own -> own.store().groups().contains(group))
-                .isPresent());
+  private CompletionStage<HttpResponse> retire(String member) {
+    return removal
+        .retire(member)
+        .thenApply(
+            progress ->
+                progress.has(Handover.State.REFUSED)
+                    ? response(MemberRemoval.notRemoved(member, progress))
+                    : json(StatusCodes.OK, progress.json()));
+  }
+
+  private CompletionStage<HttpResponse> keep(String member) {
+    return removal
+        .keep(member)
+        .thenApply(
+            failures ->
+                failures.isEmpty()
+                    ? json(StatusCodes.OK, JsonNodeFactory.instance.objectNode())
+                    : response(new GroupAdmin.Unknown(String.join("; ", failures))));
+  }
+
+  private CompletionStage<HttpResponse> remove(String member, boolean force, Duration limit) {
+    return (force ? removal.removeVotes(member, limit) : removal.remove(member, limit))
+        .thenApply(MembersHttp::response);
   }
 
   private static String name(JsonNode wish) {

@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.metrics.NodeMetrics;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.zookeeper.TreeRoutes;
 import java.net.BindException;
@@ -54,6 +55,7 @@ final class NodeHttp {
 
   private final NodeSystem node;
   private final StatusExchange others;
+  private final MembersHttp members;
   private final Map<String, NodeService.Route> routes;
 
   /** What is answered from how the node's members stand, by path. */
@@ -68,6 +70,13 @@ final class NodeHttp {
     this.routes.putAll(routes);
     this.node = node;
     this.others = StatusExchange.start(node);
+    this.members =
+        new MembersHttp(
+            node.system(),
+            new MemberRemoval(
+                node.system(),
+                node.retirement(),
+                () -> node.status().thenCompose(others::all).thenApply(ClusterView::ofNodes)));
   }
 
   static NodeHttp start(NodeSystem node, Map<String, NodeService.Route> routes, Duration limit)
@@ -124,7 +133,7 @@ final class NodeHttp {
               .addHeader(Allow.create(allowed.toArray(HttpMethod[]::new))));
     }
     if (changes) {
-      return new MembersHttp(node.system()).answer(request);
+      return members.answer(request);
     }
     request.discardEntityBytes(node.system());
     // Pekko leaves out the body of an answer to HEAD.

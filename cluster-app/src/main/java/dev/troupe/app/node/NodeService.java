@@ -1,12 +1,14 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -68,6 +70,24 @@ public interface NodeService {
    * {@link Masters}.
    */
   default void standBy(NodeContext node) {}
+
+  /**
+   * Moves the service's data away from a node that is to be removed, and says how far that is. It
+   * is called again and again until the answer is {@link Handover#DONE}, on any node, also on one
+   * without this role. It completes within a few seconds; a failure counts as waiting.
+   *
+   * @param here the node that asks
+   * @param leaving the name of the node, which may be dead
+   * @param cluster the statuses of all nodes, just asked
+   */
+  default CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
+    return CompletableFuture.completedFuture(Handover.DONE);
+  }
+
+  /** Ends what {@link #retire} has begun, if anything: the node stays, or is added again. */
+  default CompletionStage<?> keep(NodeContext here, String staying) {
+    return CompletableFuture.completedFuture(null);
+  }
 
   /**
    * Answers requests at the node's HTTP port, without blocking. None comes from another site's

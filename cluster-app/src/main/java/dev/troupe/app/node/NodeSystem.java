@@ -93,6 +93,11 @@ public final class NodeSystem {
     return settings;
   }
 
+  /** Services of another kind have no data to hand over. */
+  Retirement retirement() {
+    return services instanceof PlayedServices played ? played.retirement() : Retirement.NONE;
+  }
+
   int generation() {
     return generation;
   }

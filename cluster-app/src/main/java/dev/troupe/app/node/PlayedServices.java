@@ -31,6 +31,7 @@ final class PlayedServices implements NodeServices {
   private final DataLane lane;
   private final PartWatch parts;
   private final Map<String, NodeService.Running> running = new LinkedHashMap<>();
+  private Retirement retirement;
 
   private PlayedServices(ActorSystem<?> system, DataLane lane) {
     this.system = system;
@@ -68,6 +69,7 @@ final class PlayedServices implements NodeServices {
             ? new MasterGroup(system, settings, lane, cluster)
             : new PinnedMasters(system, settings, lane);
     NodeContext node = new NodeContext(system, settings, lane, cluster, masters);
+    retirement = new Retirement(node, services);
     for (NodeService service : services) {
       if (masters instanceof MasterGroup group && service.name().equals(GfsService.NAME)) {
         running.put(MasterGroup.NAME, group.start());
@@ -107,6 +109,10 @@ final class PlayedServices implements NodeServices {
       failure.initCause(e);
       throw failure;
     }
+  }
+
+  Retirement retirement() {
+    return retirement;
   }
 
   @Override

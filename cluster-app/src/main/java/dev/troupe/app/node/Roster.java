@@ -14,7 +14,8 @@ import org.apache.pekko.actor.Cancellable;
 
 /**
  * The nodes that are meant to play a role, dead or alive. It follows {@code troupe members}, unlike
- * the settings, and keeps a dead node, unlike the {@link ClusterDirectory}.
+ * the settings, and keeps a dead node, unlike the {@link ClusterDirectory}. A node that retires is
+ * not among them.
  */
 public final class Roster implements AutoCloseable {
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
@@ -43,7 +44,16 @@ public final class Roster implements AutoCloseable {
         .status(LOOK_AGAIN)
         .thenAccept(
             groups ->
-                names = of(node.settings(), groups, node.cluster().nodes(), role).or(() -> names));
+                names =
+                    of(node.settings(), groups, node.cluster().nodes(), role)
+                        .map(all -> without(all, RetiringNodes.of(node.system()).names()))
+                        .or(() -> names));
+  }
+
+  private static Set<String> without(Set<String> all, Set<String> retiring) {
+    Set<String> staying = new TreeSet<>(all);
+    staying.removeAll(retiring);
+    return staying;
   }
 
   /** Empty if the member that knows the voters has not answered. */

@@ -46,6 +46,11 @@ public final class ClusterView {
     }
   }
 
+  /** From the answer to {@code GET /nodes}. */
+  public static ClusterView ofNodes(JsonNode answer) {
+    return new ClusterView(OtherNodes.added(List.of(), Optional.of(answer)));
+  }
+
   private static JsonNode later(JsonNode a, JsonNode b) {
     return a.path("term").asLong() >= b.path("term").asLong() ? a : b;
   }
@@ -58,6 +63,11 @@ public final class ClusterView {
   /** The name of the node whose member leads a group, if one of those that answered does. */
   public Optional<String> leader(String group) {
     return Optional.ofNullable(leaders.get(group)).map(member -> member.path("member").asText());
+  }
+
+  /** That member's status. */
+  public Optional<JsonNode> leaderStatus(String group) {
+    return Optional.ofNullable(leaders.get(group));
   }
 
   /** The members of a group that do not answer, or are not well enough to vote. */

@@ -1,6 +1,5 @@
 package dev.troupe.app.ops;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,16 +14,56 @@ import java.time.Duration;
 
 /**
  * Asks a node to change who is in the store's group: {@code POST /members} with an object of {@code
- * change} (add, remove or transfer), {@code member}, for add its {@code host} and cluster {@code
- * port}, and {@code limitMillis}. The answer has voters, outgoing and learners, or an {@code
- * error}.
+ * change} (add, retire, keep, remove or transfer), {@code member}, for add its {@code host} and
+ * cluster {@code port}, for remove perhaps {@code force}, and {@code limitMillis}. The answer has
+ * voters, outgoing and learners, or an {@code error}; that to retire has {@code mayLeave} and
+ * {@code progress}.
  */
 public final class MembersClient {
 
   /** The longest that a node is asked to wait for the leader. */
   public static final Duration MOST_LIMIT = Duration.ofSeconds(60);
 
-  private static final Duration MARGIN = Duration.ofSeconds(4);
+  /** What a node may take beyond the limit, to ask its services and the other groups. */
+  public static final Duration OVERTIME = Duration.ofSeconds(10);
+
+  private static final Duration MARGIN = OVERTIME.plusSeconds(2);
+
+  /**
+   * What a node has said to a request.
+   *
+   * @param status of HTTP; 0 if the node has not answered
+   */
+  public record Answer(String node, int status, JsonNode json) {
+    public boolean isDone() {
+      return status == 200;
+    }
+
+    public boolean isRefused() {
+      return status == 409;
+    }
+
+    /** The members are as before, and the same request may succeed later. */
+    public boolean isEarly() {
+      return status == 503;
+    }
+
+    /** The change may have been made, or may still be. */
+    public boolean isInDoubt() {
+      return status == 504 || status == 0;
+    }
+
+    /** How a command ends on an answer that is not done. */
+    public CommandFailure failure() {
+      String error = json.path("error").asText();
+      if (status == 404 || error.equals("change must be add, remove or transfer")) {
+        return new CommandFailure(
+            ExitCode.FAILED, node + " runs an earlier version, which lacks this");
+      }
+      return new CommandFailure(
+          isEarly() ? ExitCode.DEGRADED : ExitCode.FAILED, node + ": " + error);
+    }
+  }
 
   private final HttpClient http =
       HttpClient.newBuilder()
@@ -40,6 +79,16 @@ public final class MembersClient {
   /** The request to remove a voter or learner. */
   public static ObjectNode remove(String member) {
     return change("remove", member);
+  }
+
+  /** The request to move a node's data to the others, or to tell how far that is. */
+  public static ObjectNode retire(String member) {
+    return change("retire", member);
+  }
+
+  /** The request to end a retirement: the node stays. */
+  public static ObjectNode keep(String member) {
+    return change("keep", member);
   }
 
   /** The request to make a voter lead. */
@@ -61,7 +110,30 @@ public final class MembersClient {
     return post(place, "/members", change, limit);
   }
 
+  /** The same, for a caller that may ask again. */
+  public Answer send(Place place, ObjectNode change, Duration limit) {
+    try {
+      return exchange(place, "/members", change, limit);
+    } catch (IOException e) {
+      ObjectNode json = JsonNodeFactory.instance.objectNode();
+      return new Answer(place.name(), 0, json.put("error", "perhaps done: no answer: " + e));
+    }
+  }
+
   JsonNode post(Place place, String path, ObjectNode change, Duration limit) {
+    try {
+      Answer answer = exchange(place, path, change, limit);
+      if (!answer.isDone()) {
+        throw answer.failure();
+      }
+      return answer.json();
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.NOBODY, place.name() + " does not answer: " + e, e);
+    }
+  }
+
+  private Answer exchange(Place place, String path, ObjectNode change, Duration limit)
+      throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + place.http() + path))
             .header("Content-Type", "application/json")
@@ -72,26 +144,12 @@ public final class MembersClient {
             .build();
     try {
       HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-      return read(place, response);
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCode.NOBODY, place.name() + " does not answer: " + e, e);
+      int status = response.statusCode();
+      return new Answer(
+          place.name(), status, Json.MAPPER.readTree(status == 404 ? "{}" : response.body()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailure(ExitCode.FAILED, "interrupted", e);
     }
-  }
-
-  private static JsonNode read(Place place, HttpResponse<String> response)
-      throws JsonProcessingException {
-    if (response.statusCode() == 404) {
-      throw new CommandFailure(
-          ExitCode.FAILED, place.name() + " runs an earlier version, which lacks this");
-    }
-    JsonNode json = Json.MAPPER.readTree(response.body());
-    if (response.statusCode() == 200) {
-      return json;
-    }
-    int exit = response.statusCode() == 503 ? ExitCode.DEGRADED : ExitCode.FAILED;
-    throw new CommandFailure(exit, place.name() + ": " + json.path("error").asText());
   }
 }

@@ -2,8 +2,11 @@ package dev.troupe.app.frangipani;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -76,5 +80,43 @@ class PetalReportTest {
     ObjectNode voters = Json.MAPPER.createObjectNode().put("n1", "").put("n4", "");
     assertThat(PetalRemoval.of("n1", voters, nodes).isWorthWaiting()).isTrue();
     assertThat(PetalRemoval.of("n1", voters.put("n2", ""), nodes).hasLastCopies()).isFalse();
+  }
+
+  /** n1 and n2 vote, and the given ones answer with this report. */
+  private static ClusterView cluster(ServiceStatus petal, int... answering) {
+    ObjectNode status = Json.MAPPER.createObjectNode();
+    status.putObject("services").put("store", "").set("frangipani", petal.details());
+    ObjectNode group = status.putArray("groups").addObject().put("group", "kv");
+    group.put("role", "leader").putObject("voters").put("n1", "").put("n2", "");
+    return new ClusterView(
+        IntStream.rangeClosed(1, 2)
+            .mapToObj(
+                i ->
+                    new NodeView(
+                        Place.of(Path.of(""), 7400, i),
+                        Optional.empty(),
+                        Optional.<JsonNode>of(status)
+                            .filter(it -> IntStream.of(answering).anyMatch(one -> one == i))))
+            .toList());
+  }
+
+  @Test
+  void aNodeMayLeaveOnlyWhenItHasNoPartitionAndEachHasALiveCopy() {
+    assertThat(PetalHandover.of("n1", cluster(withReplicas(1L, 2L), 1, 2)).state())
+        .isEqualTo(Handover.State.MOVING);
+    assertThat(PetalHandover.of("n1", cluster(withReplicas(1L), 1)))
+        .isEqualTo(
+            Handover.waiting("no other Petal server answers; nodes that do not answer: [n2]"));
+    assertThat(PetalHandover.of("n1", cluster(withReplicas(), 2)).words())
+        .contains("no live copy", "[n1]");
+    assertThat(PetalHandover.of("n3", cluster(withReplicas(1L, 2L), 1, 2)))
+        .isEqualTo(Handover.DONE);
+  }
+
+  @Test
+  void theOnlyServerWithBlocksMayNotLeave() {
+    ClusterView alone = new ClusterView(cluster(withReplicas(1L), 1).nodes().subList(0, 1));
+    assertThat(PetalHandover.of("n1", alone))
+        .isEqualTo(Handover.refused("n1 has the only Petal server"));
   }
 }

@@ -195,8 +195,13 @@ class FsCommandsTest {
   void theOnlyPetalServerShowsItsPortAndIsNotRemoved() {
     troupe(0, "fs mkdir /precious");
     NodesInThisJvm.await(() -> second().services().at("/frangipani/usedBytes").asLong() > 0);
-    assertThat(troupe(1, "members remove n2")).contains("n2 is not removed", "--force");
+    assertThat(troupe(1, "members remove n2")).contains("n2 is not removed", "without voters");
     assertThat(Ports.isFree(Place.LOOPBACK, second().ports().get(NodePort.SFTP))).isFalse();
+  }
+
+  @Test
+  void theNodeWithThePinnedMastersIsNotRemoved() {
+    assertThat(troupe(1, "members remove n1")).contains("masters are pinned to n1", "--force");
   }
 
   private static FsConnection connect() {

@@ -147,7 +147,7 @@ class OperationsTest {
     NodesInThisJvm.await(() -> won(second) >= 0);
     double before = won(second);
     Instant asked = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-    troupeUntilDone("members", "transfer", "n" + (second + 1));
+    succeeds("members", "transfer", "n" + (second + 1));
     NodesInThisJvm.await(() -> won(second) > before);
     String role = "group=\"kv\",member=\"%s\",role=\"leader\"";
     NodesInThisJvm.await(() -> ofLeader(leader -> metric(leader, "troupe_raft_role", role)) == 1);
@@ -203,11 +203,10 @@ class OperationsTest {
     return new Said(status, out.toString(), err.toString());
   }
 
-  /** Asked again where a busy machine's leader has just lost its office; none of them minds. */
-  private static Said troupeUntilDone(String... words) {
-    List<Said> said = new ArrayList<>();
-    NodesInThisJvm.await(() -> said.add(troupe(words)) && said.get(said.size() - 1).status() == 0);
-    return said.get(said.size() - 1);
+  private static Said succeeds(String... words) {
+    Said said = troupe(words);
+    assertThat(said.status()).as(said.err()).isZero();
+    return said;
   }
 
   @Test
@@ -217,16 +216,16 @@ class OperationsTest {
     // Only a leader shows all meters, and only when its member answers in time.
     NodesInThisJvm.await(
         () -> {
-          nodes.anyLeader().ifPresent(leader -> page.add(scrape(leader)));
+          nodes.anyLeader().ifPresent(leader -> page.add(scrape(nodes.places().get(leader))));
           return page.has("troupe_raft_follower_lag_entries");
         });
     page.add(certificateMeters());
     page.check();
   }
 
-  private String scrape(int node) {
+  private String scrape(Place node) {
     try {
-      return get(node).body();
+      return get(node, "/metrics").body();
     } catch (Exception e) {
       throw new AssertionError(e);
     }
@@ -245,14 +244,12 @@ class OperationsTest {
   void aNodeIsAddedMadeLeaderAndRemovedFromTheCommandLine() throws Exception {
     NodesInThisJvm.await(() -> troupe("members").out().matches("(?s).*n1 +voter.*n3 +voter.*"));
     Place n4 = nodes.join();
-    Said added = troupeUntilDone("members", "add", n4.name(), "127.0.0.1:" + n4.cluster());
+    Said added = succeeds("members", "add", n4.name(), "127.0.0.1:" + n4.cluster());
     assertThat(added.out()).containsPattern("n4 +voter").containsPattern("n1 +voter");
 
-    // A pause of this JVM may end n4's term before the list shows it, and then another one leads.
-    NodesInThisJvm.await(
-        () ->
-            troupe("members", "transfer", n4.name()).status() == 0
-                && troupe("members").out().matches("(?s).*n4 +voter +leads.*"));
+    succeeds("members", "transfer", n4.name());
+    Pattern won = Pattern.compile("troupe_raft_elections_won_total\\{group=\"kv\".*} [1-9]");
+    NodesInThisJvm.await(() -> won.matcher(scrape(n4)).find());
     // A busy machine's node may not answer the first time.
     NodesInThisJvm.await(() -> troupe("status").status() == 0);
 
@@ -260,7 +257,7 @@ class OperationsTest {
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.err()).contains("no such voter: n9");
 
-    Said removed = troupeUntilDone("members", "remove", n4.name(), "--json");
+    Said removed = succeeds("members", "remove", n4.name(), "--json");
     JsonNode left = Json.MAPPER.readTree(removed.out());
     assertThat(left.path("voters").fieldNames()).toIterable().containsExactly("n1", "n2", "n3");
     whoWasRemovedSaysSo(n4);

@@ -9,7 +9,7 @@ import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Place;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,8 +95,10 @@ class ZooKeeperGroupTest {
         Stream.of(List.of("members"), List.of(words), List.of("--data", folder.toString()))
             .flatMap(List::stream)
             .toArray(String[]::new);
-    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-    await(() -> TroupeCommand.commandLine().setOut(nowhere).setErr(nowhere).execute(line) == 0);
+    StringWriter said = new StringWriter();
+    PrintWriter both = new PrintWriter(said, true);
+    int status = TroupeCommand.commandLine().setOut(both).setErr(both).execute(line);
+    assertThat(status).as(said.toString()).isZero();
   }
 
   @Test

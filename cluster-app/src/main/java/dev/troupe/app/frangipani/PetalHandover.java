@@ -1,0 +1,83 @@
+package dev.troupe.app.frangipani;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.troupe.app.node.Handover;
+import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.NodeView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Whether Petal can do without a node, by the nodes' statuses. The manager moves the partitions of
+ * a retiring node, and drops it from a partition only when all new replicas have caught up.
+ */
+final class PetalHandover {
+  private PetalHandover() {}
+
+  static Handover of(String node, ClusterView cluster) {
+    List<NodeView> servers = cluster.nodes().stream().filter(it -> petal(it).isObject()).toList();
+    if (servers.isEmpty()) {
+      return Handover.waiting("no Petal server answers");
+    }
+    JsonNode map =
+        servers.stream()
+            .map(PetalHandover::petal)
+            .max(Comparator.comparingLong(petal -> petal.path("epoch").asLong()))
+            .orElseThrow();
+    if (map.path("epoch").asLong() == 0) {
+      return Handover.waiting("Petal has no map");
+    }
+    for (JsonNode replicas : map.path("replicaSets")) {
+      if (replicas.isEmpty()) {
+        return Handover.waiting("some partitions have no live copy; " + whoIsAway(cluster));
+      }
+    }
+    PetalRemoval removal = PetalRemoval.of(node, voters(cluster), cluster.nodes());
+    if (!removal.hasCopies() && map.path("partitionsByNode").path(node).asInt() == 0) {
+      return Handover.DONE;
+    } else if (removal.hasHeir()) {
+      return progress(node, map, servers, cluster);
+    } else if (cluster.nodes().stream().anyMatch(it -> !it.reachable())) {
+      return Handover.waiting("no other Petal server answers; " + whoIsAway(cluster));
+    }
+    return removal.hasData()
+        ? Handover.refused(node + " has the only Petal server")
+        : Handover.DONE;
+  }
+
+  /** A partition may take long, so the bytes on the other servers show that it moves. */
+  private static Handover progress(
+      String node, JsonNode map, List<NodeView> servers, ClusterView cluster) {
+    long elsewhere =
+        servers.stream()
+            .filter(it -> !it.place().name().equals(node))
+            .mapToLong(it -> petal(it).path("usedBytes").asLong())
+            .sum();
+    String words =
+        String.format(
+            Locale.ROOT,
+            "%d partitions to move, %.1f MB on the other servers",
+            map.path("partitionsByNode").path(node).asInt(),
+            elsewhere / 1e6);
+    boolean allThere = cluster.nodes().stream().allMatch(NodeView::reachable);
+    return Handover.moving(allThere ? words : words + "; " + whoIsAway(cluster));
+  }
+
+  private static String whoIsAway(ClusterView cluster) {
+    return "nodes that do not answer: "
+        + cluster.nodes().stream()
+            .filter(it -> !it.reachable())
+            .map(it -> it.place().name())
+            .toList();
+  }
+
+  private static JsonNode voters(ClusterView cluster) {
+    return cluster.leaderStatus(ClusterView.STORE).orElse(MissingNode.getInstance()).path("voters");
+  }
+
+  private static JsonNode petal(NodeView node) {
+    return node.services().path(FrangipaniService.NAME);
+  }
+}

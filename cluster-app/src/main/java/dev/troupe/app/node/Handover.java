@@ -1,0 +1,35 @@
+package dev.troupe.app.node;
+
+/**
+ * What a service says of a node that is to leave the cluster: whether the node may be switched off.
+ *
+ * @param words the progress, or the reason, for the operator. They change when the move advances
+ */
+public record Handover(State state, String words) {
+
+  /** The service needs the node no more. */
+  public static final Handover DONE = new Handover(State.DONE, "");
+
+  /** How far the service is. */
+  public enum State {
+    DONE,
+    /** Its data move to the nodes that stay. */
+    MOVING,
+    /** Nothing moves until something else has happened, such as the return of a node. */
+    WAITING,
+    /** It cannot let the node go, and waiting does not help. */
+    REFUSED
+  }
+
+  public static Handover moving(String progress) {
+    return new Handover(State.MOVING, progress);
+  }
+
+  public static Handover waiting(String why) {
+    return new Handover(State.WAITING, why);
+  }
+
+  public static Handover refused(String why) {
+    return new Handover(State.REFUSED, why);
+  }
+}
