@@ -13,9 +13,10 @@ import java.util.function.Consumer;
 final class AimedFaults {
   private final FrangipaniWorld world;
   private final Sim sim;
-  private boolean diskReplaced;
+  private final DiskDamage damage;
 
-  AimedFaults(FrangipaniWorld world) {
+  AimedFaults(FrangipaniWorld world, DiskDamage damage) {
+    this.damage = damage;
     this.world = world;
     sim = world.sim;
   }
@@ -71,15 +72,12 @@ final class AimedFaults {
     }
   }
 
-  /** One disk at most: a write is on two. */
   private void changeServers() {
     if (!world.disks.containsKey("n4")) {
       world.addServer("n4");
       world.watch.count("servers added");
-    } else if (!diskReplaced) {
-      diskReplaced = true;
-      world.replaceDisk("n" + sim.random().nextInt(1, 5));
-      world.watch.count("disks lost");
+    } else {
+      damage.replace();
     }
   }
 

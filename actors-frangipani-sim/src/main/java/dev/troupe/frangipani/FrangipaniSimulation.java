@@ -68,11 +68,14 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
     Optional<UsualFaults> usual =
         sim.seed() % 2 == 0 ? Optional.empty() : Optional.of(UsualFaults.begin(sim));
     sim.network().usual(LINKS);
-    AimedFaults aimed = new AimedFaults(world);
+    DiskDamage damage = new DiskDamage(world);
+    Cancellable disks = sim.events("disks", Duration.ofMillis(800), damage::strike);
+    AimedFaults aimed = new AimedFaults(world, damage);
     Cancellable strikes =
         sim.events("aimed", Duration.ofMillis(usual.isPresent() ? 2500 : 1300), aimed::strike);
     sim.runFor(FAULTS);
     strikes.cancel();
+    disks.cancel();
     aimed.stop();
     usual.ifPresent(UsualFaults::stop);
   }

@@ -96,18 +96,20 @@ final class FrangipaniWorld implements AutoCloseable {
   }
 
   void addServer(String name) {
-    disks.put(name, new SimulatedDisk(++diskNumbers));
+    emptyFolder(name);
     addNode(
         name,
         (context, node) -> {
           FrangipaniSettings settings =
               FrangipaniSettings.of(context.getSystem().settings().config());
           NodeWorld world = world(node);
-          SimulatedDisk disk = disks.get(name);
           context.watch(
               context.spawn(
                   PetalServer.create(
-                      settings.petal(), world, () -> disk.open(node.files()), status -> {}),
+                      settings.petal(),
+                      world,
+                      () -> disks.get(name).open(node.files()),
+                      status -> {}),
                   PetalServer.NAME));
           if (SimulatedGroup.MEMBERS.contains(name)) {
             group.start(context, node);
@@ -126,8 +128,13 @@ final class FrangipaniWorld implements AutoCloseable {
   /** The node starts again, and its Petal server finds nothing. */
   void replaceDisk(String name) {
     sim.node(name).crash();
-    disks.put(name, new SimulatedDisk(++diskNumbers));
+    emptyFolder(name);
     sim.node(name).restart();
+  }
+
+  /** The server finds nothing when it next opens its store. */
+  void emptyFolder(String name) {
+    disks.put(name, new SimulatedDisk(++diskNumbers));
   }
 
   private void addNode(String name, BiConsumer<ActorContext<?>, SimNodeContext> atStart) {

@@ -4,13 +4,17 @@ import dev.troupe.frangipani.petal.BlockKey;
 import dev.troupe.frangipani.petal.BlockStore;
 import dev.troupe.frangipani.petal.KeyRange;
 import dev.troupe.frangipani.petal.PetalMap;
+import dev.troupe.frangipani.petal.SimulatedLabels;
 import dev.troupe.frangipani.petal.Version;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -19,17 +23,35 @@ import java.util.function.Predicate;
  * disk.
  */
 final class SimulatedDisk {
+  /** So many commits can be lost. */
+  static final int REMEMBERED = 40;
+
   final NavigableMap<BlockKey, Version> versions = new TreeMap<>();
   final long number;
   long capacity = 1L << 30;
+  Runnable whenRefused = () -> {};
+  boolean wasGivenDamage;
+  private final SimulatedLabels labels;
+
+  /** For each recent commit, the latest first, the changes that take it back. */
+  private final Deque<List<Version>> undo = new ArrayDeque<>();
+
   private long used;
+  private long digest;
 
   SimulatedDisk(long number) {
     this.number = number;
+    labels = new SimulatedLabels(number);
   }
 
   BlockStore open(SimFiles files) throws IOException {
     files.syncFolder();
+    Optional<String> loss = labels.loss(digest);
+    if (loss.isPresent()) {
+      whenRefused.run();
+      throw new IOException(loss.get());
+    }
+    labels.write();
     return new BlockStore() {
       @Override
       public long disk() {
@@ -58,9 +80,9 @@ final class SimulatedDisk {
         if (changes.stream().mapToLong(Version::length).sum() > free()) {
           throw new IOException("No space left on device");
         }
-        List<Version> replaced =
-            changes.stream().map(SimulatedDisk.this::replace).filter(Objects::nonNull).toList();
+        List<Version> replaced = commit(changes);
         files.syncFolder();
+        labels.write();
         return replaced;
       }
 
@@ -74,11 +96,46 @@ final class SimulatedDisk {
     };
   }
 
+  private List<Version> commit(Collection<Version> changes) {
+    wasGivenDamage |= changes.stream().anyMatch(change -> change.bytes() == null);
+    List<Version> before = changes.stream().map(this::replace).toList();
+    labels.commit(digest);
+    undo.addFirst(before);
+    if (undo.size() > REMEMBERED) {
+      undo.removeLast();
+    }
+    return before.stream().filter(old -> !old.isRemoval()).toList();
+  }
+
+  /** Returns the change that takes this one back. */
   private Version replace(Version change) {
     Version old =
-        change.isRemoval() ? versions.remove(change.key()) : versions.put(change.key(), change);
-    used += change.length() - (old == null ? 0 : old.length());
+        Objects.requireNonNullElse(
+            change.isRemoval() ? versions.remove(change.key()) : versions.put(change.key(), change),
+            new Version(change.key(), 0, 0, new byte[0]));
+    used += change.length() - old.length();
+    digest += change.stamp() - old.stamp();
     return old;
+  }
+
+  /** The slots of those versions cannot be read, until the versions are written again. */
+  void spoil(Predicate<Version> hit) {
+    versions.replaceAll((key, version) -> hit.test(version) ? version.with(null) : version);
+  }
+
+  /**
+   * The map loses its last commits, as with a cut log.
+   *
+   * @param keepsHeader as when a later log is whole
+   */
+  void loseCommits(int most, boolean keepsHeader) {
+    int commits = Math.min(most, undo.size());
+    for (int i = 0; i < commits; i++) {
+      undo.remove().forEach(this::replace);
+    }
+    if (!keepsHeader) {
+      labels.goBack(commits, digest);
+    }
   }
 
   /** The stamps of one partition. */

@@ -26,6 +26,8 @@ class FrangipaniSimulationTest {
             "downgrades",
             "writes of replays",
             "maps with a catch-up",
+            "bad sectors",
+            "folders refused",
             "snapshots checked",
             "uploads judged");
   }

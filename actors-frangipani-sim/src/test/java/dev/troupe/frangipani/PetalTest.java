@@ -6,15 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.PetalMessage;
+import dev.troupe.frangipani.petal.PetalMessage.Apply;
+import dev.troupe.frangipani.petal.PetalMessage.Order;
 import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.Server;
+import dev.troupe.frangipani.petal.Version;
 import dev.troupe.replicated.sim.SimulatedGroup;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -79,12 +81,137 @@ class PetalTest extends Scene {
   @Test
   void aDamagedBlockComesFromAnotherCopyWhileThereIsOne() {
     fill("/f");
-    Consumer<String> rot =
-        server -> world.disks.get(server).versions.replaceAll((key, version) -> version.with(null));
-    List.of("n1", "n2").forEach(rot);
+    List.of("n1", "n2").forEach(this::spoil);
     assertFilled("w2", "/f");
-    world.disks.keySet().forEach(rot);
+    world.disks.keySet().forEach(this::spoil);
     assertThat(failure("w3", fs -> read(fs, "/f0"))).isEqualTo(Reason.DAMAGED);
+  }
+
+  private void spoil(String server) {
+    world.disks.get(server).spoil(version -> true);
+  }
+
+  @Test
+  void aPrimaryThatMendsItsCopyMendsTheBackupsToo() {
+    fill("/f");
+    world.awaitWholeDisk();
+    List.of("n1", "n2").forEach(this::spoil);
+    assertFilled("w2", "/f");
+    assertThat(dataOf("n1", 0, 1)).isNotEmpty().noneMatch(version -> version.bytes() == null);
+    assertThat(dataOf("n2", 0, 1)).isNotEmpty().noneMatch(version -> version.bytes() == null);
+  }
+
+  /** The server's versions of files' blocks in the partitions of some primaries, by their place. */
+  private List<Version> dataOf(String server, Integer... primaries) {
+    PetalMap map = world.watch.map();
+    List<Server> servers = Stream.of(primaries).map(map.servers()::get).toList();
+    return world.disks.get(server).versions.values().stream()
+        .filter(version -> Layout.regionOf(version.key().block()) == Layout.Region.DATA)
+        .filter(
+            version ->
+                servers.contains(map.primary(map.partitionOf(version.key().block())).orElseThrow()))
+        .toList();
+  }
+
+  @Test
+  void badSlotsHarmNeitherACatchUpNorASnapshotNorItsSweep() {
+    fill("/f");
+    on("w1", fs -> fs.snapshot("monday"));
+    spoil("n1");
+    OpenFile file = open("w1", "/f0");
+    on("w1", fs -> fs.truncate(file, 100_000, false));
+    sync("w1");
+    world.replaceDisk("n2");
+    world.awaitWholeDisk();
+    assertThat(world.disks.get("n2").wasGivenDamage).isFalse();
+    spoil("n1");
+    FrangipaniClient monday =
+        on("w2", fs -> CompletableFuture.completedFuture(fs.mountSnapshot("monday")));
+    assertThat(this.<String>on("w2", fs -> read(monday, "/f0"))).isEqualTo(0 + LARGE);
+    spoil("n1");
+    on("w3", fs -> fs.deleteSnapshot("monday"));
+    world.awaitWholeDisk();
+    assertThat(read("w3", "/f0")).isEqualTo((0 + LARGE).substring(0, 100_000));
+    assertSound("w3");
+  }
+
+  @Test
+  void anUnacknowledgedWriteOnABadSlotDoesNotReplaceTheBackupsBlock() {
+    append("w1", "/f", "old");
+    sync("w1");
+    world.awaitWholeDisk();
+    OpenFile file = open("w1", "/f");
+    on("w1", fs -> fs.write(file, 0, UTF_8.encode("new")));
+    // A primary's order reaches its own disk, and then the power fails.
+    PetalMap map = world.watch.map();
+    Version old = dataOf("n1", 0, 1, 2).get(0);
+    String primary = map.primary(map.partitionOf(old.key().block())).orElseThrow().address().node();
+    List<String> backups =
+        SimulatedGroup.MEMBERS.stream().filter(name -> !name.equals(primary)).toList();
+    world.filter =
+        (from, message) -> {
+          if (message instanceof Order order
+              && order.task() instanceof Apply apply
+              && apply.versions().stream().anyMatch(version -> version.key().equals(old.key()))) {
+            backups.forEach(backup -> sim.network().cut(primary, backup));
+          }
+          return true;
+        };
+    world.on("w1", FrangipaniClient::sync);
+    sim.runUntil(
+        () -> world.disks.get(primary).versions.get(old.key()).stamp() != old.stamp(),
+        FrangipaniWorld.LEASE);
+    world.filter = (from, message) -> true;
+    sim.node("w1").crash();
+    sim.node(primary).crash();
+    spoil(primary);
+    sim.network().heal();
+    sim.node(primary).restart();
+    assertThat(read("w2", "/f")).isEqualTo("old");
+    world.awaitWholeDisk();
+  }
+
+  /** The partitions are left with n1, whose slots are bad, and n2, which is down; n3 joins anew. */
+  private void leaveTheLastGoodCopyOnAServerThatIsDown() {
+    fill("/f");
+    sim.node("n3").crash();
+    sim.runUntil(() -> world.watch.map().servers().size() == 2, FrangipaniWorld.LIMIT);
+    world.filter =
+        (from, message) -> !(from.equals("n2") && message instanceof PetalMessage.Heartbeat);
+    spoil("n1");
+    sim.runUntil(() -> !world.watch.map().servesAll(), FrangipaniWorld.LIMIT);
+    world.replaceDisk("n3");
+    sim.runFor(Duration.ofSeconds(3));
+    assertThat(world.watch.map().servesAll()).isFalse();
+  }
+
+  @Test
+  void aReplicaThatMayHaveTheLastGoodCopyIsAwaited() {
+    leaveTheLastGoodCopyOnAServerThatIsDown();
+    world.filter = (from, message) -> true;
+    world.awaitWholeDisk();
+    assertThat(world.disks.values()).noneMatch(disk -> disk.wasGivenDamage);
+    assertFilled("w2", "/f");
+  }
+
+  @Test
+  void aReplicaThatMayHaveTheLastGoodCopyIsNotAwaitedForever() {
+    leaveTheLastGoodCopyOnAServerThatIsDown();
+    sim.runUntil(() -> world.watch.map().servesAll(), FrangipaniWorld.LIMIT);
+  }
+
+  @Test
+  void aServerThatHasLostItsRecentMapStaysOutUntilItsFolderIsMovedAway() {
+    fill("/f");
+    sim.node("n1").crash();
+    world.disks.get("n1").loseCommits(10, false);
+    sim.node("n1").restart();
+    assertFilled("w2", "/f");
+    sim.runFor(Duration.ofSeconds(2));
+    assertThat(world.watch.map().servers()).filteredOn(Server::up).hasSize(2);
+    world.emptyFolder("n1");
+    world.awaitWholeDisk();
+    assertSound("w3");
   }
 
   @Test

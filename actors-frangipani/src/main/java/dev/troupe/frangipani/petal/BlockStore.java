@@ -7,7 +7,10 @@ import java.util.function.Predicate;
 
 /** The versions on one server's disk. Methods block, and one thread calls at a time. */
 public interface BlockStore extends AutoCloseable {
-  /** Opens the store: at the start, and again after each failure. */
+  /**
+   * Opens the store: at the start, and again after each failure. It must refuse a disk that lacks a
+   * write which was durable.
+   */
   interface Opener {
     BlockStore open() throws IOException;
   }
@@ -18,7 +21,10 @@ public interface BlockStore extends AutoCloseable {
   /** Shows the versions of a range in order and without bytes, until the visitor returns false. */
   void scan(KeyRange range, Predicate<Version> visitor) throws IOException;
 
-  /** Null if the bytes fail their checksum, or the key has another stamp. */
+  /**
+   * Null if the bytes fail their checksum or lie on a bad sector, or the key has another stamp. It
+   * throws only what concerns the whole store.
+   */
   byte[] read(Version version) throws IOException;
 
   /**
@@ -27,6 +33,9 @@ public interface BlockStore extends AutoCloseable {
    * @return the versions that these replace, without bytes
    */
   List<Version> write(Collection<Version> versions) throws IOException;
+
+  /** Comes at each heartbeat, for work that need not hold up a write. */
+  default void tick() throws IOException {}
 
   /** How many more bytes it can take. */
   long free() throws IOException;

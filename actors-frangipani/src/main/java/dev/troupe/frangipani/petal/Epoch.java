@@ -12,17 +12,25 @@ final class Epoch {
   final PetalSettings settings;
   final NodeWorld world;
   private final DiskQueue disk;
+  private final Absences absences;
   private boolean over;
 
   /** Of the requests that wait at all its primaries. */
   long waitingBytes;
 
-  Epoch(PetalMap map, Server self, PetalSettings settings, NodeWorld world, DiskQueue disk) {
+  Epoch(
+      PetalMap map,
+      Server self,
+      PetalSettings settings,
+      NodeWorld world,
+      DiskQueue disk,
+      Absences absences) {
     this.map = map;
     this.self = self;
     this.settings = settings;
     this.world = world;
     this.disk = disk;
+    this.absences = absences;
   }
 
   <T> void read(DiskQueue.Job<T> job, Consumer<T> then) {
@@ -49,6 +57,10 @@ final class Epoch {
 
   long used(int partition) {
     return disk.used(map.range(partition));
+  }
+
+  boolean awaitsReplica(int partition) {
+    return absences.awaitsReplica(map, partition);
   }
 
   void end() {

@@ -1,35 +1,21 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.frangipani.petal.PhysicalMap.Access;
+import dev.troupe.frangipani.petal.PhysicalMap.Batch;
 import dev.troupe.journal.Disk;
 import dev.troupe.journal.NativeLibrary;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.zip.CRC32C;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DbPath;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
-import org.rocksdb.WALRecoveryMode;
-import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,60 +26,39 @@ import org.slf4j.LoggerFactory;
  */
 public final class FolderStore implements BlockStore {
   private static final Logger LOG = LoggerFactory.getLogger(FolderStore.class);
-  private static final int FORMAT = 1;
   private static final int SHORT_BYTES = 16 << 10;
-  private static final byte[] HEADER = {0};
-  private static final byte MAP = 1;
-  private static final byte BYTES = 2;
-
-  /**
-   * A row of the map. A block without a slot has its bytes in a row of their own, unless they are
-   * lost.
-   */
-  private record Row(long stamp, int length, int checksum, int slot) {
-    static final int NO_SLOT = -1;
-
-    static Row of(byte[] bytes) {
-      ByteBuffer in = ByteBuffer.wrap(bytes);
-      return new Row(in.getLong(), in.getInt(), in.getInt(), in.getInt());
-    }
-
-    byte[] bytes() {
-      return ByteBuffer.allocate(20)
-          .putLong(stamp)
-          .putInt(length)
-          .putInt(checksum)
-          .putInt(slot)
-          .array();
-    }
-
-    Version at(BlockKey key) {
-      return new Version(key, stamp, length, null);
-    }
-  }
 
   private final Path folder;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
-  private final WriteOptions synced = own(new WriteOptions().setSync(true));
-  private RocksDB database;
+  private PhysicalMap map;
   private SlotFile slots;
-  private long disk;
+  private LabelFile labelFile;
+  private Header header;
+
+  /** What the file {@code label} has durably. */
+  private Label synced;
 
   private FolderStore(Path folder) {
     this.folder = folder;
   }
 
-  /** Makes the folder if it is not there. */
+  /**
+   * Makes the folder if it is not there. A folder that lacks writes is refused, and left as it is.
+   */
   public static FolderStore open(Path folder) throws IOException {
-    Files.createDirectories(folder);
+    return open(folder, FileChannel::read);
+  }
+
+  static FolderStore open(Path folder, SlotFile.Reader reader) throws IOException {
+    Disk.real().createFolders(folder);
     NativeLibrary.load(folder);
     FolderStore store = new FolderStore(folder);
     try {
-      store.load();
+      store.load(new Inspection(folder, reader), reader);
       return store;
     } catch (RocksDBException | IOException e) {
       store.close();
-      throw store.failure(e);
+      throw e instanceof RocksDBException ofMap ? store.failureOfMap(ofMap) : store.failure(e);
     }
   }
 
@@ -102,147 +67,180 @@ public final class FolderStore implements BlockStore {
     return resource;
   }
 
-  private void load() throws RocksDBException, IOException {
-    slots = own(new SlotFile(folder.resolve("blocks")));
-    Path map = folder.resolve("map");
-    database =
-        own(RocksDB.open(options(map).setCreateIfMissing(slots.freeBytes() == 0), map.toString()));
-    if (database.get(HEADER) == null) {
-      Disk.real().syncFolder(folder);
-      Disk.real().syncFolder(folder.toAbsolutePath().getParent());
-      database.put(
-          synced,
-          HEADER,
-          ByteBuffer.allocate(12).putInt(FORMAT).putLong(new SecureRandom().nextLong()).array());
+  /** A crash may come between any two steps. So a new folder, too, begins without labels. */
+  private void load(Inspection found, SlotFile.Reader reader) throws RocksDBException, IOException {
+    Access access = found.header.isEmpty() ? Access.CREATE : Access.WRITE;
+    map = own(new PhysicalMap(folder, access, found.dropsBadTail));
+    if (!map.header().equals(found.header)) {
+      throw new IOException("the map has changed while it was opened");
     }
-    ByteBuffer header = ByteBuffer.wrap(database.get(HEADER));
-    if (header.getInt() != FORMAT) {
-      throw new IOException(
-          "a later version of Troupe has written it, in format " + header.getInt(0));
+    slots = own(new SlotFile(folder, reader, found.taken));
+    labelFile = own(new LabelFile(folder));
+    Disk.real().syncFolder(folder);
+    Disk.real().syncFolder(folder.toAbsolutePath().getParent());
+    header = found.header.orElseGet(() -> Header.unlabelled(new SecureRandom().nextLong()));
+    long digest = found.digest;
+    try (Batch batch = map.batch()) {
+      if (found.inLabelSlot.isPresent()) {
+        digest += move(batch, found.inLabelSlot.get());
+      }
+      batch.commit(header);
     }
-    disk = header.getLong();
-    rows(
-        KeyRange.ALL,
-        (key, row) -> {
-          if (row.slot() != Row.NO_SLOT) {
-            slots.take(row.slot());
-          }
-          return true;
-        });
-    if (slots.lacksSlots()) {
-      throw new IOException("the file blocks is shorter than the map says");
+    slots.extend();
+    syncLabels();
+    slots.sync();
+    try (Batch batch = map.batch()) {
+      commit(batch, digest);
     }
+    syncLabels();
     slots.shrink();
+    Files.deleteIfExists(folder.resolve(Inspection.VERIFY));
+    if (Files.deleteIfExists(folder.resolve(Inspection.ACCEPT_LOSS))) {
+      Disk.real().syncFolder(folder);
+    }
   }
 
-  private Options options(Path map) {
-    return own(new Options())
-        .setWriteBufferSize(16 << 20)
-        .setTargetFileSizeBase(16 << 20)
-        .setCompressionType(CompressionType.LZ4_COMPRESSION)
-        .setAvoidFlushDuringShutdown(true)
-        // A damaged log must not pass for a shorter one: this server would serve old blocks.
-        .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
-        .setMaxOpenFiles(256)
-        .setAllowFAllocate(false)
-        .setMaxBgErrorResumeCount(0)
-        // With a path of its own RocksDB fails on a full disk, and does not wait for room.
-        .setCfPaths(List.of(new DbPath(map, Long.MAX_VALUE)))
-        .setStatsDumpPeriodSec(0)
-        .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-        .setMaxLogFileSize(1 << 20)
-        .setKeepLogFileNum(2)
-        .setTableFormatConfig(
-            new BlockBasedTableConfig()
-                .setFilterPolicy(own(new BloomFilter()))
-                .setCacheIndexAndFilterBlocks(true));
+  /** Returns the change of the digest. */
+  private long move(Batch batch, BlockKey key) throws RocksDBException, IOException {
+    Row row = map.row(key);
+    byte[] bytes = slots.read(row.slot(), row.length());
+    Row moved = row.in(bytes == null ? Row.NO_SLOT : slots.write(bytes));
+    slots.sync();
+    batch.put(key, moved);
+    return moved.digest() - row.digest();
   }
 
   @Override
   public long disk() {
-    return disk;
+    return header.label().disk();
   }
 
   @Override
   public void scan(KeyRange range, Predicate<Version> visitor) throws IOException {
-    rows(range, (key, row) -> visitor.test(row.at(key)));
-  }
-
-  private void rows(KeyRange range, BiPredicate<BlockKey, Row> visitor) throws IOException {
-    try (Slice end = new Slice(key(MAP, range.to()));
-        ReadOptions read = new ReadOptions().setIterateUpperBound(end);
-        RocksIterator at = database.newIterator(read)) {
-      at.seek(key(MAP, range.from()));
-      while (at.isValid() && visitor.test(keyOf(at.key()), Row.of(at.value()))) {
-        at.next();
-      }
-      at.status();
+    try {
+      map.rows(range, (key, row) -> visitor.test(row.at(key)));
     } catch (RocksDBException e) {
-      throw failure(e);
+      throw failureOfMap(e);
     }
   }
 
   @Override
   public byte[] read(Version version) throws IOException {
     try {
-      Row row = row(version.key());
+      Row row = map.row(version.key());
       if (row == null || row.stamp() != version.stamp()) {
         return null;
       }
       byte[] bytes =
-          row.slot() == Row.NO_SLOT
-              ? database.get(key(BYTES, version.key()))
-              : slots.read(row.slot(), row.length());
-      return bytes != null && checksum(bytes) == row.checksum() ? bytes : null;
+          row.hasSlot() ? slots.read(row.slot(), row.length()) : shortBlock(version.key());
+      return bytes != null && Row.checksum(bytes) == row.checksum() ? bytes : null;
     } catch (RocksDBException e) {
-      throw failure(e);
+      throw failureOfMap(e);
+    }
+  }
+
+  private byte[] shortBlock(BlockKey key) throws RocksDBException {
+    try {
+      return map.shortBlock(key);
+    } catch (RocksDBException e) {
+      if (!PhysicalMap.isDamage(e)) {
+        throw e;
+      }
+      LOG.warn("A block in {} cannot be read: {}", folder, e.getMessage());
+      return null;
     }
   }
 
   @Override
   public List<Version> write(Collection<Version> versions) throws IOException {
-    Map<BlockKey, Row> replaced = new HashMap<>();
-    try (WriteBatch batch = new WriteBatch()) {
+    List<Version> replaced = new ArrayList<>();
+    List<Integer> freed = new ArrayList<>();
+    try (Batch batch = map.batch()) {
+      long digest = header.digest();
       for (Version version : versions) {
-        Row old = row(version.key());
+        Row old = map.row(version.key());
         if (old != null) {
-          replaced.put(version.key(), old);
+          replaced.add(old.at(version.key()));
+          digest -= old.digest();
+          release(batch, version, old, freed);
         }
-        add(batch, version, old != null && old.slot() == Row.NO_SLOT);
+        digest += add(batch, version);
       }
-      slots.sync();
-      database.write(synced, batch);
+      if (versions.stream().anyMatch(FolderStore::isLong)) {
+        // Also if the commit fails: it may be in the log, and no later label may deny its slots.
+        header = new Header(header.format(), header.label().afterSlots(), header.digest());
+        slots.write(header.label());
+        slots.sync();
+      }
+      commit(batch, digest);
     } catch (RocksDBException e) {
-      throw failure(e);
+      throw failureOfMap(e);
     }
-    replaced.values().stream()
-        .mapToInt(Row::slot)
-        .filter(slot -> slot != Row.NO_SLOT)
-        .forEach(slots::free);
+    freed.forEach(slots::free);
     slots.shrink();
-    return replaced.entrySet().stream().map(old -> old.getValue().at(old.getKey())).toList();
+    return replaced;
   }
 
-  private void add(WriteBatch batch, Version version, boolean wasShort)
-      throws RocksDBException, IOException {
-    byte[] bytes = version.isRemoval() ? null : version.bytes();
-    boolean isLong = bytes != null && bytes.length > SHORT_BYTES;
-    if (bytes != null && !isLong) {
-      batch.put(key(BYTES, version.key()), bytes);
-    } else if (wasShort) {
-      batch.delete(key(BYTES, version.key()));
+  private static boolean hasBytes(Version version) {
+    return !version.isRemoval() && version.bytes() != null;
+  }
+
+  private static boolean isLong(Version version) {
+    return hasBytes(version) && version.bytes().length > SHORT_BYTES;
+  }
+
+  /** A bad slot stays taken, which also keeps its sector from the machine's other files. */
+  private void release(Batch batch, Version next, Row old, List<Integer> freed)
+      throws RocksDBException {
+    if (old.hasSlot() && slots.isBad(old.slot())) {
+      batch.putBadSlot(old.slot());
+    } else if (old.hasSlot()) {
+      freed.add(old.slot());
+    } else if (!hasBytes(next) || isLong(next)) {
+      batch.removeShortBlock(next.key());
     }
+  }
+
+  /** Returns the digest of the new row. */
+  private long add(Batch batch, Version version) throws RocksDBException, IOException {
     if (version.isRemoval()) {
-      batch.delete(key(MAP, version.key()));
-    } else {
-      Row row =
-          new Row(
-              version.stamp(),
-              version.length(),
-              bytes == null ? 0 : checksum(bytes),
-              isLong ? slots.write(bytes) : Row.NO_SLOT);
-      batch.put(key(MAP, version.key()), row.bytes());
+      batch.remove(version.key());
+      return 0;
     }
+    int checksum = hasBytes(version) ? Row.checksum(version.bytes()) : 0;
+    int slot = isLong(version) ? slots.write(version.bytes()) : Row.NO_SLOT;
+    if (hasBytes(version) && !isLong(version)) {
+      batch.putShortBlock(version.key(), version.bytes());
+    }
+    Row row = new Row(version.stamp(), version.length(), checksum, slot);
+    batch.put(version.key(), row);
+    return row.digest();
+  }
+
+  /**
+   * The label is synced at the next tick, as a second sync would double the time of a small write.
+   * Until then it outlasts the process, but not the machine.
+   */
+  private void commit(Batch batch, long digest) throws RocksDBException, IOException {
+    Header next = new Header(Header.FORMAT, header.label().afterCommit(), digest);
+    batch.commit(next);
+    header = next;
+    labelFile.write(header.label());
+  }
+
+  @Override
+  public void tick() throws IOException {
+    if (!header.label().equals(synced)) {
+      syncLabels();
+    }
+  }
+
+  /** The label among the slots becomes durable with the next of them. */
+  private void syncLabels() throws IOException {
+    slots.write(header.label());
+    labelFile.write(header.label());
+    labelFile.sync();
+    synced = header.label();
   }
 
   /** Free slots are of no use to the map, so they count for less on a disk that is nearly full. */
@@ -252,29 +250,16 @@ public final class FolderStore implements BlockStore {
     return usable + Math.min(slots.freeBytes(), Math.max(0, usable - (48 << 20)) * 256);
   }
 
-  private Row row(BlockKey key) throws RocksDBException {
-    byte[] bytes = database.get(key(MAP, key));
-    return bytes == null ? null : Row.of(bytes);
-  }
-
-  private static byte[] key(byte table, BlockKey key) {
-    return ByteBuffer.allocate(19)
-        .put(table)
-        .putShort((short) key.stripe())
-        .putLong(key.block())
-        .putLong(key.generation())
-        .array();
-  }
-
-  private static BlockKey keyOf(byte[] bytes) {
-    ByteBuffer in = ByteBuffer.wrap(bytes).position(1);
-    return new BlockKey(in.getShort(), in.getLong(), in.getLong());
-  }
-
-  private static int checksum(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
+  /** A table that no compaction can read would otherwise fail the store after each opening. */
+  private IOException failureOfMap(RocksDBException cause) {
+    if (PhysicalMap.isDamage(cause)) {
+      try {
+        Files.write(folder.resolve(Inspection.VERIFY), new byte[0]);
+      } catch (IOException e) {
+        cause.addSuppressed(e);
+      }
+    }
+    return failure(cause);
   }
 
   private IOException failure(Exception cause) {
@@ -283,6 +268,9 @@ public final class FolderStore implements BlockStore {
 
   @Override
   public void close() {
+    if (synced != null && !resources.isEmpty()) {
+      resources.push(this::tick);
+    }
     while (!resources.isEmpty()) {
       try {
         resources.pop().close();

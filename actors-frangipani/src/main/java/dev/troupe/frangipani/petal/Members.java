@@ -6,11 +6,11 @@ import dev.troupe.frangipani.petal.PetalMessage.Order;
 import dev.troupe.frangipani.petal.PetalMessage.Result;
 import dev.troupe.frangipani.petal.PetalMessage.Task;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -69,16 +69,10 @@ final class Members {
    * still answer, no write has passed this primary by.
    */
   void confirm(Runnable whenConfirmed) {
-    ask(
-        all.stream().filter(server -> !server.equals(epoch.self)).toList(),
-        new Apply(List.of()),
-        answers -> whenConfirmed.run());
+    ask(others(), new Apply(List.of()), answers -> whenConfirmed.run());
   }
 
-  /**
-   * Reads from the own disk. Bytes that fail their checksum come from a backup, and are written
-   * anew.
-   */
+  /** Reads from the own disk. Damaged bytes come from another member, if one has them. */
   void load(DiskQueue.Job<List<Version>> job, Consumer<List<Version>> whenLoaded) {
     epoch.read(
         job,
@@ -87,34 +81,62 @@ final class Members {
               versions.stream().filter(version -> version.bytes() == null).toList();
           if (damaged.isEmpty()) {
             whenLoaded.accept(versions);
-          } else {
-            ask(
-                backups,
-                new Fetch(damaged),
-                answers -> mend(versions, answers.values(), whenLoaded));
+            return;
           }
+          fetch(
+              damaged,
+              (good, lacking) -> {
+                LOG.warn(
+                    "{} blocks of partition {} are damaged here; other servers have {} of them",
+                    damaged.size(),
+                    partition,
+                    good.size());
+                // A full disk would fail at the write, and could serve no read.
+                boolean mends = !good.isEmpty() && free() > epoch.settings.lastReserve();
+                ask(
+                    mends ? lacking : List.of(),
+                    new Apply(List.copyOf(good.values())),
+                    answers ->
+                        whenLoaded.accept(
+                            versions.stream()
+                                .map(version -> good.getOrDefault(version.key(), version))
+                                .toList()));
+              });
         });
   }
 
-  private void mend(
-      List<Version> versions, Collection<Result> answers, Consumer<List<Version>> whenLoaded) {
-    Map<BlockKey, Version> good = new TreeMap<>();
-    answers.stream()
-        .flatMap(answer -> answer.versions().stream())
-        .filter(version -> version.bytes() != null)
-        .forEach(version -> good.put(version.key(), version));
-    LOG.warn(
-        "{} blocks of partition {} fail their checksum here; other servers have {} of them",
-        versions.stream().filter(version -> version.bytes() == null).count(),
-        partition,
-        good.size());
-    epoch.write(
-        List.copyOf(good.values()),
-        () ->
-            whenLoaded.accept(
-                versions.stream()
-                    .map(version -> good.getOrDefault(version.key(), version))
-                    .toList()));
+  /**
+   * Calls back with those of the versions whose bytes another member has, and with the members that
+   * lack some, this server included. A joining member counts, since equal stamps mean equal bytes.
+   */
+  void fetch(List<Version> versions, BiConsumer<Map<BlockKey, Version>, List<Server>> whenFetched) {
+    ask(
+        others(),
+        new Fetch(versions),
+        answers -> {
+          Map<BlockKey, Version> good = new TreeMap<>();
+          List<Server> lacking = new ArrayList<>(List.of(epoch.self));
+          for (Server server : others()) {
+            List<Version> whole =
+                answers.get(server.disk()).versions().stream()
+                    .filter(version -> version.bytes() != null)
+                    .toList();
+            whole.forEach(version -> good.put(version.key(), version));
+            if (whole.size() < versions.size()) {
+              lacking.add(server);
+            }
+          }
+          whenFetched.accept(good, lacking);
+        });
+  }
+
+  private List<Server> others() {
+    return all.stream().filter(server -> !server.equals(epoch.self)).toList();
+  }
+
+  /** Whether a replica that is down may still bring back what the members have lost. */
+  boolean awaitReplica() {
+    return epoch.awaitsReplica(partition);
   }
 
   void onResult(Result result) {

@@ -56,6 +56,7 @@ public final class PetalServer {
   private final BlockStore.Opener store;
   private final Consumer<PetalStatus> watcher;
   private final Address address;
+  private final Absences absences;
 
   /** Of an epoch whose map is still on its way here. */
   private final Deque<PetalMessage> early = new ArrayDeque<>();
@@ -77,6 +78,7 @@ public final class PetalServer {
     this.world = world;
     this.store = store;
     this.watcher = watcher;
+    absences = new Absences(settings);
     address = world.network().register(NAME, PetalMessage.class, context.getSelf());
   }
 
@@ -135,7 +137,7 @@ public final class PetalServer {
   private Behavior<Command> failed(DiskFailed failed) {
     disk.close();
     String cause = String.valueOf(failed.cause().getMessage());
-    if (failure.isEmpty()) {
+    if (!cause.equals(failure)) {
       context
           .getLog()
           .error(
@@ -189,7 +191,7 @@ public final class PetalServer {
   }
 
   private void begin(PetalMap map) {
-    duties = new Duties(new Epoch(map, self, settings, world, disk));
+    duties = new Duties(new Epoch(map, self, settings, world, disk, absences));
     for (int waiting = early.size(); waiting > 0; waiting--) {
       onMessage(early.remove());
     }
@@ -197,9 +199,15 @@ public final class PetalServer {
   }
 
   private void onTick() {
+    absences.tick(duties.map());
     duties.tick();
     if (ticksSinceDisk++ == 0) {
-      disk.read(replica -> replica, answered -> ticksSinceDisk = 0);
+      disk.read(
+          replica -> {
+            replica.tick();
+            return replica;
+          },
+          answered -> ticksSinceDisk = 0);
     }
     beat();
   }

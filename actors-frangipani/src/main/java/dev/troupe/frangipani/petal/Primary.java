@@ -87,7 +87,7 @@ final class Primary {
     joining.removeIf(CatchUp::isDone);
     settled = backups.isEmpty() && joining.isEmpty() && sweep.isDone();
     boolean mayServe = serves && epoch.map.snapshots().pending().isEmpty() && !requests.isEmpty();
-    boolean mayCopy = !joining.isEmpty() && members.joiningHaveRoom();
+    boolean mayCopy = !joining.isEmpty() && !joining.get(0).waits() && members.joiningHaveRoom();
     servedLast = mayServe && !(servedLast && (mayCopy || !sweep.isDone()));
     busy = true;
     if (!backups.isEmpty()) {
@@ -179,7 +179,7 @@ final class Primary {
     members.tick();
     if (!busy && !settled) {
       busy = true;
-      members.confirm(this::next); // a joining server may have room again
+      members.confirm(this::next); // a joining server may have room again, or need wait no longer
     }
   }
 

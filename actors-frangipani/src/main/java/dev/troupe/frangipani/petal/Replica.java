@@ -41,6 +41,10 @@ final class Replica {
     versions.forEach(version -> count(version, 1));
   }
 
+  void tick() throws IOException {
+    store.tick();
+  }
+
   private void count(Version version, long sign) {
     digests[version.key().stripe()] ^= version.stamp();
     used.addAndGet(version.key().stripe(), sign * version.length());

@@ -6,7 +6,7 @@ import dev.troupe.kryo.KryoMessage;
  * One version of a block. An empty one hides the older versions that snapshots still need.
  *
  * @param stamp drawn for each write: replicas with equal stamps have equal bytes
- * @param bytes null in a listing, and where they fail their checksum
+ * @param bytes null in a listing, and where they are damaged
  */
 public record Version(BlockKey key, long stamp, int length, byte[] bytes) implements KryoMessage {
   /** To write this removes the version of that key. */

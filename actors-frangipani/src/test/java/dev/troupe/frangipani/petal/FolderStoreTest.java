@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.petal;
 
+import static dev.troupe.frangipani.petal.Folders.version;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,12 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FolderStoreTest {
   @TempDir Path folder;
-
-  private static Version version(long block, long stamp, int length) {
-    byte[] bytes = new byte[length];
-    new Random(stamp).nextBytes(bytes);
-    return new Version(BlockKey.of(block, 1), stamp, length, bytes);
-  }
 
   @Test
   void itIsASortedMapAcrossRestarts() throws IOException {
@@ -60,14 +55,14 @@ class FolderStoreTest {
     try (FolderStore store = FolderStore.open(folder);
         FileChannel file = FileChannel.open(folder.resolve("blocks"), StandardOpenOption.WRITE)) {
       store.write(versions);
-      file.write(ByteBuffer.allocate(4), 100);
+      file.write(ByteBuffer.allocate(4), Blocks.SIZE + 100);
       file.truncate(file.size() - 1);
       assertThat(new Replica(store).load(versions))
           .filteredOn(version -> version.bytes() == null)
           .map(Version::stamp)
           .containsExactly(1L, 64L);
       store.write(versions.stream().map(version -> Version.removal(version.key())).toList());
-      assertThat(file.size()).isEqualTo(1 << 20);
+      assertThat(file.size()).isEqualTo(Blocks.SIZE + (1 << 20));
     }
   }
 

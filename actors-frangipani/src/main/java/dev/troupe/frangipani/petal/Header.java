@@ -1,0 +1,40 @@
+package dev.troupe.frangipani.petal;
+
+import java.nio.ByteBuffer;
+
+/**
+ * The first row of the physical map, which each commit replaces. Format 1 has only the disk's
+ * number, and its folder has no labels.
+ *
+ * @param digest the sum of the rows' digests. RocksDB takes a cut MANIFEST or a cut older log for a
+ *     whole one, and then has the last commit without some earlier ones
+ */
+record Header(int format, Label label, long digest) {
+  static final int UNLABELLED = 1;
+  static final int FORMAT = 2;
+
+  static Header unlabelled(long disk) {
+    return new Header(UNLABELLED, new Label(disk, 0, 0), 0);
+  }
+
+  static Header of(byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    int format = in.getInt();
+    return format == FORMAT
+        ? new Header(format, new Label(in.getLong(), in.getLong(), in.getLong()), in.getLong())
+        : new Header(format, new Label(format == UNLABELLED ? in.getLong() : 0, 0, 0), 0);
+  }
+
+  boolean isLabelled() {
+    return format > UNLABELLED;
+  }
+
+  byte[] bytes() {
+    ByteBuffer out =
+        ByteBuffer.allocate(isLabelled() ? 36 : 12).putInt(format).putLong(label.disk());
+    if (isLabelled()) {
+      out.putLong(label.commits()).putLong(label.slotCommits()).putLong(digest);
+    }
+    return out.array();
+  }
+}

@@ -1,0 +1,49 @@
+package dev.troupe.frangipani.petal;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * A row of the physical map. A block without a slot has its bytes in a row of their own, unless
+ * they are lost.
+ */
+record Row(long stamp, int length, int checksum, int slot) {
+  static final int NO_SLOT = -1;
+
+  static Row of(byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    return new Row(in.getLong(), in.getInt(), in.getInt(), in.getInt());
+  }
+
+  static int checksum(byte[] bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return (int) crc.getValue();
+  }
+
+  byte[] bytes() {
+    return ByteBuffer.allocate(20)
+        .putLong(stamp)
+        .putInt(length)
+        .putInt(checksum)
+        .putInt(slot)
+        .array();
+  }
+
+  boolean hasSlot() {
+    return slot != NO_SLOT;
+  }
+
+  Row in(int other) {
+    return new Row(stamp, length, checksum, other);
+  }
+
+  Version at(BlockKey key) {
+    return new Version(key, stamp, length, null);
+  }
+
+  /** Its share of {@link Header#digest}. */
+  long digest() {
+    return stamp + slot * 0x9E3779B97F4A7C15L;
+  }
+}
