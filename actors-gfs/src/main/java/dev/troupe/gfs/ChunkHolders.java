@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * What the operation log says of chunkservers: which were the members of each chunk's settled
- * version, and which retire. Immutable.
+ * What the operation log says of chunkservers: which hold each chunk, and which retire. The holders
+ * are the members of the settled version and the joiners of those raised since, so nobody else can
+ * have a good replica. Immutable.
  *
  * <p>Beyond §2.6.2: clients are still sent only to those that have reported a replica. But a
  * chunkserver that is down reports nothing, and the master must know what is missing with it.
@@ -65,6 +67,16 @@ final class ChunkHolders {
     List<String> shared = List.copyOf(nodes.stream().map(String::intern).toList());
     return new ChunkHolders(
         nodes.isEmpty() ? byHandle.minus(handle) : byHandle.plus(handle, shared), retiring);
+  }
+
+  /** Their copies may succeed though the version is never settled. */
+  ChunkHolders withJoiners(long handle, List<String> joiners) {
+    if (joiners.isEmpty() || !byHandle.containsKey(handle)) {
+      return this;
+    }
+    SortedSet<String> nodes = new TreeSet<>(byHandle.get(handle));
+    nodes.addAll(joiners);
+    return with(handle, List.copyOf(nodes));
   }
 
   ChunkHolders without(Collection<Long> handles) {

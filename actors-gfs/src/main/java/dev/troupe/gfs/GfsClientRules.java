@@ -49,7 +49,7 @@ final class GfsClientRules {
    */
   static GfsException unreadable(String path, ChunkPlace place, Refused last) {
     if (place.lost()) {
-      return new GfsException(Refusal.FAILED, path, lost(place.index(), place.lastOn()));
+      return GfsException.ofLostChunk(path, lost(place.index(), place.lastOn()));
     }
     if (place.replicas().isEmpty()) {
       return new GfsException(

@@ -62,8 +62,18 @@ public sealed interface GfsEvent extends KryoMessage {
   /** A file has one more chunk. No version of it has been raised yet. */
   record ChunkAdded(long fileId, long handle) implements GfsEvent {}
 
-  /** Replicas may have this version from now on; no mutation of it is allowed yet. */
-  record VersionRaised(long handle, long version) implements GfsEvent {}
+  /**
+   * Replicas may have this version from now on; no mutation of it is allowed yet.
+   *
+   * @param joiners the names of the nodes that are to copy the chunk
+   */
+  @Growing
+  record VersionRaised(long handle, long version, List<String> joiners) implements GfsEvent {
+    /** Without joiners. */
+    public VersionRaised(long handle, long version) {
+      this(handle, version, List.of());
+    }
+  }
 
   /**
    * All that were asked to take the version have it: who has a lower one is stale (§4.5).

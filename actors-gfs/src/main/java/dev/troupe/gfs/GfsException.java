@@ -12,6 +12,7 @@ public final class GfsException extends RuntimeException {
 
   private final Refusal why;
   private final String path;
+  private final boolean chunkLost;
 
   /**
    * @param why the kind of refusal
@@ -19,9 +20,18 @@ public final class GfsException extends RuntimeException {
    * @param text the reason, for people; the message names the path too
    */
   public GfsException(Refusal why, String path, String text) {
+    this(why, path, text, false);
+  }
+
+  private GfsException(Refusal why, String path, String text, boolean chunkLost) {
     super(message(path, text));
+    this.chunkLost = chunkLost;
     this.why = why;
     this.path = path;
+  }
+
+  static GfsException ofLostChunk(String path, String text) {
+    return new GfsException(Refusal.FAILED, path, text, true);
   }
 
   /** It neither fills a terminal nor gives it orders, whatever the path is. */
@@ -42,6 +52,11 @@ public final class GfsException extends RuntimeException {
   /** The kind of refusal, for programs. */
   public Refusal why() {
     return why;
+  }
+
+  /** Whether a read has met a lost chunk: it fails in the same way until a holder is back. */
+  public boolean isChunkLost() {
+    return chunkLost;
   }
 
   /** The file or folder that the request was about. */

@@ -86,7 +86,9 @@ final class MasterChunks {
       return false;
     }
     long version = chunk.raised() + 1;
-    turn.record(new GfsEvent.VersionRaised(chunk.handle(), version));
+    turn.record(
+        new GfsEvent.VersionRaised(
+            chunk.handle(), version, joiners.stream().map(Address::node).toList()));
     leases.end(chunk.handle());
     NewVersion next = new NewVersion(turn.state().chunk(chunk.handle()), joiners, failed, forLease);
     moving.put(chunk.handle(), next);

@@ -107,18 +107,23 @@ final class MasterCopies {
       if (needs.size() > MOST_NEEDS) {
         needs.pollLast();
       }
-    } else if (!waits && !mayStillCome && canMendTorn(chunk, holders, turn.nanos())) {
-      triedNanos.put(chunk.handle(), turn.nanos());
-      chunks.begin(turn, chunk, List.of(), leases.isInUse(chunk, file, turn.nanos()));
+    } else if (!waits && canMendTorn(turn, chunk, holders)) {
+      mendTorn(turn, chunk, file);
     } else if (!waits && good > file.replication() && !mayStillCome) {
       letGo(turn, chunk, file);
     }
   }
 
   /** A new version of all holders shows whether a torn replica has lost anything. */
-  private boolean canMendTorn(MasterChunk chunk, List<MasterServer> holders, long nanos) {
-    return holders.stream().anyMatch(server -> server.replicas.get(chunk.handle()).torn())
-        && holders.stream().noneMatch(server -> servers.isSuspected(server, nanos));
+  private boolean canMendTorn(MasterTurn turn, MasterChunk chunk, List<MasterServer> holders) {
+    return !locations.awaitsReports(turn)
+        && holders.stream().anyMatch(server -> server.replicas.get(chunk.handle()).torn())
+        && holders.stream().noneMatch(server -> servers.isSuspected(server, turn.nanos()));
+  }
+
+  private void mendTorn(MasterTurn turn, MasterChunk chunk, MasterFile file) {
+    triedNanos.put(chunk.handle(), turn.nanos());
+    chunks.begin(turn, chunk, List.of(), leases.isInUse(chunk, file, turn.nanos()));
   }
 
   /** Goes on without what is too much: whoever was missing is back, or has joined unexpectedly. */
@@ -165,6 +170,10 @@ final class MasterCopies {
             missing,
             random);
     if (joiners.isEmpty()) {
+      // A copy's version would have mended it; with too few chunkservers none ever comes.
+      if (canMendTorn(turn, chunk, good)) {
+        mendTorn(turn, chunk, file);
+      }
       return false;
     }
     joiners.forEach(server -> server.placed++);

@@ -185,7 +185,8 @@ final class MasterState {
           lastFileId,
           added.handle());
     } else if (event instanceof GfsEvent.VersionRaised raised) {
-      return with(chunk(raised.handle()).raisedTo(raised.version()));
+      return with(chunk(raised.handle()).raisedTo(raised.version()))
+          .with(holders.withJoiners(raised.handle(), raised.joiners()));
     } else if (event instanceof GfsEvent.VersionSettled settled) {
       return with(chunk(settled.handle()).settledAt(settled.version()))
           .with(holders.with(settled.handle(), settled.holders()));

@@ -58,7 +58,7 @@ final class MasterFigures {
             new GfsEvent.DraftOpened(file, settings.chunkSize(), 3),
             new GfsEvent.ChunkAdded(file, handle),
             new GfsEvent.VersionRaised(handle, 1),
-            new GfsEvent.VersionSettled(handle, 1),
+            new GfsEvent.VersionSettled(handle, 1, List.of("n1", "n2", "n3")),
             new GfsEvent.Published(file, path, 1_000)));
   }
 

@@ -271,7 +271,8 @@ public final class GfsJobFiles implements JobFiles {
             throw known;
           }
           boolean lasting =
-              cause instanceof GfsException refused && LASTING.contains(refused.why());
+              cause instanceof GfsException refused
+                  && (LASTING.contains(refused.why()) || refused.isChunkLost());
           String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
           throw new JobFilesException(lasting, text, cause);
         });

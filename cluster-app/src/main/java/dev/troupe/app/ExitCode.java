@@ -11,7 +11,10 @@ public final class ExitCode {
   /** Wrong usage, or a bad setting; the message names it. */
   public static final int USAGE = 2;
 
-  /** A node is unreachable, a group has no leader that serves, or a service is not ready. */
+  /**
+   * A node is unreachable, a group has no leader that serves, or a service is not ready or has lost
+   * data.
+   */
   public static final int DEGRADED = 3;
 
   /** Nobody answers. */

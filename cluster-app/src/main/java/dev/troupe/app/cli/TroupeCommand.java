@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
       "0:success",
       "1:the command failed (kv get: no such key; sim: a finding)",
       "2:wrong usage or a bad setting",
-      "3:degraded: a node is unreachable, a group has no leader that serves, or a service is not ready",
+      "3:degraded: a node is unreachable, a group has no leader that serves, or a service is not ready or has lost data",
       "4:no node answers",
     })
 public final class TroupeCommand implements Runnable {

@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -29,6 +31,9 @@ public final class Download {
       return from.kind() == FileKind.FOLDER;
     }
   }
+
+  /** Longer than a client takes to give up one silent replica and read the next. */
+  private static final Duration SILENCE = Duration.ofSeconds(7);
 
   private final GfsConnection connection;
 
@@ -102,14 +107,21 @@ public final class Download {
             ? connection.gfs().records(file.path())
             : connection.gfs().read(file.path());
     GfsConnection.await(
-        bytes.runWith(
-            Sink.<ByteString>foreach(
-                    piece -> {
-                      to.write(piece.toArrayUnsafe());
-                      progress.add(piece.size());
-                    })
-                .withAttributes(
-                    ActorAttributes.dispatcher(ActorAttributes.IODispatcher().dispatcher())),
-            connection.system()));
+        bytes
+            .map(Optional::of)
+            .keepAlive(SILENCE, Optional::empty)
+            .runWith(
+                Sink.<Optional<ByteString>>foreach(
+                        piece -> {
+                          if (piece.isEmpty()) {
+                            progress.say(file.path() + ": waiting for a node that does not answer");
+                            return;
+                          }
+                          to.write(piece.get().toArrayUnsafe());
+                          progress.add(piece.get().size());
+                        })
+                    .withAttributes(
+                        ActorAttributes.dispatcher(ActorAttributes.IODispatcher().dispatcher())),
+                connection.system()));
   }
 }

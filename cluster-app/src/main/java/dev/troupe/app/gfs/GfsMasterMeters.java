@@ -2,6 +2,7 @@ package dev.troupe.app.gfs;
 
 import dev.troupe.gfs.MasterStatus;
 import dev.troupe.gfs.MasterStatus.ChunkServerStatus;
+import dev.troupe.gfs.Retirement;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,7 +27,19 @@ final class GfsMasterMeters {
         "Chunks of all files, including drafts and recently deleted files",
         MasterStatus::chunks);
     meters.gauge(
-        "chunks.below", "Chunks with too few replicas", MasterStatus::chunksBelowReplication);
+        "chunks.below",
+        "Chunks with too few replicas, lost or not",
+        MasterStatus::chunksBelowReplication);
+    meters.gauge(
+        "chunks.lost", "Chunks of which no good replica is left", MasterStatus::chunksLost);
+    meters.gauge(
+        "chunks.underreplicated",
+        "Chunks with too few replicas that are not lost",
+        MasterStatus::chunksUnderReplicated);
+    meters.gauge(
+        "chunks.retiring",
+        "Chunks that retiring chunkservers have still to hand over",
+        now -> now.retiring().stream().mapToLong(Retirement::chunks).sum());
     meters.gauge("copies", "Copies of chunks in progress", MasterStatus::copies);
     meters.gauge(
         "requests.waiting", "Requests that wait for the master", MasterStatus::waitingRequests);

@@ -61,6 +61,9 @@ public final class GfsService implements NodeService {
 
   private static final String DISK_DISPATCHER = "troupe.gfs.chunkserver.disk-dispatcher";
 
+  /** The actor of each node that hears of lost chunks. */
+  private static final String LOSSES = "gfs-losses";
+
   /**
    * How often a chunkserver hears where the master is; it may not have been there the last time.
    */
@@ -118,6 +121,17 @@ public final class GfsService implements NodeService {
                     .onFailure(SupervisorStrategy.resume()),
                 GfsActors.CHUNK_SERVER,
                 Props.empty());
+    ActorRef<LostChunks> losses =
+        node.system()
+            .systemActorOf(
+                Behaviors.receiveMessage(
+                    (LostChunks lost) -> {
+                      part.alarm.hear(lost);
+                      return Behaviors.same();
+                    }),
+                LOSSES,
+                Props.empty());
+    node.network().register(LOSSES, LostChunks.class, losses);
     part.actors.addAll(node.masters().host(NAME, GfsActors.MASTER, part::beginMaster));
     node.masters().onChange(part::tell);
     part.tell =
@@ -152,6 +166,7 @@ public final class GfsService implements NodeService {
     private final AtomicReference<MasterStatus> files =
         new AtomicReference<>(MasterStatus.RECOVERING);
 
+    private final LossAlarm alarm = new LossAlarm(System::nanoTime);
     private final AtomicBoolean closed = new AtomicBoolean();
     private ActorRef<ChunkServer.Command> server;
     private Cancellable tell;
@@ -177,7 +192,10 @@ public final class GfsService implements NodeService {
       return node.masters().node(NAME).orElse("");
     }
 
-    /** The chunkserver hears where the master is, and the master who seems to have failed. */
+    /**
+     * The chunkserver hears where the master is, the master who seems to have failed, and all what
+     * is lost.
+     */
     private void tell() {
       SortedMap<String, ClusterDirectory.Node> nodes = node.cluster().nodes();
       ClusterDirectory.Node self = nodes.get(node.settings().name());
@@ -196,7 +214,12 @@ public final class GfsService implements NodeService {
                         .send(
                             address,
                             new GfsMessage.NodeReachable(other.name(), other.reachable())));
+        alarm.toTell(files.get()).ifPresent(this::tellAll);
       }
+    }
+
+    private void tellAll(LostChunks lost) {
+      node.cluster().playing(NAME).forEach(one -> node.network().send(one.address(LOSSES), lost));
     }
 
     @Override
@@ -213,6 +236,7 @@ public final class GfsService implements NodeService {
         details.set("files", Json.MAPPER.valueToTree(files.get()));
       }
       status.details().setAll(details);
+      alarm.words().ifPresent(status::degrade);
       return CompletableFuture.completedFuture(status);
     }
 

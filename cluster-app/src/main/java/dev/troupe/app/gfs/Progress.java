@@ -54,6 +54,11 @@ public final class Progress implements AutoCloseable {
     }
   }
 
+  /** Prints a line that stays, on what is no terminal too. */
+  void say(String line) {
+    screen.line(line);
+  }
+
   private String text(long now, long nanos) {
     double seconds = (nanos - beganNanos) / 1e9;
     String of = total == 0 ? "" : String.format(Locale.ROOT, " of %,.0f", total / MEGA);

@@ -167,7 +167,7 @@ final class NodeHttp {
     ServiceStatus found = status.services().get(service);
     return found == null
         ? HttpResponse.create().withStatus(StatusCodes.NOT_FOUND)
-        : health(found.isReady(), found.problem().stream());
+        : health(found.illness().isEmpty(), found.illness().stream());
   }
 
   private static HttpResponse health(NodeStatus status) {

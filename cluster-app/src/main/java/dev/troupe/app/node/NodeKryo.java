@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.gfs.LostChunks;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
@@ -22,5 +23,6 @@ public final class NodeKryo implements KryoModule {
     table.add(961, Beacon.class);
     table.add(970, StatusExchange.Ask.class);
     table.add(971, StatusExchange.Told.class);
+    table.add(975, LostChunks.class);
   }
 }

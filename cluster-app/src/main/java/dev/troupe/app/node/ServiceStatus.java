@@ -22,6 +22,19 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
     return new ServiceStatus(Optional.of(problem), JsonNodeFactory.instance.objectNode());
   }
 
+  /**
+   * Notes damage that needs an operator though the part serves: {@code status} and its health route
+   * show it, and nobody who waits for the part to be ready is held up.
+   */
+  public void degrade(String why) {
+    details.put("degraded", why);
+  }
+
+  /** Why it is not ready, or else degraded; empty if it is well. */
+  Optional<String> illness() {
+    return problem.or(() -> Optional.ofNullable(details.path("degraded").textValue()));
+  }
+
   /** True if it can serve clients. */
   boolean isReady() {
     return problem.isEmpty();

@@ -143,7 +143,9 @@ public final class ClusterView {
       return ExitCode.NOBODY;
     }
     boolean well =
-        nodes.stream().allMatch(node -> node.reachable() && node.problems().isEmpty())
+        nodes.stream()
+                .allMatch(
+                    node -> node.reachable() && node.problems().isEmpty() && !node.isDegraded())
             && groups.stream().allMatch(this::isLed);
     return well ? ExitCode.OK : ExitCode.DEGRADED;
   }

@@ -87,6 +87,16 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     return problems;
   }
 
+  /** Whether one of its services tells of damage, though it may serve. */
+  boolean isDegraded() {
+    for (JsonNode service : services()) {
+      if (service.has("degraded")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** How its members of groups stand, as it told; none if it did not answer. */
   public List<JsonNode> groups() {
     List<JsonNode> groups = new ArrayList<>();

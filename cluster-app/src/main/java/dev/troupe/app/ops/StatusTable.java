@@ -52,14 +52,16 @@ public final class StatusTable {
 
   /** Ready, or why not; then what the service tells in words. Its numbers are for programs. */
   private static String state(JsonNode service) {
+    String serves =
+        service.has("degraded") ? "degraded: " + service.path("degraded").asText() : "ready";
     StringBuilder text =
         new StringBuilder(
-            service.path("ready").asBoolean() ? "ready" : service.path("problem").asText());
+            service.path("ready").asBoolean() ? serves : service.path("problem").asText());
     service
         .fields()
         .forEachRemaining(
             it -> {
-              boolean shown = it.getKey().equals("ready") || it.getKey().equals("problem");
+              boolean shown = List.of("ready", "problem", "degraded").contains(it.getKey());
               if (!shown && it.getValue().isTextual()) {
                 text.append(", ").append(it.getKey()).append(' ').append(it.getValue().asText());
               }

@@ -1,0 +1,129 @@
+package dev.troupe.gfs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.kryo.KryoCodec;
+import dev.troupe.kryo.KryoModule;
+import dev.troupe.kryo.KryoTable;
+import dev.troupe.net.Address;
+import dev.troupe.net.NetKryo;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Masters and clients of fd3f04f6, which know neither holders nor retirements, beside these. */
+class FormerReleaseTest {
+
+  record Batch(long millis, List<Object> events) {}
+
+  record Raised(long handle, long version) {}
+
+  record Settled(long handle, long version) {}
+
+  record Place(int index, long handle, long version, List<Address> replicas) {}
+
+  record Checkpoint(
+      List<MasterState.Checkpoint.Folder> folders,
+      List<MasterFile> files,
+      List<MasterChunk> chunks,
+      List<MasterAnswers.Given> answers,
+      long lastFileId,
+      long lastHandle) {}
+
+  /** The records as they were then. */
+  private static final class FormerKryo implements KryoModule {
+    @Override
+    public int firstId() {
+      return 300;
+    }
+
+    @Override
+    public int lastId() {
+      return 379;
+    }
+
+    @Override
+    public void register(KryoTable table) {
+      table.add(301, FileKind.class);
+      table.add(302, Place.class);
+      table.add(360, Batch.class);
+      table.add(370, Raised.class);
+      table.add(371, Settled.class);
+      table.add(373, Checkpoint.class);
+      table.add(374, MasterState.Checkpoint.Folder.class);
+      table.add(375, NamespacePath.class);
+      table.add(376, MasterFile.class);
+      table.add(377, MasterChunk.class);
+      table.add(378, MasterAnswers.Given.class);
+      table.add(379, MasterAnswers.Key.class);
+    }
+  }
+
+  private static final KryoCodec CODEC = KryoCodec.of(new GfsKryo(), new NetKryo());
+  private static final KryoCodec FORMER = KryoCodec.of(new FormerKryo(), new NetKryo());
+
+  private static final GfsEvent.Batch NEWER =
+      new GfsEvent.Batch(
+          5,
+          List.of(
+              new GfsEvent.RetirementBegun("n1"),
+              new GfsEvent.VersionRaised(70, 2, List.of("n2")),
+              new GfsEvent.VersionSettled(70, 2, List.of("n1", "n2"))));
+
+  private static MasterState formerState() {
+    return MasterState.EMPTY.after(
+        new GfsEvent.Batch(
+            1,
+            List.of(
+                new GfsEvent.DraftOpened(7, 1 << 20, 1),
+                new GfsEvent.ChunkAdded(7, 70),
+                new GfsEvent.VersionRaised(70, 1),
+                new GfsEvent.VersionSettled(70, 1),
+                new GfsEvent.Published(7, "/a", 9))));
+  }
+
+  @Test
+  void aFormerMasterReadsTheOperationLogWithoutWhatIsNew() {
+    assertThat(FORMER.fromBytes(CODEC.toBytes(NEWER)))
+        .isEqualTo(new Batch(5, List.of(new Raised(70, 2), new Settled(70, 2))));
+  }
+
+  @Test
+  void bothMastersReadTheCheckpoint() {
+    MasterState state = formerState().after(NEWER);
+    byte[] bytes = CODEC.toBytes(state.checkpoint());
+
+    assertThat(((Checkpoint) FORMER.fromBytes(bytes)).chunks()).containsExactly(state.chunk(70));
+    ChunkHolders read = MasterState.of((MasterState.Checkpoint) CODEC.fromBytes(bytes)).holders();
+    assertThat(read.of(state.chunk(70))).containsExactly("n1", "n2");
+    assertThat(read.retiring()).containsExactly("n1");
+  }
+
+  @Test
+  void aFormerClientReadsThePlaceOfALostChunk() {
+    ChunkPlace lost = new ChunkPlace(3, 70, 1, List.of(), true, List.of("n1"));
+
+    assertThat(FORMER.fromBytes(CODEC.toBytes(lost))).isEqualTo(new Place(3, 70, 1, List.of()));
+  }
+
+  @Test
+  void theHoldersOfFormerChunksAreLearnedAndUntilThenNobodyMayLeave() {
+    Address master = new Address("n0", "", 0, GfsActors.MASTER);
+    MasterDesk desk =
+        new MasterDesk(GfsSettings.of(ConfigFactory.load()), master, new Random(1), 0);
+    MasterTurn turn = new MasterTurn(formerState(), Duration.ofSeconds(1).toNanos(), 1);
+    desk.take(turn, new GfsMessage.Retire(master, 1, "n2"));
+    desk.tick(turn);
+    assertThat(desk.status(turn).retiring().get(0).mayLeave()).isFalse();
+
+    Address holder = new Address("n1", "", 0, GfsActors.CHUNK_SERVER);
+    List<ReplicaReport> replicas = List.of(new ReplicaReport(70, 1, 9));
+    desk.take(turn, new GfsMessage.Register(holder, 1, "", 0, true, replicas));
+    desk.tick(turn);
+
+    assertThat(turn.state().holders().of(turn.state().chunk(70))).containsExactly("n1");
+    assertThat(desk.status(turn).retiring().get(0).mayLeave()).isTrue();
+  }
+}
