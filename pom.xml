@@ -90,6 +90,7 @@
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
     <lettuce.version>7.7.0.RELEASE</lettuce.version> <!-- a real Redis client -->
     <h2.version>2.3.232</h2.version>                 <!-- a real XAResource -->
+    <jsch.version>0.1.55</jsch.version>              <!-- a real SFTP client that knows no ed25519; its last release -->
     <lucene.version>9.12.3</lucene.version>          <!-- a real user of java.nio.file; the last line for Java 17 -->
     <commons-io.version>2.22.0</commons-io.version>  <!-- likewise -->
     <shedlock.version>6.10.0</shedlock.version>      <!-- a lock over it, in scripts/client-trial -->
@@ -456,6 +457,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.jcraft</groupId>
+        <artifactId>jsch</artifactId>
+        <version>${jsch.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.lucene</groupId>

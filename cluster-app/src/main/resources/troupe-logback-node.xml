@@ -15,6 +15,9 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{36} [%thread] - %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- These two report the unsent answers of each SFTP client that leaves during a download. -->
+  <logger name="org.apache.sshd.common.channel.ChannelAsyncOutputStream" level="OFF" />
+  <logger name="org.apache.sshd.common.channel.BufferedIoOutputStream" level="OFF" />
   <root level="INFO">
     <appender-ref ref="FILE" />
   </root>

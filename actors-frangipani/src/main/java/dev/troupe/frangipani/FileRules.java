@@ -19,7 +19,7 @@ final class FileRules {
     boolean mustBeNew = flags.contains(OpenFlag.CREATE_NEW);
     boolean creates = mustBeNew || flags.contains(OpenFlag.CREATE);
     boolean writes = flags.contains(OpenFlag.WRITE);
-    boolean follows = !mustBeNew && !flags.contains(OpenFlag.NO_FOLLOW);
+    boolean follows = !mustBeNew && (path.endsWith("/") || !flags.contains(OpenFlag.NO_FOLLOW));
     Lookup place =
         Lookup.of(
             tx,

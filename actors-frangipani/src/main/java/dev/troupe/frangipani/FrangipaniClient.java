@@ -31,8 +31,9 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
  * crash of this workstation once it was synced, another workstation has seen it, or {@code
  * write-behind} has passed.
  *
- * <p>Paths begin at the root. A buffer belongs to the workstation until its call has ended. Stages
- * complete in the workstation's actor, so what follows them must not block.
+ * <p>Paths begin at the root, and one that ends in a slash names only a directory. A buffer belongs
+ * to the workstation until its call has ended. Stages complete in the workstation's actor, so what
+ * follows them must not block.
  */
 public final class FrangipaniClient {
   /** One read or write moves no more. */
@@ -143,9 +144,25 @@ public final class FrangipaniClient {
     return change(file.path, tx -> NameRules.set(tx, tx.inode(file, Mode.EXCLUSIVE), attributes));
   }
 
-  /** The first page has the cursor 0. */
+  /** The first page has the cursor 0. Each page is of the directory that has the path then. */
   public CompletionStage<Listing> list(String path, long cursor) {
-    return run(path, tx -> NameRules.list(tx, path, cursor));
+    return run(path, tx -> NameRules.list(tx, NameRules.openDirectory(tx, path), cursor));
+  }
+
+  /** For a listing that stays with its directory through a rename. */
+  public CompletionStage<DirectoryHandle> openDirectory(String path) {
+    return run(path, tx -> NameRules.openDirectory(tx, path));
+  }
+
+  /** The first page has the cursor 0. */
+  public CompletionStage<Listing> list(DirectoryHandle directory, long cursor) {
+    return run(directory.path, tx -> NameRules.list(tx, directory, cursor));
+  }
+
+  /** Of an entry that a listing has shown. It does not follow a link. */
+  public CompletionStage<FileStatus> stat(DirectoryHandle directory, String name) {
+    Objects.requireNonNull(name);
+    return run(directory.path, tx -> NameRules.stat(tx, directory, name));
   }
 
   public CompletionStage<Void> mkdir(String path, int mode) {

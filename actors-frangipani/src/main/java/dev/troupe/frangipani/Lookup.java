@@ -16,15 +16,17 @@ import java.util.function.IntFunction;
  *
  * @param directories from the root to the one that has the name; none for the root itself
  * @param inode null if the last name is not there
+ * @param endsInSlash the path does, or the target of its last link. It then names only a directory
+ *     (POSIX, "Pathname Resolution")
  */
-record Lookup(String path, List<Inode> directories, String name, Inode inode) {
+record Lookup(String path, List<Inode> directories, String name, Inode inode, boolean endsInSlash) {
   static final int MAX_PATH = 4096;
   private static final int MAX_NAME_BYTES = 255;
   private static final int MAX_LINKS = 40;
 
   /** For an operation on the file; {@code intent} is the lock that it will need. */
   static Lookup ofFile(Transaction tx, String path, boolean follow, Mode intent) {
-    return of(tx, path, follow, Mode.SHARED, intent);
+    return of(tx, path, follow || path.endsWith("/"), Mode.SHARED, intent);
   }
 
   /** For an operation on the name. */
@@ -42,6 +44,7 @@ record Lookup(String path, List<Inode> directories, String name, Inode inode) {
             new DirectoryEntry("/", Layout.ROOT, FileKind.DIRECTORY), intents.apply(names.size()));
     Inode at = root;
     String name = ".";
+    boolean endsInSlash = path.endsWith("/");
     for (int links = 0; !names.isEmpty(); ) {
       name = names.pop();
       requireSearchable(at, path);
@@ -56,6 +59,7 @@ record Lookup(String path, List<Inode> directories, String name, Inode inode) {
         } else if (++links > MAX_LINKS) {
           throw Reason.LOOP.at(path);
         } else {
+          endsInSlash |= names.isEmpty() && child.target.endsWith("/");
           push(names, child.target, path);
           if (child.target.startsWith("/")) {
             directories.clear();
@@ -64,7 +68,7 @@ record Lookup(String path, List<Inode> directories, String name, Inode inode) {
         }
       }
     }
-    return new Lookup(path, directories, name, at);
+    return new Lookup(path, directories, name, at, endsInSlash);
   }
 
   private static void requireSearchable(Inode directory, String path) {
@@ -92,7 +96,15 @@ record Lookup(String path, List<Inode> directories, String name, Inode inode) {
     if (inode == null) {
       throw Reason.NOT_FOUND.at(path);
     }
+    requireFits(inode.kind, Reason.NOT_DIRECTORY);
     return inode;
+  }
+
+  /** That a file of this kind may have the name. */
+  void requireFits(FileKind kind, Reason otherwise) {
+    if (endsInSlash && kind != FileKind.DIRECTORY) {
+      throw otherwise.at(path);
+    }
   }
 
   Lookup absent() {

@@ -4,14 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The operations on names and attributes, each as if it were alone with the disk. */
 final class NameRules {
   private NameRules() {}
 
   static Inode create(Transaction tx, Lookup place, FileKind kind, int mode) {
-    Inode parent = tx.edit(place.absent().parent());
+    place
+        .absent()
+        .requireFits(kind, kind == FileKind.FILE ? Reason.IS_DIRECTORY : Reason.NOT_FOUND);
+    Inode parent = tx.edit(place.parent());
     tx.writer().requireRoom(place.path());
     Inode made = tx.writer().allocator().allocate(tx, place.path());
     made.begin(kind, tx.version(), mode, tx.now());
@@ -49,6 +55,7 @@ final class NameRules {
       throw Reason.IS_DIRECTORY.at(existing);
     }
     Lookup place = Lookup.ofName(tx, path, Mode.SHARED).absent();
+    place.requireFits(file.kind, Reason.NOT_FOUND);
     tx.writer().requireRoom(path);
     Directory.add(tx, place.parent(), place.name(), file);
     changed(tx, file).links++;
@@ -74,6 +81,7 @@ final class NameRules {
     Lookup source = Lookup.ofName(tx, from, Mode.EXCLUSIVE);
     Inode moved = source.existing();
     Lookup target = Lookup.ofName(tx, to, Mode.EXCLUSIVE);
+    target.requireFits(moved.kind, Reason.NOT_DIRECTORY);
     if (moved.equals(target.inode())) {
       return;
     } else if (target.directories().contains(moved)) {
@@ -90,13 +98,38 @@ final class NameRules {
     Directory.add(tx, target.parent(), target.name(), changed(tx, moved));
   }
 
-  static Listing list(Transaction tx, String path, long cursor) {
+  static DirectoryHandle openDirectory(Transaction tx, String path) {
     Inode directory = Lookup.ofFile(tx, path, true, Mode.SHARED).existing();
-    if (!directory.isDirectory() || cursor < 0) {
-      throw (cursor < 0 ? Reason.INVALID : Reason.NOT_DIRECTORY).at(path);
+    if (!directory.isDirectory()) {
+      throw Reason.NOT_DIRECTORY.at(path);
     }
     directory.require(Inode.READ, path);
-    return Directory.list(tx, directory, cursor);
+    return new DirectoryHandle(path, directory);
+  }
+
+  static Listing list(Transaction tx, DirectoryHandle handle, long cursor) {
+    if (cursor < 0) {
+      throw Reason.INVALID.at(handle.path);
+    }
+    return unlessDeleted(tx, handle)
+        .map(directory -> Directory.list(tx, directory, cursor))
+        .orElseGet(() -> new Listing(List.of(), OptionalLong.empty()));
+  }
+
+  static FileStatus stat(Transaction tx, DirectoryHandle handle, String name) {
+    String path = handle.path + "/" + name;
+    Inode directory = unlessDeleted(tx, handle).orElseThrow(() -> Reason.NOT_FOUND.at(path));
+    directory.require(Inode.SEARCH, path);
+    DirectoryEntry entry = Directory.find(tx, directory, name);
+    if (entry == null) {
+      throw Reason.NOT_FOUND.at(path);
+    }
+    return tx.inode(entry, Mode.SHARED).status();
+  }
+
+  private static Optional<Inode> unlessDeleted(Transaction tx, DirectoryHandle handle) {
+    return Optional.of(tx.inode(handle.inode, Mode.SHARED))
+        .filter(inode -> inode.isDirectory() && inode.generation == handle.generation);
   }
 
   static void set(Transaction tx, Inode inode, Attributes wanted) {

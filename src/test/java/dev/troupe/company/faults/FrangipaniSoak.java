@@ -121,6 +121,54 @@ class FrangipaniSoak {
   }
 
   @Test
+  void anUploadThatIsResumedAfterItsNodeWasKilledIsWhole() throws Exception {
+    RedisTools.require("sftp");
+    byte[] bytes = new byte[48 << 20];
+    new Random(2).nextBytes(bytes);
+    Path source = Files.write(folder.resolve("upload"), bytes);
+    try (FileSystem volume = mount(2)) {
+      for (int round = 0; round < 3; round++) {
+        Path target = volume.getPath("/upload" + round);
+        long enough = petal(2).path("usedBytes").asLong() + ((6L + 5 * round) << 20);
+        Process put = sftp(0, "put " + source + " " + target);
+        try {
+          Await.until(
+              "a part is in Petal", Trio.LIMIT, () -> petal(2).path("usedBytes").asLong() > enough);
+          trio.process(0).kill9();
+          assertThat(put.waitFor()).as("the kill came during the upload").isNotZero();
+        } finally {
+          put.destroyForcibly();
+        }
+        assertThat(sftp(1, "reput " + source + " " + target).waitFor()).isZero();
+        assertThat(Files.mismatch(source, target)).isEqualTo(-1);
+        Files.delete(target);
+        trio.start(0);
+        awaitAllCopies();
+        check();
+      }
+    }
+  }
+
+  /** OpenSSH's client, at 100 Mbit/s so that an upload outlasts the look at its progress. */
+  private static Process sftp(int node, String command) throws IOException {
+    Path batch = Files.writeString(folder.resolve("batch" + node), command + "\n");
+    return new ProcessBuilder(
+            "sftp",
+            "-F/dev/null",
+            "-oStrictHostKeyChecking=accept-new",
+            "-oUserKnownHostsFile=" + folder.resolve("known_hosts"),
+            "-oPubkeyAuthentication=no",
+            "-oServerAliveInterval=30",
+            "-l100000",
+            "-b" + batch,
+            "-P" + trio.status(node).at("/ports/sftp").asInt(),
+            "127.0.0.1")
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve("sftp" + node + ".log").toFile())
+        .start();
+  }
+
+  @Test
   void syncedFilesOutliveTheKillOfAllNodes() throws Exception {
     try (FileSystem own = mount(0);
         FileSystem other = mount(1);

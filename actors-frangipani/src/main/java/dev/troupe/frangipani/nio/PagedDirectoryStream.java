@@ -1,6 +1,7 @@
 package dev.troupe.frangipani.nio;
 
 import dev.troupe.frangipani.DirectoryEntry;
+import dev.troupe.frangipani.DirectoryHandle;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.Listing;
 import java.io.IOException;
@@ -18,32 +19,36 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Holds one page of a directory at a time. */
 final class PagedDirectoryStream implements DirectoryStream<Path> {
   private final FrangipaniPath directory;
+  private final DirectoryHandle handle;
   private final Filter<? super Path> filter;
   private final AtomicBoolean iterated = new AtomicBoolean();
   private Iterator<DirectoryEntry> page;
   private OptionalLong cursor;
   private volatile boolean closed;
 
-  private PagedDirectoryStream(FrangipaniPath directory, Filter<? super Path> filter) {
+  private PagedDirectoryStream(
+      FrangipaniPath directory, DirectoryHandle handle, Filter<? super Path> filter) {
     this.directory = directory;
+    this.handle = handle;
     this.filter = Objects.requireNonNull(filter);
   }
 
   static DirectoryStream<Path> open(FrangipaniPath directory, Filter<? super Path> filter)
       throws IOException {
-    PagedDirectoryStream stream = new PagedDirectoryStream(directory, filter);
-    stream.load(0);
-    return directory.getFileSystem().track(stream);
-  }
-
-  private void load(long at) throws IOException {
     try {
-      Listing listing = directory.call(client -> client.list(directory.absolute(), at));
-      page = listing.entries().iterator();
-      cursor = listing.next();
+      DirectoryHandle handle = directory.call(client -> client.openDirectory(directory.absolute()));
+      PagedDirectoryStream stream = new PagedDirectoryStream(directory, handle, filter);
+      stream.load(0);
+      return directory.getFileSystem().track(stream);
     } catch (FileSystemException e) {
       throw Failures.is(e, Reason.NOT_DIRECTORY) ? new NotDirectoryException(e.getFile()) : e;
     }
+  }
+
+  private void load(long at) throws IOException {
+    Listing listing = directory.call(client -> client.list(handle, at));
+    page = listing.entries().iterator();
+    cursor = listing.next();
   }
 
   /** Null after the last. */

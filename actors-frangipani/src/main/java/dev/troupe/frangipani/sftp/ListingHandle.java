@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.sftp;
 
+import dev.troupe.frangipani.DirectoryHandle;
 import dev.troupe.frangipani.FileStatus;
 import dev.troupe.frangipani.FrangipaniException;
 import dev.troupe.frangipani.FrangipaniException.Reason;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.sshd.sftp.server.Handle;
 import org.apache.sshd.sftp.server.SftpSubsystem;
 
-/** An open directory of a client. */
+/** An open directory of a client. It stays the same directory when its name moves. */
 final class ListingHandle extends Handle {
   /**
    * So many stats overlap. With the longest names their answer is still below the 128 KiB that
@@ -24,15 +25,22 @@ final class ListingHandle extends Handle {
   private static final int BATCH = 128;
 
   private final Volume volume;
-  private final String path;
-  private final Deque<String> names = new ArrayDeque<>(List.of(".", ".."));
+  private final DirectoryHandle directory;
+  private final Deque<String> names = new ArrayDeque<>();
+
+  /** Only a path leads to the parent, so these are read at the start. */
+  private final Map<String, FileStatus> dots = new LinkedHashMap<>();
+
   private OptionalLong cursor = OptionalLong.of(0);
 
   ListingHandle(SftpSubsystem channel, String handle, Volume volume, String path) {
     super(channel, channel.getDefaultDirectory().resolve(path), handle);
     this.volume = volume;
-    this.path = path;
-    readPage();
+    directory = volume.call(files -> files.openDirectory(path));
+    for (String name : List.of(".", "..")) {
+      unlessDeleted(volume.begin(files -> files.stat(path + "/" + name, false)))
+          .ifPresent(status -> dots.put(name, status));
+    }
   }
 
   /** Empty at the end. */
@@ -43,7 +51,10 @@ final class ListingHandle extends Handle {
           .forEach(
               (name, stat) -> unlessDeleted(stat).ifPresent(status -> found.put(name, status)));
     }
-    return found;
+    Map<String, FileStatus> all = new LinkedHashMap<>(dots);
+    dots.clear();
+    all.putAll(found);
+    return all;
   }
 
   /** A cold stat waits for a lock and then for Petal, so all begin before the first is awaited. */
@@ -54,7 +65,7 @@ final class ListingHandle extends Handle {
     Map<String, CompletionStage<FileStatus>> stats = new LinkedHashMap<>();
     while (stats.size() < BATCH && !names.isEmpty()) {
       String name = names.remove();
-      stats.put(name, volume.beginStat(path + "/" + name));
+      stats.put(name, volume.begin(files -> files.stat(directory, name)));
     }
     return stats;
   }
@@ -71,7 +82,7 @@ final class ListingHandle extends Handle {
   }
 
   private void readPage() {
-    Listing page = volume.call(files -> files.list(path, cursor.getAsLong()));
+    Listing page = volume.call(files -> files.list(directory, cursor.getAsLong()));
     page.entries().forEach(entry -> names.add(entry.name()));
     cursor = page.next();
   }

@@ -6,6 +6,7 @@ import dev.troupe.frangipani.OpenFile;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.sshd.scp.common.ScpFileOpener;
@@ -136,6 +137,8 @@ final class ScpChannel extends AbstractCommandSupport {
         throws IOException {
       if ((local + header).contains("\uFFFD")) {
         throw new IOException(local + ": A name must be UTF-8: " + header);
+      } else if (request.path().endsWith("/") && !Files.isDirectory(local)) {
+        throw new NoSuchFileException(request.path());
       }
       super.receiveFile(header, local, time, preserve, bufferSize);
     }

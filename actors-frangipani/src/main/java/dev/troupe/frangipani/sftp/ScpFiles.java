@@ -42,12 +42,15 @@ final class ScpFiles extends DefaultScpFileOpener {
     return kept;
   }
 
-  /** SSHD would take a backslash for a separator, and not say why it cannot reach a path. */
+  /**
+   * SSHD would take a backslash for a separator, drop a slash at the end, and not say why it cannot
+   * reach a path.
+   */
   @Override
   public Path resolveLocalPath(Session session, FileSystem files, String name) throws IOException {
     Path path = files.getPath(Volume.absolute(name));
     try {
-      files.provider().checkAccess(path);
+      files.provider().checkAccess(name.endsWith("/") ? path.resolve(".") : path);
     } catch (NoSuchFileException e) {
       files.provider().checkAccess(path.getParent());
     }

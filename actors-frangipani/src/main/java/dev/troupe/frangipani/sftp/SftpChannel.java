@@ -15,6 +15,7 @@ import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.petal.Usage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -227,7 +228,12 @@ final class SftpChannel extends SharedSubsystem {
 
   @Override
   protected void doRealPath(Buffer request, int id) throws IOException {
-    sendName(id, real(fileSystem.getPath(path(request))).toString());
+    String path = path(request);
+    Path real = real(fileSystem.getPath(path));
+    if (path.endsWith("/") && Files.exists(real)) {
+      volume.stat(path, true); // a Path has dropped the slash at the end
+    }
+    sendName(id, real.toString());
   }
 
   /**

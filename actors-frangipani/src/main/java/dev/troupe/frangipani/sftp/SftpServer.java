@@ -32,6 +32,7 @@ public final class SftpServer implements AutoCloseable {
 
   private final SftpSettings settings;
   private final Path folderForHostKey;
+  private final SharedHostKeys sharedKeys;
   private final Supplier<FrangipaniFileSystem> files;
 
   /** The limits of sessions and channels bound them. */
@@ -46,10 +47,12 @@ public final class SftpServer implements AutoCloseable {
       SftpSettings settings,
       InetSocketAddress address,
       Path folderForHostKey,
+      SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> files)
       throws IOException {
     this.settings = settings;
     this.folderForHostKey = folderForHostKey;
+    this.sharedKeys = sharedKeys;
     this.files = files;
     sockets = AsynchronousChannelGroup.withCachedThreadPool(threads, 0);
     try {
@@ -65,7 +68,7 @@ public final class SftpServer implements AutoCloseable {
    * Listens.
    *
    * @param port 0 for any free one
-   * @param folderForHostKey the first connection makes the key there, unless it exists
+   * @param folderForHostKey the first connection makes the keys there, unless they exist
    * @param mountedAtFirstUse asked when the first client has logged in, and again only if it threw.
    *     Its owner closes the file system, after this server
    * @throws BindException if the port is taken
@@ -77,6 +80,18 @@ public final class SftpServer implements AutoCloseable {
       String host,
       int port,
       Path folderForHostKey,
+      Supplier<FrangipaniFileSystem> mountedAtFirstUse)
+      throws IOException {
+    return bind(settings, host, port, folderForHostKey, Supplier::get, mountedAtFirstUse);
+  }
+
+  /** The same, for one of several servers that show the same host keys. */
+  public static SftpServer bind(
+      SftpSettings settings,
+      String host,
+      int port,
+      Path folderForHostKey,
+      SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> mountedAtFirstUse)
       throws IOException {
     InetAddress address = InetAddress.getAllByName(host)[0];
@@ -93,7 +108,11 @@ public final class SftpServer implements AutoCloseable {
     }
     SftpServer server =
         new SftpServer(
-            settings, new InetSocketAddress(address, port), folderForHostKey, mountedAtFirstUse);
+            settings,
+            new InetSocketAddress(address, port),
+            folderForHostKey,
+            sharedKeys,
+            mountedAtFirstUse);
     daemon(server::acceptAll).start();
     return server;
   }
@@ -159,7 +178,8 @@ public final class SftpServer implements AutoCloseable {
 
   private SshService started() throws IOException {
     if (ssh == null) {
-      ssh = SshService.start(settings, HostKey.in(folderForHostKey), files, sockets, threads, port);
+      HostKeys keys = new HostKeys(folderForHostKey, sharedKeys, threads);
+      ssh = SshService.start(settings, keys, files, sockets, threads, port);
     }
     return ssh;
   }

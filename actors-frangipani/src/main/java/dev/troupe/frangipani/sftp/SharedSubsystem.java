@@ -24,7 +24,17 @@ import org.apache.sshd.sftp.server.SftpSubsystemConfigurator;
 abstract class SharedSubsystem extends SftpSubsystem {
   private static final Duration NOTICE_TIME_LIMIT = Duration.ofMinutes(1);
 
+  /**
+   * Standard error shares the channel's window with the answers, and a client that never reads it
+   * never gives that room back. paramiko's least window has 32 KiB.
+   */
+  private static final int NOTICE_BYTES = 16 << 10;
+
+  private static final String NO_MORE_NOTICES =
+      "this session has had many failures: the causes of further ones are only in the answers";
+
   private IoOutputStream standardError;
+  private int noticeRoom = NOTICE_BYTES;
   private String lastNotice = "";
 
   SharedSubsystem(ChannelSession channel, SftpSubsystemConfigurator configurator) {
@@ -43,6 +53,20 @@ abstract class SharedSubsystem extends SftpSubsystem {
       requests.clear();
       requests.add(CLOSE);
       executorService.shutdown();
+    }
+  }
+
+  /** An answer cannot be sent to a client that has left, and that is no error. */
+  @Override
+  protected void process(Buffer request) throws IOException {
+    try {
+      super.process(request);
+    } catch (IOException e) {
+      boolean socketFailed = e.getCause() instanceof IOException; // before the channel knows
+      if (!socketFailed && getServerChannelSession().isOpen()) {
+        throw e;
+      }
+      close();
     }
   }
 
@@ -69,9 +93,13 @@ abstract class SharedSubsystem extends SftpSubsystem {
    * They have dozens of writes under way, which all fail alike.
    */
   private void notice(String text) throws IOException {
-    if (!text.equals(lastNotice)) {
+    if (noticeRoom >= 0 && !text.equals(lastNotice)) {
       lastNotice = text;
-      standardError.writeBuffer(new ByteArrayBuffer(Failures.line(text))).verify(NOTICE_TIME_LIMIT);
+      byte[] line = Failures.line(text);
+      noticeRoom -= line.length;
+      standardError
+          .writeBuffer(new ByteArrayBuffer(noticeRoom >= 0 ? line : Failures.line(NO_MORE_NOTICES)))
+          .verify(NOTICE_TIME_LIMIT);
     }
   }
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.file.Path;
-import java.security.KeyPair;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ import java.util.function.Supplier;
 import org.apache.sshd.common.compression.BuiltinCompressions;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.io.IoAcceptor;
-import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.common.io.IoSession;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
@@ -29,6 +28,8 @@ import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.channel.ChannelSessionFactory;
 import org.apache.sshd.server.command.Command;
 import org.apache.sshd.server.forward.RejectAllForwardingFilter;
+import org.apache.sshd.server.session.ServerSessionImpl;
+import org.apache.sshd.server.session.SessionFactory;
 import org.apache.sshd.sftp.SftpModuleProperties;
 import org.apache.sshd.sftp.common.SftpConstants;
 import org.apache.sshd.sftp.server.SftpSubsystemFactory;
@@ -54,7 +55,7 @@ final class SshService extends SshServer {
 
   static SshService start(
       SftpSettings settings,
-      KeyPair hostKey,
+      HostKeys hostKeys,
       Supplier<FrangipaniFileSystem> files,
       AsynchronousChannelGroup sockets,
       ExecutorService threads,
@@ -69,7 +70,7 @@ final class SshService extends SshServer {
         .forwardingFilter(RejectAllForwardingFilter.INSTANCE)
         .build();
     ssh.setPort(port);
-    ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKey));
+    ssh.setKeyPairProvider(hostKeys);
     ssh.admit(settings);
     ssh.limit(settings);
     ssh.offer(settings, new LazyMount(files));
@@ -89,6 +90,16 @@ final class SshService extends SshServer {
   protected IoAcceptor createAcceptor() {
     adopter = new SocketAdopter(this, sockets, threads);
     return adopter;
+  }
+
+  @Override
+  protected SessionFactory createSessionFactory() {
+    return new SessionFactory(this) {
+      @Override
+      protected ServerSessionImpl doCreateSession(IoSession socket) throws Exception {
+        return new Connection(getServer(), socket);
+      }
+    };
   }
 
   /** Names each method: by default SSHD would admit the keys of the account that runs it. */

@@ -41,8 +41,8 @@ final class Volume {
   }
 
   /** Does not wait, so that several can overlap. */
-  CompletionStage<FileStatus> beginStat(String path) {
-    return client.stat(path, false);
+  <T> CompletionStage<T> begin(Function<FrangipaniClient, CompletionStage<T>> call) {
+    return call.apply(client);
   }
 
   void change(Function<FrangipaniClient, CompletionStage<Void>> change) {

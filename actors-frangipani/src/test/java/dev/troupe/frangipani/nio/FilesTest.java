@@ -35,6 +35,35 @@ import org.junit.jupiter.api.Test;
 
 class FilesTest extends TwoWorkstations {
   @Test
+  void aListingFollowsItsDirectoryAndEndsWithIt() throws IOException {
+    Path many = Files.createDirectory(here.resolve("many"));
+    for (int i = 0; i < 1200; i++) {
+      Files.createFile(many.resolve("f" + i));
+    }
+    try (DirectoryStream<Path> whole = Files.newDirectoryStream(many);
+        DirectoryStream<Path> cutShort = Files.newDirectoryStream(many)) {
+      Files.move(there.resolve("many"), there.resolve("moved"));
+      Files.createDirectory(many);
+      assertThat(namesOf(whole)).hasSize(1200).doesNotHaveDuplicates();
+      for (int i = 0; i < 1200; i++) {
+        Files.delete(here.resolve("moved/f" + i));
+      }
+      Files.delete(here.resolve("moved"));
+      Path reused = Files.createDirectory(here.resolve("reused"));
+      for (int i = 0; i < 100; i++) {
+        Files.createFile(reused.resolve("other" + i));
+      }
+      assertThat(namesOf(cutShort)).hasSizeLessThan(1200).allMatch(name -> name.startsWith("f"));
+    }
+  }
+
+  private static List<String> namesOf(DirectoryStream<Path> entries) {
+    List<String> names = new ArrayList<>();
+    entries.forEach(entry -> names.add(entry.getFileName().toString()));
+    return names;
+  }
+
+  @Test
   void aNameHasUpTo255BytesOfAnyText() throws IOException {
     for (String name : List.of("x".repeat(255), "語".repeat(85), "🌺 a+b%20?#", "é", "e\u0301")) {
       Path file = Files.writeString(here.resolve(name), name, CREATE_NEW);

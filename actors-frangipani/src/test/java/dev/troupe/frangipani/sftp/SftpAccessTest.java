@@ -17,9 +17,7 @@ import java.net.Socket;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
-import java.security.PublicKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,33 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class SftpAccessTest {
   @TempDir Path folder;
-
-  @Test
-  void theFirstConnectionMakesAHostKeyThatLasts() throws IOException {
-    PublicKey first;
-    try (TestPort port = port(Map.of())) {
-      assertThat(folder).isEmptyDirectory();
-      port.login();
-      first = port.hostKey.get();
-    }
-    assertThat(Files.getPosixFilePermissions(folder.resolve(HostKey.FILE)))
-        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-    assertThat(folder.resolve(HostKey.FILE + ".pub")).hasContent(PublicKeyEntry.toString(first));
-    try (TestPort port = port(Map.of())) {
-      port.login();
-      assertThat(port.hostKey).hasValue(first);
-    }
-  }
-
-  @Test
-  void aDamagedHostKeyIsNotReplaced() throws IOException {
-    Path key = Files.writeString(folder.resolve(HostKey.FILE), "damaged");
-    try (TestPort port = port(Map.of());
-        Socket socket = socket(port)) {
-      assertThat(greeting(socket)).contains("see its log");
-    }
-    assertThat(key).hasContent("damaged");
-  }
 
   @Test
   void badSettingsFailAtTheStart() throws IOException {

@@ -29,13 +29,28 @@ import org.apache.sshd.sftp.client.SftpClientFactory;
 final class TestPort implements AutoCloseable {
   static final Duration LIMIT = Duration.ofSeconds(60);
 
+  private static final AtomicReference<String> KEYS = new AtomicReference<>();
+
+  /** All ports of the tests share their keys, as making them takes seconds. */
+  static final SharedHostKeys CLUSTER =
+      proposal -> KEYS.updateAndGet(known -> known == null ? proposal.get() : known);
+
   final SftpServer server;
   final AtomicReference<PublicKey> hostKey = new AtomicReference<>();
-  private final SshClient client = SshClient.setUpDefaultClient();
+  final SshClient client = SshClient.setUpDefaultClient();
 
   TestPort(Path folder, Map<String, ?> settings, Supplier<FrangipaniFileSystem> files)
       throws IOException {
-    server = SftpServer.bind(settings(settings), "127.0.0.1", 0, folder, files);
+    this(folder, settings, CLUSTER, files);
+  }
+
+  TestPort(
+      Path folder,
+      Map<String, ?> settings,
+      SharedHostKeys keys,
+      Supplier<FrangipaniFileSystem> files)
+      throws IOException {
+    server = SftpServer.bind(settings(settings), "127.0.0.1", 0, folder, keys, files);
     // Nothing from the ~/.ssh of whoever runs the tests.
     client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
     client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);

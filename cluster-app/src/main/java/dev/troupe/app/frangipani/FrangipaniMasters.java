@@ -26,6 +26,7 @@ final class FrangipaniMasters {
   private final NodeContext node;
   private final FrangipaniSettings settings;
   private final List<String> actors = new ArrayList<>();
+  private final ClusterHostKeys hostKeys;
   private volatile LockStatus locks = LockStatus.STARTING;
 
   FrangipaniMasters(NodeContext node) {
@@ -33,6 +34,8 @@ final class FrangipaniMasters {
     settings = FrangipaniSettings.of(node.system().settings().config());
     actors.addAll(node.masters().host(GfsService.NAME, PetalManager.NAME, this::beginManager));
     actors.addAll(node.masters().host(GfsService.NAME, LockServer.NAME, this::beginLockServer));
+    hostKeys = new ClusterHostKeys(node);
+    actors.addAll(hostKeys.actors());
   }
 
   private Behavior<?> beginManager(Masters.Run run) {
@@ -83,6 +86,10 @@ final class FrangipaniMasters {
   /** The node that runs both now, where known. */
   Optional<String> home() {
     return node.masters().node(GfsService.NAME);
+  }
+
+  ClusterHostKeys hostKeys() {
+    return hostKeys;
   }
 
   LockStatus locks() {

@@ -58,7 +58,8 @@ final class FrangipaniPart implements NodeService.Running {
     SftpSettings settings = SftpSettings.of(config);
     sftpHost = node.settings().clientHost(settings.demandsAuthentication());
     int port = node.settings().ports().get(NodePort.SFTP);
-    sftp = SftpServer.bind(settings, sftpHost, port, folder, workstation::files);
+    sftp =
+        SftpServer.bind(settings, sftpHost, port, folder, masters.hostKeys(), workstation::files);
   }
 
   private void onPetal(PetalStatus now) {
@@ -151,6 +152,7 @@ final class FrangipaniPart implements NodeService.Running {
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
+      masters.hostKeys().close();
       sftp.close();
       workstation.close();
     }

@@ -1,0 +1,76 @@
+package dev.troupe.app.node;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.Place;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The SFTP ports of a cluster get the same host keys. */
+@Tag("slow")
+@Timeout(300)
+class SftpHostKeysTest {
+  @TempDir Path data;
+
+  @Test
+  void nodesAgreeAtOnceAndAfterTheMastersHaveMoved() throws Exception {
+    NodesInThisJvm.configure(data, "troupe.node.roles = [store, gfs, frangipani]");
+    NodesInThisJvm nodes = new NodesInThisJvm(data, 3, AllServices::start);
+    try {
+      List<Place> places = nodes.places();
+      String active = status(places.get(0)).at("/services/masters/active").asText();
+      int masters = Math.max(0, places.stream().map(Place::name).toList().indexOf(active));
+      Place home = places.get(masters);
+      Place other = places.get((masters + 1) % 3);
+      List<String> keys;
+      try (Socket one = connect(home);
+          Socket two = connect(other)) {
+        keys = publicKeys(home, one);
+        assertThat(publicKeys(other, two)).hasSize(3).isEqualTo(keys);
+      }
+      nodes.stop(masters);
+      Place last = places.get((masters + 2) % 3);
+      try (Socket three = connect(last)) {
+        assertThat(publicKeys(last, three)).isEqualTo(keys);
+      }
+      for (String folder : List.of("journal", "snapshots")) {
+        Path path = last.data().resolve(folder);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+            .endsWith("---");
+      }
+    } finally {
+      nodes.stop();
+    }
+  }
+
+  private static JsonNode status(Place node) throws IOException {
+    try (InputStream in =
+        URI.create("http://127.0.0.1:" + node.http() + "/status").toURL().openStream()) {
+      return Json.MAPPER.readTree(in);
+    }
+  }
+
+  private static Socket connect(Place node) throws IOException {
+    return new Socket(InetAddress.getLoopbackAddress(), status(node).at("/ports/sftp").asInt());
+  }
+
+  /** A port greets when it has its keys. */
+  private static List<String> publicKeys(Place node, Socket socket) throws IOException {
+    assertThat(socket.getInputStream().readNBytes(7)).asString(US_ASCII).isEqualTo("SSH-2.0");
+    return Files.readAllLines(node.data().resolve("frangipani/ssh_cluster_keys.pub"));
+  }
+}
