@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import dev.troupe.tx.TxEvent.Committed;
 import dev.troupe.tx.TxEvent.Forgotten;
+import dev.troupe.tx.TxEvent.Heuristics;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Abort;
 import dev.troupe.tx.TxMessage.Ack;
@@ -11,7 +12,9 @@ import dev.troupe.tx.TxMessage.Branch;
 import dev.troupe.tx.TxMessage.Cancel;
 import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.Decide;
+import dev.troupe.tx.TxMessage.Dismiss;
 import dev.troupe.tx.TxMessage.Done;
+import dev.troupe.tx.TxMessage.Forget;
 import dev.troupe.tx.TxMessage.GetTimestamp;
 import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.ListUnfinished;
@@ -19,6 +22,7 @@ import dev.troupe.tx.TxMessage.Listed;
 import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
 import dev.troupe.tx.TxMessage.Refused;
+import dev.troupe.tx.TxMessage.Report;
 import dev.troupe.tx.TxMessage.Request;
 import dev.troupe.tx.TxMessage.Resolve;
 import dev.troupe.tx.TxMessage.Ticket;
@@ -30,6 +34,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The transaction coordinator (§12.3, §12.4). It also gives out timestamps, and finds deadlocks.
@@ -40,25 +47,40 @@ import org.apache.pekko.actor.typed.Behavior;
  * </pre>
  */
 public final class Coordinator {
+  private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
+
+  /** So that their list fits a message. Further ones wait at their resources. */
+  private static final int MOST_HEURISTICS = 1024;
 
   /** Has its timestamp; the client has yet to say who takes part. */
   private record Collecting(Ticket ticket, long deadline) {}
 
   private record Preparing(
-      Decide request, Map<String, Branch> awaited, List<Site> writers, long deadline) {}
+      Decide request,
+      Map<String, Branch> awaited,
+      List<Site> writers,
+      Map<String, Long> receipts,
+      long deadline) {}
 
   private final SiteLog<CoordinatorState> log;
   private final TxSetup setup;
+  private final TxMeters meters;
   private final Map<TxId, Collecting> collecting = new TreeMap<>();
   private final Map<TxId, Preparing> preparing = new TreeMap<>();
   private final Map<TxId, List<Site>> unacknowledged = new TreeMap<>();
   private final Ended ended = new Ended();
   private final WaitForGraph waits = new WaitForGraph();
 
-  private Coordinator(SiteLog<CoordinatorState> log) {
+  private Coordinator(SiteLog<CoordinatorState> log, TxMeters meters) {
     this.log = log;
     this.setup = log.setup;
+    this.meters = meters;
     log.state().committed().values().forEach(this::awaitAcks);
+    LOG.info(
+        "{} has the identity {}",
+        setup.coordinator().name(),
+        BranchXid.text(log.state().identity().number()));
+    log.state().heuristicOutcomes().forEach(this::announce);
   }
 
   /**
@@ -66,12 +88,20 @@ public final class Coordinator {
    * ReplicatedSite}.
    */
   public static Behavior<SiteCommand> create(TxSetup setup) {
-    return SiteActor.create(
-        setup, setup.coordinator(), CoordinatorState.EMPTY, log -> new Coordinator(log).role());
+    return Behaviors.setup(
+        context -> {
+          TxMeters meters = TxMeters.of(context.getSystem());
+          return SiteActor.create(
+              setup,
+              setup.coordinator(),
+              CoordinatorState.EMPTY,
+              log -> new Coordinator(log, meters).role());
+        });
   }
 
   private SiteActor.Role role() {
-    return new SiteActor.Role(this::on, this::tick);
+    return new SiteActor.Role(
+        this::on, this::tick, () -> meters.setHeuristics(setup.coordinator(), 0));
   }
 
   private void on(TxMessage message) {
@@ -83,10 +113,14 @@ public final class Coordinator {
       onNo(no);
     } else if (message instanceof Ack ack) {
       onAck(ack);
+    } else if (message instanceof Report report) {
+      onReport(report);
     } else if (message instanceof Inquire ask && !preparing.containsKey(ask.id())) {
       log.send(
           ask.participant(),
-          log.state().hasCommitted(ask.id()) ? new Commit(ask.id()) : new Abort(ask.id()));
+          log.state().hasCommitted(ask.id())
+              ? commitAt(ask.participant(), ask.id())
+              : new Abort(ask.id()));
     } else if (message instanceof Waits part) {
       waits.update(
           part,
@@ -100,12 +134,16 @@ public final class Coordinator {
       onDecide(decide);
     } else if (request instanceof Begin begin) {
       log.reply(request.caller(), begin(begin.id()));
-    } else if (request instanceof GetTimestamp) {
-      log.reply(request.caller(), log.nextTicket());
+    } else if (request instanceof GetTimestamp ask) {
+      log.reply(request.caller(), ask.identify() ? log.state().identity() : log.nextTicket());
     } else if (request instanceof ListUnfinished) {
       log.reply(
           request.caller(),
-          new Listed(log.state().committed().values().stream().map(this::describe).toList()));
+          new Listed(
+              log.state().committed().values().stream().map(this::describe).toList(),
+              log.state().heuristicOutcomes()));
+    } else if (request instanceof Dismiss dismiss) {
+      log.reply(request.caller(), dismiss(dismiss));
     } else if (request instanceof Resolve resolve && resolve.how() == Resolution.FORGET) {
       boolean known = log.state().hasCommitted(resolve.id());
       forget(resolve.id());
@@ -143,7 +181,11 @@ public final class Coordinator {
     if (begun != null && begun.ticket().equals(ask.ticket())) {
       Preparing vote =
           new Preparing(
-              ask, new TreeMap<>(), new ArrayList<>(), setup.after(setup.settings().voteTimeout()));
+              ask,
+              new TreeMap<>(),
+              new ArrayList<>(),
+              new TreeMap<>(),
+              setup.after(setup.settings().voteTimeout()));
       ask.branches().forEach(branch -> vote.awaited().put(branch.site().name(), branch));
       preparing.put(ask.id(), vote);
       sendPrepares(vote);
@@ -174,6 +216,9 @@ public final class Coordinator {
     if (!yes.readOnly()) {
       vote.writers().add(branch.site());
     }
+    if (yes.receipt() != XaSession.NO_RECEIPT) {
+      vote.receipts().put(yes.participant(), yes.receipt());
+    }
     if (vote.awaited().isEmpty()) {
       commit(yes.id());
     }
@@ -193,7 +238,8 @@ public final class Coordinator {
     ended.add(id, Ended.IN_ORDER);
     if (!vote.writers().isEmpty()) {
       Committed decision =
-          new Committed(id, List.copyOf(vote.writers()), setup.clock().wallMillis());
+          new Committed(
+              id, List.copyOf(vote.writers()), setup.clock().wallMillis(), vote.receipts());
       log.record(decision);
       awaitAcks(decision);
       sendCommits(id, vote.writers());
@@ -206,7 +252,13 @@ public final class Coordinator {
   }
 
   private void sendCommits(TxId id, List<Site> participants) {
-    participants.forEach(site -> log.send(site, new Commit(id)));
+    participants.forEach(site -> log.send(site, commitAt(site, id)));
+  }
+
+  private Commit commitAt(Site participant, TxId id) {
+    Committed decision = log.state().committed().get(id);
+    Map<String, Long> receipts = decision == null ? Map.of() : decision.receipts();
+    return new Commit(id, receipts.getOrDefault(participant.name(), XaSession.NO_RECEIPT));
   }
 
   private void abort(TxId id, Refused why) {
@@ -218,12 +270,48 @@ public final class Coordinator {
 
   private void onAck(Ack ack) {
     List<Site> awaited = unacknowledged.get(ack.id());
-    if (awaited != null) {
-      awaited.removeIf(site -> site.name().equals(ack.participant()));
+    if (awaited != null && awaited.removeIf(site -> site.name().equals(ack.participant()))) {
+      if (ack.presumed() && !log.state().hasHeuristic(ack.id(), ack.participant())) {
+        meters.countPresumedCommit();
+        LOG.info(
+            "{} is presumed committed at {}: its branch is gone, and the database cannot tell whether"
+                + " a commit before a crash or a lost answer has ended it, or somebody by hand",
+            ack.id(),
+            ack.participant());
+      }
       if (awaited.isEmpty()) {
         forget(ack.id());
       }
     }
+  }
+
+  private void onReport(Report report) {
+    HeuristicOutcome outcome = report.outcome();
+    if (!log.state().hasHeuristic(outcome.id(), outcome.site())) {
+      if (log.state().heuristicOutcomes().size() >= MOST_HEURISTICS) {
+        return;
+      }
+      List<HeuristicOutcome> all = new ArrayList<>(log.state().heuristicsOf(outcome.id()));
+      all.add(outcome);
+      log.record(new Heuristics(outcome.id(), List.copyOf(all)).asEvent());
+      announce(outcome);
+    }
+    log.send(report.participant(), new Forget(outcome.id()));
+  }
+
+  private void announce(HeuristicOutcome outcome) {
+    LOG.error(
+        "{} keeps a heuristic outcome: {}. Mend the data, then run `troupe tx dismiss`",
+        setup.coordinator().name(),
+        outcome);
+  }
+
+  private Answer dismiss(Dismiss ask) {
+    if (log.state().heuristicsOf(ask.id()).isEmpty()) {
+      return ask.unknownAt(setup.coordinator());
+    }
+    log.record(new Heuristics(ask.id(), List.of()).asEvent());
+    return new Done();
   }
 
   private void forget(TxId id) {
@@ -252,5 +340,6 @@ public final class Coordinator {
     }
     unacknowledged.forEach(this::sendCommits);
     waits.age();
+    meters.setHeuristics(setup.coordinator(), log.state().heuristicOutcomes().size());
   }
 }

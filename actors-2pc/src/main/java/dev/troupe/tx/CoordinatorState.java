@@ -1,22 +1,49 @@
 package dev.troupe.tx;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.tx.TxEvent.Committed;
 import dev.troupe.tx.TxEvent.Forgotten;
+import dev.troupe.tx.TxEvent.Heuristics;
 import dev.troupe.tx.TxEvent.Started;
+import dev.troupe.tx.TxMessage.Identity;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import org.pcollections.TreePMap;
 
-/** The coordinator's decisions to commit, each until all its participants have acknowledged. */
-record CoordinatorState(long lives, TreePMap<TxId, Committed> committed, RecentCommits recent)
+/**
+ * The coordinator's decisions to commit, each until all its participants have acknowledged.
+ *
+ * @param identity null before the first life that has one
+ * @param heuristics each until an operator dismisses it
+ */
+record CoordinatorState(
+    long lives,
+    TreePMap<TxId, Committed> committed,
+    RecentCommits recent,
+    Identity identity,
+    TreePMap<TxId, Heuristics> heuristics)
     implements SiteState<CoordinatorState> {
 
   static final CoordinatorState EMPTY =
-      new CoordinatorState(0, TreePMap.empty(), RecentCommits.NONE);
+      new CoordinatorState(0, TreePMap.empty(), RecentCommits.NONE, null, TreePMap.empty());
 
-  record Saved(long lives, Map<TxId, Committed> committed, Map<Long, TxId> recent)
+  @Growing
+  record Saved(
+      long lives,
+      Map<TxId, Committed> committed,
+      Map<Long, TxId> recent,
+      Identity identity,
+      Map<TxId, Heuristics> heuristics)
       implements KryoMessage {}
+
+  @Override
+  public Started start(RandomGenerator random) {
+    return new Started(
+        identity != null ? identity : new Identity(random.nextLong(1, Long.MAX_VALUE), lives > 0));
+  }
 
   @Override
   public CoordinatorState after(TxEvent event, TxSettings settings) {
@@ -24,28 +51,62 @@ record CoordinatorState(long lives, TreePMap<TxId, Committed> committed, RecentC
       return new CoordinatorState(
           lives,
           committed.plus(decision.id(), decision),
-          recent.with(decision.id(), settings.keptOutcomes()));
-    } else if (event instanceof Forgotten forgotten) {
-      return new CoordinatorState(lives, committed.minus(forgotten.id()), recent);
-    } else if (event instanceof Started) {
-      return new CoordinatorState(lives + 1, committed, recent);
+          recent.with(decision.id(), settings.keptOutcomes()),
+          identity,
+          heuristics);
+    } else if (event instanceof Forgotten end) {
+      return new CoordinatorState(
+          lives, committed.minus(end.id()), recent, identity, with(end.heuristics()));
+    } else if (event instanceof Started start) {
+      return new CoordinatorState(
+          lives + 1, committed, recent, identity != null ? identity : start.identity(), heuristics);
     }
     throw new IllegalStateException("this journal is a participant's: " + event);
+  }
+
+  private TreePMap<TxId, Heuristics> with(Heuristics change) {
+    if (change == null) {
+      return heuristics;
+    }
+    return change.outcomes().isEmpty()
+        ? heuristics.minus(change.id())
+        : heuristics.plus(change.id(), change);
   }
 
   boolean hasCommitted(TxId id) {
     return committed.containsKey(id) || recent.ids().contains(id);
   }
 
+  List<HeuristicOutcome> heuristicOutcomes() {
+    return heuristics.values().stream().flatMap(one -> one.outcomes().stream()).toList();
+  }
+
+  List<HeuristicOutcome> heuristicsOf(TxId id) {
+    return heuristics.containsKey(id) ? heuristics.get(id).outcomes() : List.of();
+  }
+
+  boolean hasHeuristic(TxId id, String site) {
+    return heuristicsOf(id).stream().anyMatch(outcome -> outcome.site().equals(site));
+  }
+
   @Override
   public Saved snapshot() {
-    return new Saved(lives, new LinkedHashMap<>(committed), new LinkedHashMap<>(recent.byNumber()));
+    return new Saved(
+        lives,
+        new LinkedHashMap<>(committed),
+        new LinkedHashMap<>(recent.byNumber()),
+        identity,
+        new LinkedHashMap<>(heuristics));
   }
 
   @Override
   public CoordinatorState restore(Object snapshot) {
     Saved saved = (Saved) snapshot;
     return new CoordinatorState(
-        saved.lives(), TreePMap.from(saved.committed()), RecentCommits.of(saved.recent()));
+        saved.lives(),
+        TreePMap.from(saved.committed()),
+        RecentCommits.of(saved.recent()),
+        saved.identity(),
+        TreePMap.from(saved.heuristics()));
   }
 }

@@ -24,6 +24,10 @@ final class Ended {
     }
   }
 
+  boolean has(TxId id) {
+    return reasons.containsKey(id);
+  }
+
   /** Why a transaction may not begin at a site that has so many. */
   Optional<Refused> objection(TxId id, Site site, int open, TxSettings settings) {
     if (open >= settings.maxTransactions()) {

@@ -64,7 +64,7 @@ public final class Participant {
   }
 
   private SiteActor.Role role() {
-    return new SiteActor.Role(this::on, this::tick);
+    return new SiteActor.Role(this::on, this::tick, () -> {});
   }
 
   private void on(TxMessage message) {
@@ -74,7 +74,7 @@ public final class Participant {
       log.send(coordinator, vote(prepare));
     } else if (message instanceof Commit commit) {
       onDecision(commit.id(), true);
-      log.send(coordinator, new Ack(commit.id(), self.name())); // also if it is long forgotten
+      log.send(coordinator, new Ack(commit.id(), self.name(), false)); // also if long forgotten
     } else if (message instanceof Abort abort) {
       onDecision(abort.id(), false);
     } else if (message instanceof Cancel cancel) {
@@ -95,7 +95,8 @@ public final class Participant {
     } else if (request instanceof ListUnfinished) {
       log.reply(
           request.caller(),
-          new Listed(log.state().prepared().values().stream().map(this::describe).toList()));
+          new Listed(
+              log.state().prepared().values().stream().map(this::describe).toList(), List.of()));
     } else if (request instanceof Resolve resolve && resolve.how() != Resolution.FORGET) {
       log.reply(request.caller(), resolve(resolve.id(), resolve.how() == Resolution.COMMIT));
     } else {
@@ -120,7 +121,7 @@ public final class Participant {
             new Prepared(id, ask.timestamp(), writes, reads.get(), log.setup.clock().wallMillis()));
       }
     }
-    return new Yes(id, self.name(), writes.isEmpty());
+    return new Yes(id, self.name(), writes.isEmpty(), XaSession.NO_RECEIPT);
   }
 
   private Answer commitAlone(CommitAlone ask) {

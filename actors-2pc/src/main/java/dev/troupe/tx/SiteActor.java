@@ -27,7 +27,7 @@ final class SiteActor<S extends SiteState<S>>
     extends EventSourcedBehavior<SiteCommand, TxEvent, S> {
 
   /** One life of a site: all that a crash makes it forget. */
-  record Role(Consumer<TxMessage> onMessage, Runnable onTick) {}
+  record Role(Consumer<TxMessage> onMessage, Runnable onTick, Runnable onStop) {}
 
   private enum Signal implements SiteCommand {
     TICK,
@@ -139,8 +139,15 @@ final class SiteActor<S extends SiteState<S>>
   public SignalHandler<S> signalHandler() {
     return newSignalHandlerBuilder()
         .onSignal(RecoveryCompleted.instance(), this::onRecovered)
-        .onSignal(PostStop.instance(), state -> setup.network().unregister(name))
+        .onSignal(PostStop.instance(), state -> onStop())
         .build();
+  }
+
+  private void onStop() {
+    setup.network().unregister(name);
+    if (role != null) {
+      role.onStop().run();
+    }
   }
 
   private void onRecovered(S state) {

@@ -1,6 +1,5 @@
 package dev.troupe.tx;
 
-import dev.troupe.tx.TxEvent.Started;
 import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Reply;
@@ -24,7 +23,7 @@ final class SiteLog<S extends SiteState<S>> {
   SiteLog(TxSetup setup, S recovered) {
     this.setup = setup;
     this.state = recovered;
-    record(new Started());
+    record(recovered.start(setup.random()));
   }
 
   S state() {

@@ -1,12 +1,18 @@
 package dev.troupe.tx;
 
 import dev.troupe.kryo.KryoMessage;
+import java.util.random.RandomGenerator;
 
 /**
  * What a site's journal tells. Immutable, so that a snapshot can be written while the site goes on.
  */
 interface SiteState<S extends SiteState<S>> {
   S after(TxEvent event, TxSettings settings);
+
+  /** The first event of the next life. */
+  default TxEvent.Started start(RandomGenerator random) {
+    return new TxEvent.Started(null);
+  }
 
   /** How often the site has started. */
   long lives();

@@ -1,6 +1,7 @@
 package dev.troupe.tx;
 
 import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.Dismiss;
 import dev.troupe.tx.TxMessage.Done;
 import dev.troupe.tx.TxMessage.GetTimestamp;
 import dev.troupe.tx.TxMessage.Granted;
@@ -103,6 +104,20 @@ public final class Transactions {
   public CompletionStage<Void> resolve(Site site, TxId id, Resolution how) {
     return calls
         .ask(site, calls.wholeTime(), Done.class, caller -> new Resolve(caller, id, how))
+        .thenRun(() -> {});
+  }
+
+  /** Ask the coordinator: a resource keeps an outcome only until the coordinator has it. */
+  public CompletionStage<List<HeuristicOutcome>> heuristicOutcomes(Site site) {
+    return calls
+        .ask(site, calls.wholeTime(), Listed.class, ListUnfinished::new)
+        .thenApply(Listed::heuristics);
+  }
+
+  /** Drops a site's record of a transaction's heuristic outcomes. It changes no data. */
+  public CompletionStage<Void> dismiss(Site site, TxId id) {
+    return calls
+        .ask(site, calls.wholeTime(), Done.class, caller -> new Dismiss(caller, id))
         .thenRun(() -> {});
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Decide;
+import dev.troupe.tx.TxMessage.Dismiss;
 import dev.troupe.tx.TxMessage.Lock;
 import dev.troupe.tx.TxMessage.Read;
 import dev.troupe.tx.TxMessage.ReadAt;
@@ -97,7 +98,10 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
 
   private static Refused silence(Site site, Request request) {
     boolean commits =
-        request instanceof Decide || Sizes.ofWritesIn(request) > 0 || request instanceof Resolve;
+        request instanceof Decide
+            || Sizes.ofWritesIn(request) > 0
+            || request instanceof Resolve
+            || request instanceof Dismiss;
     String or =
         request instanceof Read || request instanceof ReadAt || request instanceof Lock
             ? ", or a lock there was not freed"

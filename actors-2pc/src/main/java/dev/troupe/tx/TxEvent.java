@@ -1,26 +1,52 @@
 package dev.troupe.tx;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.tx.TxMessage.Identity;
 import dev.troupe.tx.TxMessage.Write;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What survives a crash (§12.4). The coordinator writes nothing about a transaction that aborts.
  */
 sealed interface TxEvent extends KryoMessage {
 
-  /** The first of each life. It shuts out what an earlier life may still have under way. */
-  record Started() implements TxEvent {}
+  /**
+   * The first of each life. It shuts out what an earlier life may still have under way. Only a
+   * coordinator's has an identity.
+   */
+  @Growing
+  record Started(Identity identity) implements TxEvent {}
 
   // ---- coordinator
 
   /** Before the first Commit leaves. */
-  record Committed(TxId id, List<Site> participants, long sinceMillis) implements TxEvent {}
+  @Growing
+  record Committed(TxId id, List<Site> participants, long sinceMillis, Map<String, Long> receipts)
+      implements TxEvent {}
 
   /**
    * After the last Ack. A participant forgets an operator's decision when it hears the real one.
    */
-  record Forgotten(TxId id) implements TxEvent {}
+  @Growing
+  record Forgotten(TxId id, Heuristics heuristics) implements TxEvent {
+    Forgotten(TxId id) {
+      this(id, null);
+    }
+  }
+
+  /** All heuristic outcomes of one transaction, before a Forget leaves; none after a dismissal. */
+  record Heuristics(TxId id, List<HeuristicOutcome> outcomes) implements KryoMessage {
+
+    /**
+     * In the end of a transaction that never was. A group's member of release fd3f04f6 can replay
+     * that, and would fail on an event of a new class.
+     */
+    TxEvent asEvent() {
+      return new Forgotten(new TxId(0, 0, 0), this);
+    }
+  }
 
   // ---- participant
 

@@ -1,10 +1,17 @@
 package dev.troupe.tx;
 
+import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
 
 /** Why a transaction has not committed; only with {@link Reason#UNKNOWN_OUTCOME} it may have. */
 public final class TxException extends RuntimeException {
   private static final long serialVersionUID = 1;
+
+  private static final int MOST_CAUSES = 8;
+  private static final int MOST_CHARACTERS = 500;
 
   /** The first three are tried again, as long as there is time. */
   public enum Reason {
@@ -43,5 +50,35 @@ public final class TxException extends RuntimeException {
     return failure instanceof CompletionException && failure.getCause() != null
         ? failure.getCause()
         : failure;
+  }
+
+  /** The failure and its causes as text for a message. A driver has the reason in the last. */
+  static String describe(Throwable failure) {
+    StringBuilder text = new StringBuilder();
+    causes(unwrap(failure))
+        .map(TxException::line)
+        .forEach(
+            line -> {
+              if (text.indexOf(line) < 0) {
+                text.append(text.isEmpty() ? "" : "; caused by ").append(line);
+              }
+            });
+    return text.toString();
+  }
+
+  private static String line(Throwable failure) {
+    String text = failure instanceof TxException ? failure.getMessage() : failure.toString();
+    String code = failure instanceof XAException xa ? " (XA error " + xa.errorCode + ")" : "";
+    return text.substring(0, Math.min(text.length(), MOST_CHARACTERS)) + code;
+  }
+
+  static Stream<String> sqlStates(Throwable failure) {
+    return causes(failure)
+        .map(cause -> cause instanceof SQLException sql ? sql.getSQLState() : null)
+        .filter(Objects::nonNull);
+  }
+
+  private static Stream<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES);
   }
 }

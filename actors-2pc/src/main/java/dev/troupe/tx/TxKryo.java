@@ -58,5 +58,11 @@ public final class TxKryo implements KryoModule {
     table.add(578, TxEvent.Prepared.class);
     table.add(579, TxEvent.Finished.class);
     table.add(580, TxEvent.CommittedAlone.class);
+    table.add(581, HeuristicOutcome.class);
+    table.add(582, TxEvent.Heuristics.class);
+    table.add(583, TxMessage.Identity.class);
+    table.add(584, TxMessage.Report.class);
+    table.add(585, TxMessage.Forget.class);
+    table.add(586, TxMessage.Dismiss.class);
   }
 }

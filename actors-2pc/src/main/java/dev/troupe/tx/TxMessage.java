@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.tx.TxException.Reason;
@@ -58,7 +59,28 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
 
   // ---- client and coordinator
 
-  record GetTimestamp(Caller caller) implements Request {}
+  /**
+   * Answered with a {@link Ticket}.
+   *
+   * @param identify asks for the {@link Identity} instead. A coordinator of release fd3f04f6 skips
+   *     that and answers with a ticket, which tells it from one that is away.
+   */
+  @Growing
+  record GetTimestamp(Caller caller, boolean identify) implements Request {
+    GetTimestamp(Caller caller) {
+      this(caller, false);
+    }
+  }
+
+  /**
+   * Tells a coordinator from all others, also of the same name, for as long as its journal lasts.
+   *
+   * @param ranWithout whether the journal is older than the identity, so that unmarked branches can
+   *     be this coordinator's
+   */
+  record Identity(long number, boolean ranWithout) implements Answer {
+    static final Identity NONE = new Identity(BranchXid.UNMARKED, true);
+  }
 
   /** Sent when the transaction has all its locks. */
   record Begin(Caller caller, TxId id) implements Request {}
@@ -78,23 +100,46 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
 
   record Prepare(TxId id, long timestamp, Branch branch) implements TxMessage {}
 
-  record Yes(TxId id, String participant, boolean readOnly) implements TxMessage {}
+  /**
+   * A promise to commit.
+   *
+   * @param receipt by which a database can tell later how the branch has ended, or 0. The
+   *     coordinator keeps it with the decision, since a resource's participant has no journal.
+   */
+  @Growing
+  record Yes(TxId id, String participant, boolean readOnly, long receipt) implements TxMessage {}
 
   record No(TxId id, String participant, Refused why) implements TxMessage {}
 
-  record Commit(TxId id) implements TxMessage {}
+  @Growing
+  record Commit(TxId id, long receipt) implements TxMessage {}
 
-  record Ack(TxId id, String participant) implements TxMessage {}
+  /** {@code presumed}: the branch was gone, and an earlier commit may have ended it. */
+  @Growing
+  record Ack(TxId id, String participant, boolean presumed) implements TxMessage {}
 
   record Abort(TxId id) implements TxMessage {}
 
   record Inquire(TxId id, Site participant) implements TxMessage {}
 
+  /** Repeated until the coordinator says {@link Forget}. */
+  record Report(HeuristicOutcome outcome, Site participant) implements TxMessage {}
+
+  /** The heuristic outcome is in the coordinator's journal. */
+  record Forget(TxId id) implements TxMessage {}
+
   // ---- operators
 
   record ListUnfinished(Caller caller) implements Request {}
 
-  record Listed(List<Unfinished> all) implements Answer {}
+  @Growing
+  record Listed(List<Unfinished> all, List<HeuristicOutcome> heuristics) implements Answer {}
 
   record Resolve(Caller caller, TxId id, Resolution how) implements Request {}
+
+  record Dismiss(Caller caller, TxId id) implements Request {
+    Refused unknownAt(Site site) {
+      return new Refused(Reason.REFUSED, site.name() + " keeps no heuristic outcome of " + id);
+    }
+  }
 }

@@ -1,0 +1,226 @@
+package dev.troupe.tx;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+
+/** One transaction in a database, on a connection of its own. Its methods block. */
+final class XaBranch {
+  private static final int PROBE_SECONDS = 10;
+
+  enum State {
+    ACTIVE,
+    /** Has voted Yes, and has nothing to commit. */
+    READ_ONLY,
+    /** The database has listed it as prepared. */
+    PREPARED,
+    /** Perhaps prepared, perhaps ended by an earlier life. */
+    UNKNOWN
+  }
+
+  enum Ending {
+    AS_TOLD,
+    /** Gone, after a commit whose answer nobody has. */
+    PRESUMED_COMMITTED
+  }
+
+  private final XADataSource source;
+  private BranchXid xid;
+  private State state;
+  private volatile long receipt;
+  private XaSession session;
+  private boolean preparedInSession;
+  private boolean usable;
+  private Exception failure;
+  private HeuristicException heuristic;
+
+  /** Whether a commit or rollback of ours may have taken effect without an answer. */
+  private boolean unanswered;
+
+  /** Whether the database keeps a heuristic decision until it is told to forget. */
+  private boolean remembered;
+
+  XaBranch(XADataSource source, BranchXid xid, State state, long receipt) {
+    this.source = source;
+    this.xid = xid;
+    this.state = state;
+    this.receipt = receipt;
+    this.usable = state == State.ACTIVE;
+  }
+
+  long receipt() {
+    return receipt;
+  }
+
+  synchronized <T> T run(XaDatabase.Statements<T> work) throws SQLException, XAException {
+    if (!usable) {
+      throw new TxException(
+          TxException.Reason.REFUSED, xid.id() + " has failed or ended at " + xid.site());
+    }
+    usable = false;
+    try {
+      if (session == null) {
+        session = XaSession.open(source);
+        session.xa().start(xid, XAResource.TMNOFLAGS);
+      }
+      T result = work.run(session.statements());
+      usable = true;
+      return result;
+    } catch (SQLException | XAException | RuntimeException e) {
+      failure = e;
+      throw e;
+    }
+  }
+
+  synchronized boolean prepare() throws SQLException, XAException {
+    if (failure != null) {
+      throw new SQLException("a statement has failed", failure);
+    } else if (!usable) {
+      return false;
+    }
+    usable = false;
+    if (session == null) {
+      state = State.READ_ONLY;
+      return true;
+    }
+    receipt = session.receipt();
+    session.xa().end(xid, XAResource.TMSUCCESS);
+    state = State.UNKNOWN;
+    int vote = session.xa().prepare(xid);
+    // The list counts, not the vote. PostgreSQL's driver says XA_RDONLY of a branch that it has
+    // prepared, and H2 says XA_OK of one without changes, which it does not keep.
+    if (session.find(xid).isPresent()) {
+      state = State.PREPARED;
+      preparedInSession = true;
+    } else if (vote == XAResource.XA_RDONLY || session.isH2()) {
+      session.requireRightToRecover();
+      state = State.READ_ONLY;
+    } else {
+      throw XaSession.unrecoverable("it does not list a branch that it has prepared");
+    }
+    return true;
+  }
+
+  /** Throws a {@link HeuristicException} if somebody else has ended the branch. */
+  synchronized Ending end(boolean commit) throws SQLException, XAException {
+    usable = false;
+    if (heuristic != null) {
+      throw heuristic;
+    }
+    boolean nothingPrepared = state == State.READ_ONLY || (state == State.ACTIVE && !commit);
+    try {
+      Ending ending = nothingPrepared ? Ending.AS_TOLD : endPrepared(commit);
+      forget();
+      return ending;
+    } catch (HeuristicException e) {
+      heuristic = e;
+      disconnect();
+      throw e;
+    }
+  }
+
+  private Ending endPrepared(boolean commit) throws SQLException, XAException {
+    connect();
+    // H2 also needs this scan: without it a new session's rollback succeeds and does nothing.
+    Optional<BranchXid> listed = session.find(xid);
+    if (listed.isEmpty() && !commit) {
+      return gone(false);
+    }
+    xid = listed.orElse(xid);
+    state = listed.isPresent() ? State.PREPARED : state;
+    boolean unansweredBefore = unanswered;
+    unanswered |= listed.isPresent();
+    try {
+      if (commit) {
+        session.xa().commit(xid, false);
+      } else {
+        session.xa().rollback(xid);
+      }
+    } catch (XAException e) {
+      return onError(e, commit, unansweredBefore);
+    }
+    // The session that has prepared in H2 commits without an error what another has rolled back.
+    return listed.isEmpty() && state == State.PREPARED ? gone(true) : Ending.AS_TOLD;
+  }
+
+  private Ending onError(XAException error, boolean commit, boolean unansweredBefore)
+      throws SQLException, XAException {
+    int code = error.errorCode;
+    if (code >= XAException.XA_HEURMIX && code <= XAException.XA_HEURHAZ) {
+      remembered = true;
+      return switch (code) {
+        case XAException.XA_HEURCOM -> judge(commit, true);
+        case XAException.XA_HEURRB -> judge(commit, false);
+        case XAException.XA_HEURMIX ->
+            throw new HeuristicException("the database has committed only a part of its branch");
+        default ->
+            throw new HeuristicException("the database does not know how its branch has ended");
+      };
+    } else if (code >= XAException.XA_RBBASE && code <= XAException.XA_RBEND) {
+      return judge(commit, false);
+    } else if (code == XAException.XAER_RMFAIL) {
+      throw error;
+    }
+    // Drivers differ on a missing branch: XAER_NOTA, XAER_RMERR in PostgreSQL's session that has
+    // prepared it, no code at all in H2. A session that still answers has not lost our call.
+    boolean stillPrepared = session.find(xid).isPresent();
+    unanswered = unansweredBefore;
+    if (stillPrepared || XaSession.isDenied(error)) {
+      throw error;
+    }
+    return gone(commit);
+  }
+
+  private Ending gone(boolean commit) throws SQLException {
+    if (!commit && state != State.PREPARED) {
+      return Ending.AS_TOLD; // and a crash may have given its receipt to another transaction
+    }
+    Optional<Boolean> committed = session.hasCommitted(receipt);
+    if (committed.isPresent()) {
+      return judge(commit, committed.get());
+    } else if (state == State.PREPARED && !unanswered) {
+      throw new HeuristicException("somebody else has ended its branch, nobody knows how");
+    }
+    return commit ? Ending.PRESUMED_COMMITTED : Ending.AS_TOLD;
+  }
+
+  private static Ending judge(boolean commit, boolean committed) {
+    if (commit != committed) {
+      throw new HeuristicException("its branch was " + (committed ? "committed" : "rolled back"));
+    }
+    return Ending.AS_TOLD;
+  }
+
+  /** Lets the database drop its record of a heuristic decision, and frees the connection. */
+  synchronized void forget() throws SQLException, XAException {
+    if (remembered) {
+      connect();
+      try {
+        session.xa().forget(xid);
+      } catch (XAException e) {
+        if (e.errorCode != XAException.XAER_NOTA) {
+          throw e;
+        }
+      }
+    }
+    disconnect();
+  }
+
+  /** The session that has prepared stays while it works, as closing it rolls back in H2. */
+  private void connect() throws SQLException {
+    if (!(preparedInSession && session.statements().isValid(PROBE_SECONDS))) {
+      disconnect();
+      session = XaSession.open(source);
+    }
+  }
+
+  private void disconnect() {
+    preparedInSession = false;
+    if (session != null) {
+      session.close();
+      session = null;
+    }
+  }
+}

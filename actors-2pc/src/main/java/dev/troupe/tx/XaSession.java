@@ -1,0 +1,138 @@
+package dev.troupe.tx;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.sql.XAConnection;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One connection to a database, and what H2 and PostgreSQL do beside XA. */
+record XaSession(XAConnection connection, Connection statements, XAResource xa)
+    implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(XaSession.class);
+
+  static final long NO_RECEIPT = 0;
+
+  private static final String H2_ADMIN_REQUIRED = "90040";
+  private static final String INSUFFICIENT_PRIVILEGE = "42501";
+  private static final String INVALID_PARAMETER = "22023";
+  private static final int FIRST_POSTGRESQL_WITH_STATUS = 10;
+
+  static XaSession open(XADataSource source) throws SQLException {
+    XAConnection connection = source.getXAConnection();
+    try {
+      return new XaSession(connection, connection.getConnection(), connection.getXAResource());
+    } catch (SQLException | RuntimeException e) {
+      close(connection);
+      throw e;
+    }
+  }
+
+  List<BranchXid> prepared(String site) throws XAException {
+    Xid[] all = xa.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
+    return Stream.ofNullable(all)
+        .flatMap(Stream::of)
+        .flatMap(xid -> BranchXid.parse(xid, site).stream())
+        .toList();
+  }
+
+  /** The prepared branch of the same transaction, whatever its mark. */
+  Optional<BranchXid> find(BranchXid like) throws XAException {
+    return prepared(like.site()).stream().filter(xid -> xid.id().equals(like.id())).findAny();
+  }
+
+  boolean isH2() throws SQLException {
+    return "H2".equals(statements.getMetaData().getDatabaseProductName());
+  }
+
+  /** H2 lets any user prepare, and shows all but administrators an empty list of branches. */
+  void requireRightToRecover() throws SQLException {
+    if (!isH2()) {
+      return;
+    }
+    // Any other user sees only its own row.
+    String admin =
+        statements.getMetaData().getDatabaseMajorVersion() < 2 ? "ADMIN = 'true'" : "IS_ADMIN";
+    if (query("SELECT 1 FROM INFORMATION_SCHEMA.USERS WHERE " + admin) == null) {
+      throw unrecoverable(
+          "H2 lists and ends prepared transactions only for a user with admin rights"
+              + " (ALTER USER ... ADMIN TRUE)");
+    }
+  }
+
+  static TxException unrecoverable(String why) {
+    return new TxException(
+        TxException.Reason.REFUSED,
+        "the database's branches could not be recovered after a crash: " + why);
+  }
+
+  static boolean isDenied(XAException failure) {
+    return TxException.sqlStates(failure)
+        .anyMatch(Set.of(H2_ADMIN_REQUIRED, INSUFFICIENT_PRIVILEGE)::contains);
+  }
+
+  /**
+   * The database's own number of the open transaction, if it can tell later how that has ended.
+   * PostgreSQL rolls a failed transaction back at its prepare, in silence; either query fails then.
+   */
+  long receipt() throws SQLException {
+    var product = statements.getMetaData();
+    if ("PostgreSQL".equals(product.getDatabaseProductName())
+        && product.getDatabaseMajorVersion() >= FIRST_POSTGRESQL_WITH_STATUS) {
+      return Long.parseLong(query("select txid_current()"));
+    }
+    statements.getSchema();
+    return NO_RECEIPT;
+  }
+
+  /** Whether the transaction has committed; empty if the database cannot tell. */
+  Optional<Boolean> hasCommitted(long receipt) throws SQLException {
+    if (receipt == NO_RECEIPT) {
+      return Optional.empty();
+    }
+    String status;
+    try {
+      status = query("select txid_status(" + receipt + ")");
+    } catch (SQLException e) {
+      if (INVALID_PARAMETER.equals(e.getSQLState())) {
+        return Optional.of(false); // a number of the future: the database was set back
+      }
+      throw e;
+    }
+    if ("in progress".equals(status)) {
+      throw new SQLException("the transaction " + receipt + " is open, but not listed as prepared");
+    }
+    return Optional.ofNullable(status).map("committed"::equals);
+  }
+
+  private String query(String sql) throws SQLException {
+    try (Statement statement = statements.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      return rows.next() ? rows.getString(1) : null;
+    }
+  }
+
+  /** Rolls back what is not prepared, and in H2 also what this session has prepared. */
+  @Override
+  public void close() {
+    close(connection);
+  }
+
+  private static void close(XAConnection connection) {
+    try {
+      connection.close();
+    } catch (SQLException e) {
+      LOG.debug("a connection was broken before it was closed", e);
+    }
+  }
+}

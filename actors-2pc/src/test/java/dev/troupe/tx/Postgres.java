@@ -1,0 +1,157 @@
+package dev.troupe.tx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.postgresql.xa.PGXADataSource;
+
+/** A PostgreSQL server of a test's own, on a free port of the loopback interface. */
+final class Postgres {
+  private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
+
+  /** PostgreSQL does not run as root. */
+  private static final boolean ROOT = System.getProperty("user.name").equals("root");
+
+  private static final String SERVER_USER = "nobody";
+
+  private final Path programs = findPrograms();
+  private final Path folder = Files.createTempDirectory("troupe-postgres");
+  private final String password = UUID.randomUUID().toString();
+  private int port;
+  private Process server;
+
+  /** Skips the test where PostgreSQL is not installed, and says so; on CI it fails instead. */
+  Postgres() throws IOException, InterruptedException {
+    Path secret = Files.writeString(folder.resolve("password"), password);
+    if (ROOT) {
+      Files.setOwner(
+          folder,
+          folder
+              .getFileSystem()
+              .getUserPrincipalLookupService()
+              .lookupPrincipalByName(SERVER_USER));
+      Files.setOwner(secret, Files.getOwner(folder));
+    }
+    Process initdb =
+        spawn(
+            "initdb",
+            "-D",
+            "data",
+            "-U",
+            "shop",
+            "-A",
+            "password",
+            "--pwfile=password",
+            "--no-sync",
+            "--no-locale");
+    assertThat(initdb.waitFor()).as(this::log).isZero();
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> Optional.ofNullable(server).ifPresent(Process::destroy)));
+  }
+
+  private static Path findPrograms() throws IOException {
+    Optional<Path> found;
+    try (Stream<Path> versions = Files.isDirectory(DEBIAN) ? Files.list(DEBIAN) : Stream.empty()) {
+      found =
+          Stream.concat(
+                  versions.sorted(Comparator.reverseOrder()).map(version -> version.resolve("bin")),
+                  Stream.of(System.getenv("PATH").split(File.pathSeparator, -1)).map(Path::of))
+              .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
+              .findFirst();
+    }
+    if ("true".equals(System.getenv("CI"))) {
+      assertThat(found).as("on CI nothing is skipped: PostgreSQL is not installed").isPresent();
+    }
+    assumeTrue(found.isPresent(), "PostgreSQL is not installed: scripts/install-test-tools");
+    return found.orElseThrow();
+  }
+
+  /** Starts the server, on another port each time. */
+  void start(int maxPreparedTransactions) throws IOException, InterruptedException {
+    stop();
+    try (ServerSocket free =
+        new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
+      port = free.getLocalPort();
+    }
+    server =
+        spawn(
+            "postgres",
+            "-D",
+            "data",
+            "-F",
+            "-h",
+            "127.0.0.1",
+            "-p",
+            "" + port,
+            "-k",
+            "",
+            "--max_prepared_transactions=" + maxPreparedTransactions);
+    while (spawn("pg_isready", "-h", "127.0.0.1", "-p", "" + port, "-U", "shop", "-d", "postgres")
+            .waitFor()
+        != 0) {
+      assertThat(server.waitFor(50, TimeUnit.MILLISECONDS)).as(this::log).isFalse();
+    }
+  }
+
+  PGXADataSource source() {
+    PGXADataSource source = new PGXADataSource();
+    source.setURL("jdbc:postgresql://127.0.0.1:" + port + "/postgres?sslmode=disable");
+    source.setUser("shop");
+    source.setPassword(password);
+    return source;
+  }
+
+  private void stop() throws IOException, InterruptedException {
+    if (server != null) {
+      assertThat(spawn("pg_ctl", "stop", "-D", "data", "-m", "fast").waitFor())
+          .as(this::log)
+          .isZero();
+      server.waitFor();
+      server = null;
+    }
+  }
+
+  void remove() throws IOException, InterruptedException {
+    stop();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  private Process spawn(String program, String... arguments) throws IOException {
+    List<String> words = new ArrayList<>();
+    if (ROOT) {
+      words.addAll(List.of("setpriv", "--reuid=" + SERVER_USER, "--regid=65534", "--clear-groups"));
+    }
+    words.add(programs.resolve(program).toString());
+    words.addAll(List.of(arguments));
+    return new ProcessBuilder(words)
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+        .start();
+  }
+
+  private String log() {
+    try {
+      return Files.readString(folder.resolve("log"));
+    } catch (IOException e) {
+      return e.toString();
+    }
+  }
+}

@@ -1,0 +1,386 @@
+package dev.troupe.tx;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import dev.troupe.tx.TxEvent.Committed;
+import dev.troupe.tx.TxEvent.Started;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import javax.sql.XAConnection;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** What holds with any real database. */
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+abstract class XaContract {
+  static final String SALE = "insert into sales values (1)";
+
+  @TempDir Path folder;
+
+  private final List<Shop> shops = new ArrayList<>();
+  private final List<String> errors = new CopyOnWriteArrayList<>();
+  private final Logger coordinatorLog = (Logger) LoggerFactory.getLogger(Coordinator.class);
+  private final AppenderBase<ILoggingEvent> listener =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+          if (event.getLevel().isGreaterOrEqual(Level.WARN)) {
+            errors.add(event.getFormattedMessage());
+          }
+        }
+      };
+
+  abstract XADataSource source();
+
+  /** Whether the database can tell how a branch has ended. */
+  abstract boolean tells();
+
+  /** Ends the sessions of an application that has died, as far as they matter. */
+  abstract void dropSessions() throws SQLException;
+
+  @BeforeEach
+  void createTable() throws SQLException {
+    sql("drop table if exists sales; create table sales (n int)");
+    listener.start();
+    coordinatorLog.addAppender(listener);
+  }
+
+  @AfterEach
+  void stopShops() throws SQLException {
+    shops.forEach(Shop::stop);
+    coordinatorLog.detachAppender(listener);
+    endByHand(false);
+    dropSessions();
+  }
+
+  Shop shop(String journal, XADataSource source) {
+    Shop shop = new Shop(folder.resolve(journal), source);
+    shops.add(shop);
+    return shop;
+  }
+
+  Shop start(XADataSource source) {
+    return shop("journal", source).startCoordinator().startLedger();
+  }
+
+  /** The transaction has committed, and the database's branch is prepared until the gate opens. */
+  Shop startWithDecidedSale(CompletableFuture<?> gate) {
+    Shop shop = start(source());
+    shop.aroundCommit = commit -> gate.thenCompose(open -> commit.get());
+    shop.run(SALE).join();
+    return shop;
+  }
+
+  void crash(Shop shop) throws SQLException {
+    shop.stop();
+    dropSessions();
+  }
+
+  @Test
+  void aBranchRolledBackByHandIsAHeuristicOutcomeUntilItIsDismissed() throws Exception {
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    Shop first = startWithDecidedSale(gate);
+    TxId id = first.prepared.join();
+    assertThat(endByHand(false)).isOne();
+    gate.complete(null);
+
+    awaitSettled(first);
+    assertThat(first.heuristics())
+        .singleElement()
+        .extracting(HeuristicOutcome::id, HeuristicOutcome::site, HeuristicOutcome::committed)
+        .containsExactly(id, "ledger", true);
+    assertThat(errors).singleElement().asString().contains(id + " was to commit at ledger");
+    until(() -> first.meters().heuristicOutcomes() == 1);
+    first.run(SALE).join();
+    awaitSettled(first);
+    first.stop();
+
+    Shop second = start(source());
+    assertThat(second.heuristics()).extracting(HeuristicOutcome::id).containsExactly(id);
+    until(() -> second.meters().heuristicOutcomes() == 1);
+    second.transactions.dismiss(second.setup.coordinator(), id).toCompletableFuture().join();
+    assertThat(second.heuristics()).isEmpty();
+    until(() -> second.meters().heuristicOutcomes() == 0);
+  }
+
+  @Test
+  void aBranchRolledBackByHandWhileTheCoordinatorIsAwayIsAHeuristicOutcome() throws Exception {
+    crash(startWithDecidedSale(new CompletableFuture<>()));
+    Shop shop = shop("journal", source()).startLedger();
+    assertThat(shop.inDoubt(shop.ledger)).hasSize(1);
+    endByHand(false);
+
+    awaitSettled(shop.startCoordinator());
+    assertThat(shop.heuristics()).hasSize(1);
+  }
+
+  @Test
+  void aBranchRolledBackByHandWhileTheApplicationIsDownIsShown() throws Exception {
+    crash(startWithDecidedSale(new CompletableFuture<>()));
+    endByHand(false);
+
+    Shop shop = start(source());
+    awaitSettled(shop);
+    assertThat(shop.heuristics()).hasSize(tells() ? 1 : 0);
+    assertThat(shop.meters().presumedCommits()).isEqualTo(tells() ? 0 : 1);
+  }
+
+  @Test
+  void aCrashBetweenCommitAndAckIsNoAlarm() throws Exception {
+    Shop first = start(source());
+    CompletableFuture<Object> committed = new CompletableFuture<>();
+    first.aroundCommit =
+        commit ->
+            commit
+                .get()
+                .thenAccept(committed::complete)
+                .thenCompose(done -> new CompletableFuture<Void>());
+    first.run(SALE).join();
+    committed.join();
+    crash(first);
+
+    Shop second = start(source());
+    assertQuietWithSales(second, 1);
+    assertThat(second.meters().presumedCommits()).isEqualTo(tells() ? 0 : 1);
+  }
+
+  @Test
+  void aCommitWhoseAnswerIsLostIsNoAlarm() throws SQLException {
+    AtomicBoolean lost = new AtomicBoolean();
+    Shop shop = start(losingOneAnswer(XADataSource.class, source(), lost));
+    shop.run(SALE).join();
+    assertQuietWithSales(shop, 1);
+    assertThat(lost).isTrue();
+  }
+
+  @Test
+  void aBranchThatOnlyReadsIsNoAlarm() throws SQLException {
+    Shop shop = start(source());
+    shop.run("select * from sales").join();
+    shop.transactions.run(tx -> tx.enlist(shop.ledger)).toCompletableFuture().join();
+    assertQuietWithSales(shop, 0);
+    assertThat(shop.meters().presumedCommits()).isZero();
+  }
+
+  @Test
+  void aNoVoteNamesTheStatementThatTheBodyHasIgnored() {
+    Shop shop = start(source());
+    var run =
+        shop.transactions.run(
+            tx -> shop.execute(tx, "delete from no_such_table").exceptionally(ignored -> false));
+    assertThatThrownBy(run.toCompletableFuture()::join)
+        .message()
+        .contains("ledger has voted No")
+        .containsIgnoringCase("no_such_table");
+  }
+
+  @Test
+  void aSecondCopyShowsTheBranchOfTheFirstAndLeavesItAlone() throws Exception {
+    Shop first = startWithDecidedSale(new CompletableFuture<>());
+    crash(first);
+
+    Shop other = startImpatient("other");
+    awaitPatienceOver(other);
+    assertThat(inDoubtAtLedger(other)).containsExactly(first.prepared.join());
+
+    assertQuietWithSales(start(source()), 1);
+  }
+
+  /** Each copy scans all the time, and no time limit ends a transaction. */
+  @Test
+  void twoCopiesUnderLoadKeepEveryCommit() throws SQLException {
+    List<Shop> copies = List.of(shop("one", source()), shop("other", source()));
+    List<CompletableFuture<?>> clients = new ArrayList<>();
+    for (Shop copy : copies) {
+      copy.startCoordinator().startLedger().scanAllTheTime();
+      for (int client = 0; client < 4; client++) {
+        CompletableFuture<?> sales = copy.run(SALE);
+        for (int sale = 1; sale < 20; sale++) {
+          sales = sales.thenCompose(done -> copy.run(SALE));
+        }
+        clients.add(sales);
+      }
+    }
+    clients.forEach(CompletableFuture::join);
+    copies.forEach(XaContract::awaitSettled);
+    for (Shop copy : copies) {
+      assertQuietWithSales(copy, 160);
+    }
+  }
+
+  @Test
+  void unmarkedBranchesAreResolvedByTheirOwnCopyAndNotByANewOne() throws Exception {
+    TxId decided = new TxId(1, 1, 1);
+    TxId undecided = new TxId(2, 2, 1);
+    Shop old = shop("journal", source());
+    writeJournal(old, new Started(null), new Committed(decided, List.of(old.ledger), 0, Map.of()));
+    prepareUnmarked(decided);
+    prepareUnmarked(undecided);
+    crash(old);
+
+    Shop fresh = startImpatient("other");
+    awaitPatienceOver(fresh);
+    assertThat(inDoubtAtLedger(fresh)).containsExactly(decided, undecided);
+    fresh.stop();
+
+    Shop upgraded = startImpatient("journal");
+    until(() -> upgraded.database.recover().toCompletableFuture().join().isEmpty());
+    assertQuietWithSales(upgraded, 1);
+  }
+
+  /** Its ledger scans every 50 ms, and waits no longer than that for a branch's owner. */
+  private Shop startImpatient(String journal) {
+    Shop shop = shop(journal, source()).startCoordinator();
+    shop.heuristics(); // the coordinator answers
+    return shop.startLedger("troupe.tx { time-limit = 50ms, vote-timeout = 50ms }");
+  }
+
+  private static void awaitPatienceOver(Shop shop) {
+    until(() -> shop.scans.get() > 6);
+  }
+
+  private static List<TxId> inDoubtAtLedger(Shop shop) {
+    return shop.inDoubt(shop.ledger).stream().map(Unfinished::id).toList();
+  }
+
+  void assertQuietWithSales(Shop shop, int sales) throws SQLException {
+    awaitSettled(shop);
+    assertThat(sql("select count(*) from sales")).isEqualTo(sales);
+    assertThat(shop.heuristics()).isEmpty();
+    assertThat(errors).isEmpty();
+    assertThat(endByHand(false)).as("branches left prepared").isZero();
+  }
+
+  static void awaitSettled(Shop shop) {
+    until(
+        () ->
+            shop.inDoubt(shop.setup.coordinator()).isEmpty()
+                && shop.inDoubt(shop.ledger).isEmpty());
+  }
+
+  static void until(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      assertThat(Thread.interrupted()).as("the test is out of time").isFalse();
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    }
+  }
+
+  /** Ends all prepared branches as an administrator would, and counts them. */
+  int endByHand(boolean commit) throws SQLException {
+    try (XaSession session = XaSession.open(source())) {
+      int ended = 0;
+      for (Xid xid : session.xa().recover(XAResource.TMSTARTRSCAN)) {
+        session.xa().recover(XAResource.TMSTARTRSCAN); // H2 wants one before each rollback
+        if (commit) {
+          session.xa().commit(xid, false);
+        } else {
+          session.xa().rollback(xid);
+        }
+        ended++;
+      }
+      return ended;
+    } catch (XAException e) {
+      throw new SQLException(e);
+    }
+  }
+
+  int sql(String text) throws SQLException {
+    try (XaSession session = XaSession.open(source());
+        Statement statement = session.statements().createStatement()) {
+      ResultSet rows = statement.execute(text) ? statement.getResultSet() : null;
+      return rows != null && rows.next() ? rows.getInt(1) : -1;
+    }
+  }
+
+  /** As release fd3f04f6 did. The connection stays open, as closing it would roll back in H2. */
+  private void prepareUnmarked(TxId id) throws SQLException, XAException {
+    XAConnection connection = source().getXAConnection();
+    Connection statements = connection.getConnection();
+    Xid xid =
+        new BranchXidTest.Raw(
+            0x54727832, id.toString().getBytes(US_ASCII), "ledger".getBytes(US_ASCII));
+    connection.getXAResource().start(xid, XAResource.TMNOFLAGS);
+    statements.createStatement().execute(SALE);
+    connection.getXAResource().end(xid, XAResource.TMSUCCESS);
+    connection.getXAResource().prepare(xid);
+  }
+
+  private static void writeJournal(Shop shop, TxEvent... events) {
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    var writer =
+        new EventSourcedBehavior<String, TxEvent, String>(
+            PersistenceId.ofUniqueId("tx-coordinator")) {
+          @Override
+          public String emptyState() {
+            return "";
+          }
+
+          @Override
+          public CommandHandler<String, TxEvent, String> commandHandler() {
+            return (state, go) ->
+                Effect().persist(List.of(events)).thenRun(() -> written.complete(null));
+          }
+
+          @Override
+          public EventHandler<String, TxEvent> eventHandler() {
+            return (state, event) -> state;
+          }
+        };
+    shop.system.systemActorOf(writer, "writer", Props.empty()).tell("go");
+    written.join();
+  }
+
+  private static <T> T losingOneAnswer(Class<T> type, Object real, AtomicBoolean lost) {
+    InvocationHandler calls =
+        (proxy, method, arguments) -> {
+          Object result;
+          try {
+            result = method.invoke(real, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+          if (method.getName().equals("commit") && !lost.getAndSet(true)) {
+            throw new XAException(XAException.XAER_RMFAIL);
+          }
+          return method.getName().startsWith("getXA")
+              ? losingOneAnswer(method.getReturnType(), result, lost)
+              : result;
+        };
+    return type.cast(
+        Proxy.newProxyInstance(XaContract.class.getClassLoader(), new Class<?>[] {type}, calls));
+  }
+}

@@ -1,0 +1,89 @@
+package dev.troupe.tx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.postgresql.xa.PGXADataSource;
+
+class XaPostgresTest extends XaContract {
+  private static final int MOST_PREPARED = 200;
+
+  private static Postgres postgres;
+
+  @BeforeAll
+  static void startServer() throws Exception {
+    postgres = new Postgres();
+    postgres.start(MOST_PREPARED);
+  }
+
+  @AfterAll
+  static void removeServer() throws Exception {
+    if (postgres != null) {
+      postgres.remove();
+    }
+  }
+
+  @Override
+  PGXADataSource source() {
+    return postgres.source();
+  }
+
+  @Override
+  boolean tells() {
+    return true;
+  }
+
+  @Override
+  void dropSessions() throws SQLException {
+    sql(
+        "select count(pg_terminate_backend(pid)) from pg_stat_activity"
+            + " where backend_type = 'client backend' and pid <> pg_backend_pid()");
+  }
+
+  @Test
+  void theDefaultOfMaxPreparedTransactionsIsNamedToTheCaller() throws Exception {
+    postgres.start(0);
+    try {
+      Shop shop = start(source());
+      assertThatThrownBy(shop.run(SALE)::join)
+          .hasMessageContainingAll("ledger has voted No", "max_prepared_transactions");
+      assertQuietWithSales(shop, 0);
+      shop.stop();
+    } finally {
+      postgres.start(MOST_PREPARED);
+    }
+  }
+
+  @Test
+  void aBranchCommittedByHandAsDecidedIsNoAlarm() throws SQLException {
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    Shop shop = startWithDecidedSale(gate);
+    endByHand(true);
+    gate.complete(null);
+    assertQuietWithSales(shop, 1);
+  }
+
+  @Test
+  void aReadOnlyConnectionLeavesNothingPrepared() throws SQLException {
+    PGXADataSource readOnly = source();
+    readOnly.setReadOnly(true);
+    Shop shop = start(readOnly);
+    shop.run("select * from sales").join();
+    assertQuietWithSales(shop, 0);
+  }
+
+  @Test
+  void theLongestXidFits() throws Exception {
+    BranchXid longest = new BranchXid(-1, new TxId(-1, -1, Integer.MAX_VALUE), "s".repeat(48));
+    XaBranch branch = new XaBranch(source(), longest, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
+    branch.run(connection -> connection.createStatement().execute(SALE));
+    assertThat(branch.prepare()).isTrue();
+    branch.end(true);
+    assertThat(sql("select count(*) from sales")).isOne();
+  }
+}
