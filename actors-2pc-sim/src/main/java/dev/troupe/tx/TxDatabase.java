@@ -164,6 +164,12 @@ public final class TxDatabase implements Database {
   }
 
   @Override
+  public void operate() {
+    world.ledgers.load(Duration.ofMillis(400));
+    world.ledgers.load(Duration.ofMillis(400));
+  }
+
+  @Override
   public void settle() {
     SimResource resource = world.resource;
     world.sim.runUntil(
@@ -176,6 +182,7 @@ public final class TxDatabase implements Database {
                 resource.committed.contains(id) == committed,
                 "the resource does as the client was told",
                 id));
+    world.ledgers.settle();
     world.awaitNothingInDoubt();
   }
 }

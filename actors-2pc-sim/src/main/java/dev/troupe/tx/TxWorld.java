@@ -24,7 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * The coordinator on n1, the participants a on n2 and b on n3; or all three on the group of these
- * nodes. The node c1 has a resource. Each node has a client.
+ * nodes. The node c1 has a resource. Each node has a client, and two have {@link Ledgers}.
  */
 final class TxWorld extends World {
   static final String CLIENT = "c1";
@@ -43,6 +43,7 @@ final class TxWorld extends World {
   final Site b;
   final Site outside = site("outside", List.of(CLIENT));
   final SimResource resource = new SimResource(this);
+  final Ledgers ledgers;
 
   /** A message between two nodes. */
   record Sent(String from, Address to, TxMessage message) {}
@@ -68,10 +69,12 @@ final class TxWorld extends World {
     coordinator = site("coordinator", onGroup ? SimulatedGroup.MEMBERS : List.of("n1"));
     a = site("a", onGroup ? SimulatedGroup.MEMBERS : List.of("n2"));
     b = site("b", onGroup ? SimulatedGroup.MEMBERS : List.of("n3"));
+    List<SimXaDatabase.Memory> memories = List.of(SimXaDatabase.Memory.values());
+    ledgers = new Ledgers(this, memories.get(Math.floorMod(seed, memories.size())));
     List.of("n1", "n2", "n3", CLIENT).forEach(node -> addNode(node, this::start));
   }
 
-  private static Site site(String name, List<String> nodes) {
+  static Site site(String name, List<String> nodes) {
     return new Site(
         name, nodes.stream().map(node -> SimulatedNetwork.address(node, name)).toList());
   }
@@ -83,6 +86,7 @@ final class TxWorld extends World {
         new TxSetup(settings, new Filtered(network), network, node.random(), coordinator);
     networks.put(node.nodeName(), network);
     clients.put(node.nodeName(), Transactions.connect(root.getSystem(), setup));
+    ledgers.start(root, node.nodeName(), setup);
     if (node.nodeName().equals(CLIENT)) {
       resource.working.clear();
       root.spawnAnonymous(ResourceParticipant.create(setup, outside, resource));
@@ -150,6 +154,7 @@ final class TxWorld extends World {
     @Override
     public void send(Address to, KryoMessage message) {
       watch.see((TxMessage) message);
+      ledgers.see((TxMessage) message);
       if (carries.test(new Sent(network.world().nodeName(), to, (TxMessage) message))) {
         network.send(to, message);
       }

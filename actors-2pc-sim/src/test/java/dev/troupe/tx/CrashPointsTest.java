@@ -9,6 +9,7 @@ import dev.troupe.tx.TxMessage.Ack;
 import dev.troupe.tx.TxMessage.Begin;
 import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.Done;
+import dev.troupe.tx.TxMessage.Identity;
 import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
 import dev.troupe.tx.TxMessage.Reply;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 
@@ -137,6 +139,57 @@ class CrashPointsTest extends TxScene {
     assertThat(inDoubt(world.b)).isEmpty();
     restart("n1");
     assertBoth("+");
+  }
+
+  @Test
+  void anOperatorAbortsAtAResourceWhatWasCommitted_theCoordinatorKeepsThatUntilItIsDismissed() {
+    begin("");
+    lose(to(world.outside, Commit.class));
+    TxId id = world.await(run(tx -> tx.enlist(world.outside).thenApply(done -> tx.id())));
+    world.await(world.client("c1", client -> client.resolve(world.outside, id, Resolution.ABORT)));
+    restart("n1");
+    world.awaitNothingInDoubt();
+    restart("n1");
+    assertThat(heuristics(world.coordinator))
+        .singleElement()
+        .hasToString(id + " was to commit at outside, but an operator has aborted it there");
+
+    world.await(world.client("c1", client -> client.dismiss(world.coordinator, id)));
+    restart("n1");
+    assertThat(heuristics(world.coordinator)).isEmpty();
+  }
+
+  @Test
+  void anOperatorCommitsAtAResourceWhatWasNeverDecided_thatIsAHeuristicOutcome() {
+    begin("");
+    lose(to(world.coordinator, Yes.class));
+    run(tx -> tx.enlist(world.outside));
+    TxId id = ((Yes) runUntil(to(world.coordinator, Yes.class)).message()).id();
+    world.sim.node("n1").crash();
+    world.await(world.client("c1", client -> client.resolve(world.outside, id, Resolution.COMMIT)));
+    restart("n1");
+    pass(1_000);
+    assertThat(heuristics(world.coordinator))
+        .singleElement()
+        .hasToString(id + " was to abort at outside, but an operator has committed it there");
+  }
+
+  @Test
+  void onAGroupTheIdentityOutlivesAFailover() {
+    begin(TxWorld.ON_GROUP);
+    Predicate<Sent> identity =
+        one ->
+            one.message() instanceof Reply reply
+                && reply.answer() instanceof Identity
+                && one.to().node().equals(TxWorld.CLIENT);
+    Sent first = runUntil(identity);
+    world.sim.node(first.from()).crash();
+    Sent second = runUntil(identity.and(one -> !one.from().equals(first.from())));
+    assertThat(second.message()).isEqualTo(first.message());
+  }
+
+  private List<HeuristicOutcome> heuristics(Site site) {
+    return world.await(world.client("c1", client -> client.heuristicOutcomes(site)));
   }
 
   @Test

@@ -30,6 +30,8 @@ class TxSimulationTest {
             "commits over groups",
             "shards moved",
             "inquiries",
+            "branches ended by hand",
+            "heuristic outcomes",
             "unknown outcomes");
   }
 

@@ -1,0 +1,215 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.sim.World;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import javax.sql.XAConnection;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+/**
+ * A database that outlives all nodes, and has branches but no rows. It loses calls and answers, and
+ * its administrator ends branches by hand.
+ */
+final class SimXaDatabase {
+
+  /** What the database knows of a branch that was ended by hand. */
+  enum Memory {
+    /** Nothing, like H2. */
+    NONE,
+    /** The outcome, by the transaction's number, like PostgreSQL. */
+    BY_RECEIPT,
+    /** The heuristic decision, until xa_forget. */
+    HEURISTIC
+  }
+
+  /** One life of one transaction manager. */
+  record Manager(String name, int life) {}
+
+  static final class Branch {
+    Xid xid;
+    TxId id;
+
+    /** The last life of its own manager that has prepared or listed it. */
+    Manager seenBy;
+
+    /** Null while it is prepared. */
+    Boolean committed;
+
+    boolean byHand;
+    boolean listed = true;
+    boolean commitUnanswered;
+  }
+
+  private interface Calls {
+    Object call(String method, Object[] arguments) throws XAException;
+  }
+
+  private static final double FAILING = 0.04;
+  private static final double BY_HAND = 0.2;
+
+  final Memory memory;
+  final Map<TxId, Branch> branches = new TreeMap<>();
+  Consumer<Branch> onForget = branch -> {};
+
+  private final World world;
+
+  /** A receipt is a place in this list, from 1. */
+  private final List<TxId> receipts = new ArrayList<>();
+
+  SimXaDatabase(World world, Memory memory) {
+    this.world = world;
+    this.memory = memory;
+  }
+
+  XADataSource sourceFor(Manager manager) {
+    return stub(XADataSource.class, (method, arguments) -> new Session(manager).connection());
+  }
+
+  private void endByHand(Branch branch) {
+    if (branch.committed == null) {
+      world.count("branches ended by hand");
+      branch.byHand = true;
+      branch.committed = world.sim.random().nextInt(3) == 0;
+      branch.listed = memory == Memory.HEURISTIC;
+    }
+  }
+
+  private static TxId idOf(Object xid) {
+    return BranchXid.parse((Xid) xid, Ledgers.NAME).orElseThrow().id();
+  }
+
+  private static <T> T stub(Class<T> type, Calls calls) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            SimXaDatabase.class.getClassLoader(),
+            new Class<?>[] {type},
+            (proxy, method, arguments) -> calls.call(method.getName(), arguments)));
+  }
+
+  private final class Session {
+    private final Manager manager;
+    private TxId started;
+
+    Session(Manager manager) {
+      this.manager = manager;
+    }
+
+    XAConnection connection() {
+      return stub(
+          XAConnection.class,
+          (method, arguments) ->
+              switch (method) {
+                case "getConnection" -> stub(Connection.class, this::jdbc);
+                case "getXAResource" -> stub(XAResource.class, this::unreliably);
+                default -> null;
+              });
+    }
+
+    /** Of the connection, its description and its statements. */
+    private Object jdbc(String method, Object[] arguments) {
+      return switch (method) {
+        case "getMetaData" -> stub(DatabaseMetaData.class, this::jdbc);
+        case "createStatement" -> stub(Statement.class, this::jdbc);
+        case "getDatabaseProductName" -> memory == Memory.BY_RECEIPT ? "PostgreSQL" : "other";
+        case "getDatabaseMajorVersion" -> 15;
+        case "isValid" -> true;
+        case "executeQuery" -> {
+          String value = query((String) arguments[0]);
+          yield stub(ResultSet.class, (call, any) -> call.equals("next") ? true : value);
+        }
+        default -> null;
+      };
+    }
+
+    private String query(String sql) {
+      if (sql.contains("txid_current")) {
+        receipts.add(started);
+        return String.valueOf(receipts.size());
+      }
+      Branch branch = branches.get(receipts.get(Integer.parseInt(sql.replaceAll("\\D", "")) - 1));
+      return branch.committed == null ? "in progress" : branch.committed ? "committed" : "aborted";
+    }
+
+    private Object unreliably(String method, Object[] arguments) throws XAException {
+      if (world.sim.random().nextDouble() >= FAILING) {
+        return xa(method, arguments);
+      }
+      if (method.equals("commit")) {
+        branches.get(idOf(arguments[0])).commitUnanswered = true;
+      }
+      if (!method.equals("recover") && world.sim.random().nextBoolean()) {
+        xa(method, arguments);
+      }
+      throw new XAException(XAException.XAER_RMFAIL);
+    }
+
+    private Object xa(String method, Object[] arguments) throws XAException {
+      switch (method) {
+        case "start" -> started = idOf(arguments[0]);
+        case "prepare" -> {
+          prepare((Xid) arguments[0]);
+          return XAResource.XA_OK;
+        }
+        case "recover" -> {
+          List<Branch> listed = branches.values().stream().filter(one -> one.listed).toList();
+          listed.stream().filter(this::owns).forEach(own -> own.seenBy = manager);
+          return listed.stream().map(branch -> branch.xid).toArray(Xid[]::new);
+        }
+        case "commit", "rollback" -> end(find(arguments[0]), method.equals("commit"));
+        case "forget" -> {
+          Branch branch = find(arguments[0]);
+          onForget.accept(branch);
+          branch.listed = false;
+        }
+        default -> {}
+      }
+      return null;
+    }
+
+    private void prepare(Xid xid) {
+      Branch branch = new Branch();
+      branch.xid = xid;
+      branch.id = idOf(xid);
+      branch.seenBy = manager;
+      branches.put(branch.id, branch);
+      if (world.sim.random().nextDouble() < BY_HAND) {
+        int bound = 1 << world.sim.random().nextInt(11);
+        world.sim.schedule(
+            Duration.ofMillis(world.sim.random().nextInt(bound)), () -> endByHand(branch));
+      }
+    }
+
+    private void end(Branch branch, boolean commit) throws XAException {
+      if (branch.committed != null) {
+        throw new XAException(branch.committed ? XAException.XA_HEURCOM : XAException.XA_HEURRB);
+      }
+      branch.committed = commit;
+      branch.listed = false;
+    }
+
+    private Branch find(Object xid) throws XAException {
+      Branch branch = branches.get(idOf(xid));
+      if (branch == null || !branch.listed || !branch.xid.equals(xid)) {
+        throw new XAException(XAException.XAER_NOTA);
+      }
+      world.require(owns(branch), "a manager ends only its own branches", branch.id);
+      return branch;
+    }
+
+    private boolean owns(Branch branch) {
+      return branch.seenBy.name().equals(manager.name());
+    }
+  }
+}
