@@ -64,6 +64,7 @@ record ApplicationSite(Site site, Optional<LaneSettings.Tls> tls, Duration limit
                 .withFallback(ConfigFactory.parseResources("troupe-client.conf"))
                 .withFallback(ConfigFactory.defaultReference())
                 .resolve());
+    long began = System.nanoTime();
     LaneSettings self = LaneSettings.client("client-" + UUID.randomUUID());
     try (DataLane lane = DataLane.open(system, tls.map(self::withTls).orElse(self))) {
       return request
@@ -77,7 +78,9 @@ record ApplicationSite(Site site, Optional<LaneSettings.Tls> tls, Duration limit
       }
       throw new CommandFailure(
           ExitCode.DEGRADED,
-          site.name() + " has not answered within " + limit.toSeconds() + " s",
+          System.nanoTime() - began < limit.toNanos()
+              ? e.getCause().getMessage()
+              : site.name() + " has not answered within " + limit.toSeconds() + " s",
           e);
     } finally {
       system.terminate();

@@ -6,9 +6,10 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.shards.Shards;
+import dev.troupe.tx.HeuristicOutcome;
 import dev.troupe.tx.Resolution;
-import dev.troupe.tx.Transactions;
 import dev.troupe.tx.TxId;
+import dev.troupe.tx.Unfinished;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "tx",
     description = {
-      "Lists and resolves transactions that are in doubt.",
+      "Lists and resolves transactions that are in doubt, or have a heuristic outcome.",
       "A SITE is a group of the store, such as kv2. An application's coordinator or "
           + "participant is NAME@HOST:PORT of its data lane. For a replicated site, add each "
           + "further HOST:PORT after a comma."
@@ -53,6 +54,20 @@ final class TxCommand implements Runnable {
           waitsFor);
     }
   }
+
+  /** {@code decision} is what the site was told to do. */
+  record HeuristicRow(String id, String site, String decision, String since, String what) {
+    static HeuristicRow of(HeuristicOutcome outcome) {
+      return new HeuristicRow(
+          outcome.id().toString(),
+          outcome.site(),
+          outcome.committed() ? "commit" : "abort",
+          Instant.ofEpochSecond(outcome.sinceMillis() / 1000).toString(),
+          outcome.what());
+    }
+  }
+
+  private record Listing(List<Unfinished> waiting, List<HeuristicOutcome> heuristics) {}
 
   @Spec private CommandSpec spec;
   @Mixin private LocalOptions options;
@@ -75,12 +90,16 @@ final class TxCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "in-doubt or resolve?");
+    throw new ParameterException(spec.commandLine(), "in-doubt, resolve or dismiss?");
   }
 
   @Command(
       name = "in-doubt",
-      description = "Lists waiting transactions, and the sites that they wait for.")
+      description = {
+        "Lists waiting transactions, and the sites that they wait for.",
+        "An application's coordinator also lists heuristic outcomes: branches that a database or "
+            + "an operator has ended without it."
+      })
   int inDoubt(
       @Parameters(
               paramLabel = "SITE",
@@ -90,10 +109,11 @@ final class TxCommand implements Runnable {
       @Option(names = "--json", description = "Print one JSON object and nothing else.")
           boolean json) {
     List<Row> rows = new ArrayList<>();
+    List<HeuristicRow> heuristics = new ArrayList<>();
     List<String> silent = new ArrayList<>();
     for (String site : sites == null ? store().placement().allGroups() : sites) {
       try {
-        rows.addAll(rowsOf(site));
+        list(site, rows, heuristics);
       } catch (CommandFailure e) {
         if (e.exitCode() != ExitCode.DEGRADED) {
           throw e;
@@ -106,9 +126,11 @@ final class TxCommand implements Runnable {
     if (json) {
       out.println(
           Json.MAPPER
-              .valueToTree(new TreeMap<>(Map.of("transactions", rows, "silent", silent)))
+              .valueToTree(
+                  new TreeMap<>(
+                      Map.of("transactions", rows, "heuristic", heuristics, "silent", silent)))
               .toString());
-    } else if (!rows.isEmpty()) {
+    } else if (!rows.isEmpty() || !heuristics.isEmpty()) {
       out.printf(ROW, "transaction", "site", "state", "since", "waits for");
       rows.forEach(
           row ->
@@ -119,6 +141,15 @@ final class TxCommand implements Runnable {
                   row.state(),
                   row.since(),
                   String.join(", ", row.waitsFor())));
+      heuristics.forEach(
+          row ->
+              out.printf(
+                  ROW,
+                  row.id(),
+                  row.site(),
+                  "heuristic",
+                  row.since(),
+                  "`tx dismiss`: it was to " + row.decision() + ", but " + row.what()));
     } else if (silent.isEmpty()) {
       out.println("no transaction is in doubt");
     }
@@ -126,23 +157,26 @@ final class TxCommand implements Runnable {
     return silent.isEmpty() ? ExitCode.OK : ExitCode.DEGRADED;
   }
 
-  private List<Row> rowsOf(String site) {
+  private void list(String site, List<Row> rows, List<HeuristicRow> heuristics) {
     if (isGroup(site)) {
-      return store().inDoubt(site).stream()
-          .map(one -> Row.of(one.id(), site, one.committed(), one.sinceMillis(), one.waitsFor()))
-          .toList();
+      store()
+          .inDoubt(site)
+          .forEach(
+              one ->
+                  rows.add(
+                      Row.of(one.id(), site, one.committed(), one.sinceMillis(), one.waitsFor())));
+      return;
     }
     ApplicationSite there = application(site);
-    return there.ask(Transactions::inDoubt).stream()
-        .map(
-            one ->
-                Row.of(
-                    one.id(),
-                    there.site().name(),
-                    one.committed(),
-                    one.sinceMillis(),
-                    one.waitsFor()))
-        .toList();
+    String name = there.site().name();
+    Listing listing =
+        there.ask(
+            (client, at) ->
+                client.inDoubt(at).thenCombine(client.heuristicOutcomes(at), Listing::new));
+    for (Unfinished one : listing.waiting()) {
+      rows.add(Row.of(one.id(), name, one.committed(), one.sinceMillis(), one.waitsFor()));
+    }
+    listing.heuristics().forEach(outcome -> heuristics.add(HeuristicRow.of(outcome)));
   }
 
   @Command(
@@ -187,6 +221,31 @@ final class TxCommand implements Runnable {
       application(site).ask((client, there) -> client.resolve(there, parsed, resolution));
     }
     spec.commandLine().getOut().println(id + ": " + how.toLowerCase(Locale.ROOT) + " at " + site);
+    spec.commandLine().getOut().flush();
+    return ExitCode.OK;
+  }
+
+  @Command(
+      name = "dismiss",
+      description = {
+        "Drops the record of a transaction's heuristic outcome.",
+        "It changes no data: mend those first."
+      })
+  int dismiss(
+      @Parameters(
+              paramLabel = "SITE",
+              description = "The site that has listed the outcome, usually the coordinator.")
+          String site,
+      @Parameters(
+              paramLabel = "TRANSACTION",
+              description = "The transaction's id, as `tx in-doubt` shows it.")
+          String id) {
+    if (isGroup(site)) {
+      throw CommandFailure.usage("a group of the store keeps no heuristic outcomes");
+    }
+    TxId parsed = ApplicationSite.parsed("the id of a transaction", id, TxId::parse);
+    application(site).ask((client, there) -> client.dismiss(there, parsed));
+    spec.commandLine().getOut().println(id + ": dismissed at " + site);
     spec.commandLine().getOut().flush();
     return ExitCode.OK;
   }
