@@ -52,6 +52,7 @@ class MutualTlsTest {
           Cli.run("kv", "get", "treasure", "--node", port, "--password", "sesame").expect(1);
       assertThat(wrong.err()).contains("WRONGPASS");
       clientsMaySpeakTls(ours, cluster.basePort() + 10);
+      clientsMaySpeakTls(ours, cluster.basePort() + 16); // the slots port
       kvSpeaksTls(cluster, ours);
       lettuceSpeaksTls(ours, cluster.basePort() + 20);
       redisCliSpeaksTls(ours, cluster.basePort() + 30);

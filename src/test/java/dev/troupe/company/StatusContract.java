@@ -46,7 +46,8 @@ final class StatusContract {
     assertThat(node.path("reachable").isBoolean()).as("reachable of %s", node).isTrue();
     assertThat(node.path("groups").isArray()).as("groups of %s", node).isTrue();
     assertThat(node.path("services").isObject()).as("services of %s", node).isTrue();
-    assertKeys(node.path("ports"), "redis", "http", "cluster", "data", "sftp", "zookeeper");
+    assertKeys(
+        node.path("ports"), "redis", "http", "cluster", "data", "sftp", "zookeeper", "slots");
     assertThat(node.path("ports")).allMatch(JsonNode::isInt);
   }
 

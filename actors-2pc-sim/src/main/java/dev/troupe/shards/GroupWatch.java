@@ -10,6 +10,7 @@ import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.Forget;
 import dev.troupe.shards.ShardMessage.Freeze;
 import dev.troupe.shards.ShardMessage.Inquire;
+import dev.troupe.shards.ShardMessage.KeysMissing;
 import dev.troupe.shards.ShardMessage.Write;
 import dev.troupe.tx.sim.World;
 import java.lang.reflect.InvocationHandler;
@@ -102,6 +103,8 @@ final class GroupWatch {
           owed.get(forget.id()).isEmpty(),
           "a commit is remembered until the last acknowledgement",
           forget);
+    } else if (answer instanceof KeysMissing) {
+      world.count("searches for a script's keys");
     } else if (request instanceof Inquire) {
       world.count("inquiries");
     }

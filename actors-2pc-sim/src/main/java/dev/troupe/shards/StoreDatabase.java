@@ -38,6 +38,15 @@ public final class StoreDatabase implements Database {
       Stream.concat(ACCOUNTS.stream(), LISTS.stream())
           .collect(
               Collectors.toMap(name -> name, name -> StoreWorld.key(name.charAt(1) - '0', name)));
+  private static final String STEPS =
+      """
+      local replies = {}
+      for i = 1, #KEYS do
+        local key, element = ARGV[2 * i - 1], ARGV[2 * i]
+        replies[i] = element ~= '' and redis.call('append', key, element) or redis.call('get', key)
+      end
+      return replies
+      """;
 
   private final StoreWorld world;
   private final Sim sim;
@@ -155,13 +164,32 @@ public final class StoreDatabase implements Database {
   public CompletionStage<List<String>> run(String node, List<Step> steps) {
     boolean writes = steps.stream().anyMatch(Append.class::isInstance);
     byte[] exec =
-        KvCommand.encode(
-            writes ? KvOp.EXEC : KvOp.EXEC_QUERIES,
-            steps.stream().map(StoreDatabase::commandOf).toArray(byte[][]::new));
+        sim.random().nextInt(3) == 0
+            ? scriptOf(steps)
+            : KvCommand.encode(
+                writes ? KvOp.EXEC : KvOp.EXEC_QUERIES,
+                steps.stream().map(StoreDatabase::commandOf).toArray(byte[][]::new));
     return (writes && sim.random().nextInt(4) == 0 ? twice(node, exec) : world.call(node, exec))
         .thenApply(
             reply ->
                 StoreWorld.texts(reply).stream().filter(text -> !text.startsWith(":")).toList());
+  }
+
+  /** It declares none of the lists, but another key with the hash tag of each. */
+  private static byte[] scriptOf(List<Step> steps) {
+    Stream<String> declared = steps.stream().map(step -> KEYS.get(step.key()) + "-declared");
+    Stream<String> arguments =
+        steps.stream()
+            .flatMap(
+                step ->
+                    Stream.of(
+                        KEYS.get(step.key()),
+                        step instanceof Append append ? append.element() + " " : ""));
+    return StoreWorld.script(
+        KvCommand.SAME_SLOT,
+        STEPS,
+        steps.size(),
+        Stream.concat(declared, arguments).toArray(String[]::new));
   }
 
   private static byte[] commandOf(Step step) {

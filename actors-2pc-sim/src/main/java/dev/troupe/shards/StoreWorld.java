@@ -9,11 +9,13 @@ import dev.troupe.raft.SimulatedMember;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.kv.OfSlots;
 import dev.troupe.raft.kv.ReplyWalk;
 import dev.troupe.replicated.sim.SimulatedGroup;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.tx.sim.World;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -172,6 +175,23 @@ final class StoreWorld extends World {
     return KvCommand.encode(op, Stream.of(arguments).map(StoreWorld::bytes).toArray(byte[][]::new));
   }
 
+  /** EVAL as a node proposes it. The first words are the declared keys. */
+  static byte[] script(int flags, String source, int keys, String... words) {
+    int any = 1 << 20;
+    byte[] limits =
+        ByteBuffer.allocate(20)
+            .putInt(1024)
+            .putInt(any)
+            .putInt(1024)
+            .putInt(2 * any)
+            .putInt(2 * any)
+            .array();
+    byte[][] arguments =
+        Stream.concat(Stream.of(limits, bytes(source)), Stream.of(words).map(StoreWorld::bytes))
+            .toArray(byte[][]::new);
+    return KvCommand.encode(KvOp.EVAL, flags, keys, 0, arguments);
+  }
+
   static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
@@ -186,13 +206,19 @@ final class StoreWorld extends World {
     return ReplyWalk.elements(array).stream().map(StoreWorld::text).toList();
   }
 
-  static final class Ask extends Call {
+  static final class Ask extends Call implements OfSlots {
+    IntPredicate slots = slot -> true;
     private final CompletableFuture<byte[]> reply = new CompletableFuture<>();
     private final Object source;
 
     Ask(Kind kind, byte[] payload, long session, long sequence, Object source) {
       super(kind, payload, session, sequence, Math.max(0, sequence - 1));
       this.source = source;
+    }
+
+    @Override
+    public IntPredicate slots() {
+      return slots;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.troupe.shards;
 
-import dev.troupe.raft.kv.KvRow;
 import dev.troupe.shards.LockQueue.Lock;
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.ShardMessage.Aborted;
@@ -10,6 +9,7 @@ import dev.troupe.shards.ShardMessage.Decide;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.GetVote;
+import dev.troupe.shards.ShardMessage.KeysMissing;
 import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.Prepare;
 import dev.troupe.shards.ShardMessage.Row;
@@ -17,7 +17,6 @@ import dev.troupe.shards.ShardMessage.ScriptsMissing;
 import dev.troupe.shards.ShardMessage.TooLarge;
 import dev.troupe.shards.ShardMessage.Unfinished;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +28,8 @@ import java.util.TreeMap;
  * computed from the votes, so the decision holds them until all participants have them.
  */
 final class CommitRules {
+  private static final int KEY_OVERHEAD = 8;
+
   private CommitRules() {}
 
   // ---- participant
@@ -82,13 +83,15 @@ final class CommitRules {
 
   private static ShardMessage execute(GroupState state, Decide ask, long now) {
     Prepare own = ask.own();
-    Map<RowKey, KvRow> read = new HashMap<>();
-    ask.votes()
-        .values()
-        .forEach(vote -> vote.rows().forEach(row -> read.put(row.key(), row.row())));
-    Workspace workspace = state.workspace(key -> read.computeIfAbsent(key, state.rows::read), now);
+    DecisionRows read = new DecisionRows(state, ask);
+    Workspace workspace = state.workspace(read::get, now);
     List<Result> results =
         Workspace.run(ask.work().operations(), one -> workspace.run(one, state.rows.nextVersion()));
+    List<RowKey> missing = read.missing();
+    if (!missing.isEmpty()) {
+      long bytes = missing.stream().mapToLong(key -> key.bytes().length + KEY_OVERHEAD).sum();
+      return bytes > own.room() ? new TooLarge() : new KeysMissing(missing);
+    }
 
     Map<String, Changes> changes = new TreeMap<>();
     ask.votes()
@@ -100,7 +103,7 @@ final class CommitRules {
     if (changes.values().stream().anyMatch(its -> GroupRows.bytesOf(its.rows()) > own.room())) {
       return new TooLarge();
     }
-    commit(state, own.id(), workspace.changesOf(own.scope().keys().stream()));
+    commit(state, own.id(), workspace.changesOf(read.own()));
     if (!changes.isEmpty()) {
       state.committed.put(own.id(), new Committed(changes, now, now + own.patienceMillis()));
     }

@@ -2,14 +2,19 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.kv.KvFootprint;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What some operations touch together. */
 final class Footprint {
   /** For each key, whether the bytes of its value are needed. */
   final Map<RowKey, Boolean> keys = new LinkedHashMap<>(2);
+
+  /** In these slots a script may use keys that it has not declared. */
+  final Set<Integer> slots = new HashSet<>(0);
 
   final List<byte[]> digests = new ArrayList<>(0);
   long shards;
@@ -24,6 +29,7 @@ final class Footprint {
 
   void add(Operation operation, KvFootprint command) {
     command.keys().forEach(use -> add(RowKey.of(use.key()), use.readsValue()));
+    slots.addAll(command.slots());
     digests.addAll(command.digests());
     if (operation.session() != null) {
       add(operation.session().name(), true);
@@ -32,7 +38,7 @@ final class Footprint {
     writes |= numbered || !command.op().isQuery();
   }
 
-  private void add(RowKey key, boolean readsValue) {
+  void add(RowKey key, boolean readsValue) {
     keys.merge(key, readsValue, Boolean::logicalOr);
     shards |= Shards.bit(key.shard());
   }

@@ -116,12 +116,12 @@ final class Groups {
     return places.get(shard).group();
   }
 
-  /** Divides keys, and perhaps all shards, among their groups. Locks are taken in this order. */
-  NavigableMap<String, Scope> scopes(Map<RowKey, Boolean> keys, boolean allShards) {
+  /** Divides keys, and whole shards, among their groups. Locks are taken in this order. */
+  NavigableMap<String, Scope> scopes(Map<RowKey, Boolean> keys, long wholeShards) {
     String[] owners = new String[Shards.COUNT];
     Arrays.setAll(owners, this::owner);
     Map<String, Long> whole = new TreeMap<>();
-    for (int shard = 0; allShards && shard < Shards.COUNT; shard++) {
+    for (int shard : Shards.each(wholeShards)) {
       whole.merge(owners[shard], Shards.bit(shard), (some, one) -> some | one);
     }
     NavigableMap<String, Scope> scopes = new TreeMap<>();

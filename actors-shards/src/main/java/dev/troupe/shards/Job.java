@@ -4,6 +4,7 @@ import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.kv.KvFootprint;
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.OfSlots;
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.Work;
@@ -41,6 +42,12 @@ final class Job {
   final Footprint footprint = new Footprint();
   int weight;
 
+  /** What a command about all keys is about; none for any other. */
+  final long wholeShards;
+
+  /** Its scripts have used undeclared keys that a transaction lacked. */
+  boolean missedKeys;
+
   /** It has met a lock, and takes its turn in a transaction. */
   boolean contended;
 
@@ -68,6 +75,7 @@ final class Job {
     this.queue = queue;
     this.first = queue.element();
     this.alone = first.command().isOfWholeStore();
+    this.wholeShards = alone ? shardsOf(first.call()) : 0;
     for (Request next : queue) {
       if (!operations.isEmpty()
           && (operations.size() == most
@@ -80,6 +88,10 @@ final class Job {
       footprint.add(next.operation(), next.command());
       weight += next.weight();
     }
+  }
+
+  private static long shardsOf(Call call) {
+    return call instanceof OfSlots narrowed ? Shards.ofSlots(narrowed.slots()) : Shards.ALL;
   }
 
   long deadline() {

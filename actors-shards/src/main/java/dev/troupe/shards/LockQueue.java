@@ -74,6 +74,21 @@ final class LockQueue {
         && queue.values().stream().anyMatch(queued -> queued.covers(keys, shards));
   }
 
+  /** True if a transaction wants a key of these slots by name. */
+  boolean coversAnyIn(Set<Integer> slots) {
+    return !slots.isEmpty()
+        && queue.values().stream()
+            .flatMap(queued -> queued.keys().stream())
+            .anyMatch(key -> key.isIn(slots));
+  }
+
+  /** One that still waits for the key has not read it. */
+  boolean isHeld(RowKey key) {
+    return queue.values().stream()
+        .filter(queued -> queued.covers(List.of(key), Shards.bit(key.shard())))
+        .anyMatch(queued -> isGranted(queued.lock().request().id()));
+  }
+
   boolean touches(int shard) {
     return queue.values().stream().anyMatch(queued -> Shards.has(queued.shards(), shard));
   }

@@ -6,6 +6,7 @@ import dev.troupe.raft.kv.Resp;
 import dev.troupe.shards.ShardMessage.Aborted;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Executed;
+import dev.troupe.shards.ShardMessage.KeysMissing;
 import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.Probe;
 import dev.troupe.shards.ShardMessage.Rejected;
@@ -126,7 +127,9 @@ final class Routing {
 
   private void routeToAll(Job job, Consumer<ShardMessage> then) {
     KvOp op = job.op();
-    if (op == KvOp.FLUSH || (op == KvOp.BACKUP && backups.begins(job))) {
+    if (op == KvOp.FLUSH && job.wholeShards == 0 && !job.footprint.numbered) {
+      then.accept(Job.reply(Resp.OK));
+    } else if (op == KvOp.FLUSH || (op == KvOp.BACKUP && backups.begins(job))) {
       if (inTransit == 0) {
         forTransaction.add(job);
       } else {
@@ -219,6 +222,8 @@ final class Routing {
       jobs.fail(job, proposed ? CallFailure.UNKNOWN_OUTCOME : CallFailure.QUERY_FAILED);
     } else if (answer instanceof TooLarge) {
       shrink(job);
+    } else if (answer instanceof KeysMissing missing) {
+      onKeysMissing(job, missing.keys());
     } else if (answer instanceof ScriptsMissing && !job.footprint.digests.isEmpty()) {
       new ScriptSharing(calls, job, next -> onAnswer(job, next)).seek();
     } else {
@@ -226,6 +231,24 @@ final class Routing {
         onWrongGroup(wrong);
       }
       job.contended |= answer instanceof Locked;
+      route(job);
+    }
+  }
+
+  /**
+   * A script may name other keys in each attempt. Once it is by itself in one group, it needs no
+   * attempts: so its job holds up no others, and is halved from the second time on.
+   */
+  private void onKeysMissing(Job job, List<RowKey> keys) {
+    List<RowKey> its = keys.stream().filter(key -> key.isIn(job.footprint.slots)).toList();
+    if (its.isEmpty()) {
+      route(job);
+    } else if (job.missedKeys && job.operations.size() > 1) {
+      route(jobs.halve(job));
+    } else {
+      its.forEach(key -> job.footprint.add(key, true));
+      job.missedKeys = true;
+      job.alone = true;
       route(job);
     }
   }

@@ -1,7 +1,9 @@
 package dev.troupe.shards;
 
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.raft.kv.Slots;
 import java.util.Arrays;
+import java.util.Set;
 
 /**
  * A client's key, or the name of a session. Sessions are rows, so they move and commit as keys do.
@@ -13,6 +15,11 @@ record RowKey(boolean session, byte[] bytes) implements KryoMessage, Comparable<
 
   int shard() {
     return Shards.of(bytes);
+  }
+
+  /** True if it is a client's key in one of the slots. */
+  boolean isIn(Set<Integer> slots) {
+    return !session && !slots.isEmpty() && slots.contains(Slots.of(bytes));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.troupe.shards;
 
 import dev.troupe.shards.Operation.Result;
 import dev.troupe.shards.ShardMessage.Executed;
+import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.Row;
 import dev.troupe.shards.ShardMessage.Rows;
 import dev.troupe.shards.ShardMessage.Scope;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What a group does by itself, without a transaction. */
 final class ServeRules {
@@ -36,7 +38,8 @@ final class ServeRules {
     }
     Workspace workspace = state.workspace(rows::read, now);
     Executed executed = executed(work, one -> workspace.run(one, rows.nextVersion()));
-    rows.write(workspace.changesOf(footprint.keys.keySet().stream()).rows());
+    Stream<RowKey> keys = Stream.concat(footprint.keys.keySet().stream(), workspace.changedKeys());
+    rows.write(workspace.changesOf(keys.distinct()).rows());
     return executed;
   }
 
@@ -49,9 +52,17 @@ final class ServeRules {
   }
 
   private static Optional<ShardMessage> refusal(GroupState state, Work work, Footprint footprint) {
-    return state.lacksScripts(work, footprint)
-        ? Optional.of(new ScriptsMissing())
-        : state.refusal(footprint.keys.keySet(), footprint.shards);
+    if (state.lacksScripts(work, footprint)) {
+      return Optional.of(new ScriptsMissing());
+    }
+    // A script cannot be taken back here, so no key that it might use may be locked.
+    return state
+        .refusal(footprint.keys.keySet(), footprint.shards)
+        .or(
+            () ->
+                state.locks.coversAnyIn(footprint.slots)
+                    ? Optional.of(new Locked())
+                    : Optional.empty());
   }
 
   private static Executed executed(Work work, Function<Operation, Result> runner) {

@@ -85,5 +85,6 @@ final class ShardKryo implements KryoModule {
     table.add(684, Placement.Place.class);
     table.add(685, Placement.Transfer.class);
     table.add(686, ShardMessage.GetVote.class);
+    table.add(687, ShardMessage.KeysMissing.class);
   }
 }

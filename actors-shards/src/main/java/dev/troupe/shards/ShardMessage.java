@@ -144,6 +144,9 @@ sealed interface ShardMessage extends KryoMessage {
   /** The answer that a queued {@link Prepare} would have now, without an entry in the log. */
   record GetVote(TransactionId id, boolean withRows) implements Query {}
 
+  /** Nothing is executed: scripts have used these undeclared keys, which need locks and votes. */
+  record KeysMissing(List<RowKey> keys) implements ShardMessage {}
+
   record TooLarge() implements ShardMessage {}
 
   record Aborted() implements ShardMessage {}

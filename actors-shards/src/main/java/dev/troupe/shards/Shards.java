@@ -1,6 +1,7 @@
 package dev.troupe.shards;
 
 import dev.troupe.raft.kv.Slots;
+import java.util.function.IntPredicate;
 
 /** The store has 64 shards of 256 slots each. A set of shards is a {@code long}, a bit for each. */
 public final class Shards {
@@ -46,6 +47,15 @@ public final class Shards {
 
   static boolean has(long shards, int shard) {
     return (shards & bit(shard)) != 0;
+  }
+
+  /** The shards whose first slot is among these. */
+  static long ofSlots(IntPredicate slots) {
+    long shards = 0;
+    for (int shard = 0; shard < COUNT; shard++) {
+      shards |= slots.test(firstSlot(shard)) ? bit(shard) : 0;
+    }
+    return shards;
   }
 
   static int[] each(long shards) {

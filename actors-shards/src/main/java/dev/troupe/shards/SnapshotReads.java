@@ -30,7 +30,7 @@ final class SnapshotReads {
 
   /** Answers {@link Locked} if a writer was in the way. */
   void read(Job job, Consumer<ShardMessage> then) {
-    Map<String, Scope> scopes = calls.groups().scopes(job.footprint.keys, false);
+    Map<String, Scope> scopes = calls.groups().scopes(job.footprint.keys, 0);
     calls.askAll(
         scopes.keySet(),
         group -> new ReadRows(scopes.get(group)),

@@ -15,12 +15,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * One DBSIZE, KEYS, SCAN or RANDOMKEY. Each shard counts once, with all writes that were
- * acknowledged before; but the groups answer at different moments.
+ * One query about all keys of some shards, such as DBSIZE or SCAN. Each shard counts once, with all
+ * writes that were acknowledged before; but the groups answer at different moments.
  */
 final class Surveying {
   private static final byte[] TOO_LARGE =
       Resp.error("ERR the reply would be over the limit troupe.kv.max-reply-bytes");
+  private static final byte[] LAST_PAGE =
+      Resp.array(List.of(Resp.bulk("0"), Resp.array(List.of())));
 
   private final GroupCalls calls;
   private final Job job;
@@ -42,7 +44,7 @@ final class Surveying {
   }
 
   private void askAll(Set<String> groups) {
-    long wanted = job.op() == KvOp.SCAN ? shardsOfPage() : Shards.ALL;
+    long wanted = job.op() == KvOp.SCAN ? shardsOfPage() : job.wholeShards;
     // Both groups of a transfer are asked: a frozen shard is current only while the other lacks it.
     calls.askAll(
         groups,
@@ -53,19 +55,23 @@ final class Surveying {
         then);
   }
 
-  /** The cursor's shard, and those behind it in the same group. */
+  /** The next wanted shard from the cursor on, and the wanted ones behind it in the same group. */
   private long shardsOfPage() {
-    int first =
-        Shards.ofSlot(
-            (int) Math.min(job.first.command().number() >>> Integer.SIZE, Slots.COUNT - 1));
-    String owner = calls.groups().owner(first);
-    long shards = Shards.bit(first);
-    for (int next = first + 1;
-        next < Shards.COUNT && calls.groups().owner(next).equals(owner);
-        next++) {
-      shards |= Shards.bit(next);
+    int slot = (int) Math.min(job.first.command().number() >>> Integer.SIZE, Slots.COUNT - 1);
+    int[] left = Shards.each(wantedFrom(Shards.ofSlot(slot)));
+    Groups groups = calls.groups();
+    long shards = 0;
+    for (int i = 0; i < left.length; i++) {
+      if (i > 0 && !groups.owner(left[i]).equals(groups.owner(left[0]))) {
+        break;
+      }
+      shards |= Shards.bit(left[i]);
     }
     return shards;
+  }
+
+  private long wantedFrom(int shard) {
+    return shard == Shards.COUNT ? 0 : job.wholeShards & (Shards.ALL << shard);
   }
 
   private void onAnswers(Map<String, Surveyed> answers, long wanted) {
@@ -79,7 +85,7 @@ final class Surveying {
     boolean settled =
         answers.keySet().stream()
             .allMatch(group -> answers.get(group).oldestLock() > firstVersions.get(group));
-    if (eachOnce && settled && (job.op() != KvOp.SCAN || parts.size() == 1)) {
+    if (eachOnce && settled && (job.op() != KvOp.SCAN || parts.size() <= 1)) {
       then.accept(Job.reply(merge(parts.stream().map(Surveyed::reply).toList(), wanted)));
     } else {
       later.execute(this::ask);
@@ -93,10 +99,11 @@ final class Surveying {
       }
     }
     return switch (job.op()) {
-      case DBSIZE ->
+      case DBSIZE, COUNT_IN_SLOT ->
           Resp.integer(replies.stream().mapToLong(reply -> new ReplyWalk(reply).step()).sum());
       case KEYS -> allKeys(replies);
-      case SCAN -> page(replies.get(0), Long.SIZE - Long.numberOfLeadingZeros(shards));
+      case KEYS_IN_SLOT -> joined(replies);
+      case SCAN -> replies.isEmpty() ? LAST_PAGE : page(replies.get(0), shards);
       default ->
           anyKey(replies.stream().filter(reply -> !Arrays.equals(reply, Resp.NULL)).toList());
     };
@@ -107,11 +114,17 @@ final class Surveying {
     if (limit > 0 && replies.stream().mapToLong(reply -> reply.length).sum() > limit) {
       return TOO_LARGE;
     }
+    return joined(replies);
+  }
+
+  private static byte[] joined(List<byte[]> replies) {
     return Resp.array(
         replies.stream().flatMap(reply -> ReplyWalk.elements(reply).stream()).toList());
   }
 
-  private static byte[] page(byte[] reply, int nextShard) {
+  private byte[] page(byte[] reply, long shards) {
+    int nextShard =
+        Long.numberOfTrailingZeros(wantedFrom(Long.SIZE - Long.numberOfLeadingZeros(shards)));
     List<byte[]> page = ReplyWalk.elements(reply);
     if (nextShard == Shards.COUNT || !Arrays.equals(page.get(0), Resp.bulk("0"))) {
       return reply;

@@ -14,6 +14,7 @@ import dev.troupe.shards.ShardMessage.Scope;
 import dev.troupe.shards.ShardMessage.Unanswered;
 import dev.troupe.shards.ShardMessage.Work;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +68,16 @@ final class TwoPhaseCommit {
     this.later = later;
     this.onEnd = onEnd;
     Map<RowKey, Boolean> keys = new LinkedHashMap<>();
+    Set<Integer> slots = new HashSet<>();
     deadline = calls.now();
     for (Job job : batch) {
       job.footprint.keys.forEach((key, value) -> keys.merge(key, value, Boolean::logicalOr));
+      slots.addAll(job.footprint.slots);
       deadline += Math.max(0, job.deadline() - deadline);
     }
-    scopes = calls.groups().scopes(keys, batch.get(0).first.command().isOfWholeStore());
+    // A script may read a key of which another command needs only the name.
+    keys.replaceAll((key, readsValue) -> readsValue || key.isIn(slots));
+    scopes = calls.groups().scopes(keys, batch.get(0).wholeShards);
     coordinator = scopes.lastKey();
     isBackup = batch.get(0).op() == KvOp.BACKUP;
   }

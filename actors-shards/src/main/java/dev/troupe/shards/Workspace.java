@@ -94,6 +94,10 @@ final class Workspace {
     return row == null ? stored.apply(key) : row;
   }
 
+  Stream<RowKey> changedKeys() {
+    return changed.keySet().stream();
+  }
+
   /** What has become of these keys. */
   Changes changesOf(Stream<RowKey> keys) {
     return new Changes(

@@ -3,15 +3,19 @@ package dev.troupe.company.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lettuce.core.ScanIterator;
 import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.SlotHash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,11 +55,30 @@ class ShardsTest {
     String kept = with(1, client -> client.get("a"));
     assertThat(kept).isEqualTo("from before");
     Await.until(
-        "each node knows all three",
+        "each node leads one group",
+        Trio.LIMIT,
+        () -> Trio.ALL.stream().allMatch(ShardsTest::leadsAGroup));
+  }
+
+  private static boolean leadsAGroup(int node) {
+    return StreamSupport.stream(trio.status(node).path("groups").spliterator(), false)
+        .anyMatch(
+            own ->
+                own.path("group").asText().startsWith("kv")
+                    && own.path("role").asText().equals("leader"));
+  }
+
+  private static void awaitMasters(List<Integer> nodes) {
+    Await.until(
+        nodes.size() + " masters agree on the slots",
         Trio.LIMIT,
         () ->
-            Trio.ALL.stream()
-                .allMatch(node -> with(node, it -> it.clusterInfo().contains("cluster_size:3"))));
+            nodes.stream()
+                .map(node -> with(node, Jedis::clusterInfo))
+                .allMatch(
+                    info ->
+                        info.contains("state:ok")
+                            && info.contains("cluster_size:" + nodes.size())));
   }
 
   @AfterAll
@@ -65,6 +88,7 @@ class ShardsTest {
 
   @BeforeEach
   void connect() {
+    awaitMasters(Trio.ALL);
     plain = connect(0);
     plain.flushAll();
   }
@@ -84,15 +108,118 @@ class ShardsTest {
     }
   }
 
+  private static redis.clients.jedis.RedisClusterClient jedisCluster(int seed) {
+    return redis.clients.jedis.RedisClusterClient.builder()
+        .nodes(Set.of(new HostAndPort("127.0.0.1", seed)))
+        .clientConfig(DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())
+        .build();
+  }
+
+  private static int slotsPort(int node) {
+    return trio.status(node).at("/ports/slots").asInt();
+  }
+
+  /** Each third one expires. */
+  private List<String> threeHundredKeys() {
+    List<String> keys = IntStream.range(0, 300).mapToObj(i -> "key" + i).toList();
+    plain.mset(keys.stream().flatMap(key -> Stream.of(key, key)).toArray(String[]::new));
+    keys.subList(0, 100).forEach(key -> plain.expire(key, 3_600));
+    return keys;
+  }
+
+  private static void assertJedisSeesOnce(List<String> keys, int seed) {
+    try (var jedis = jedisCluster(seed)) {
+      assertThat(jedis.scanIteration(20, "*").collect(new ArrayList<>()))
+          .containsExactlyInAnyOrderElementsOf(keys);
+      assertThat(jedis.dbSize()).isEqualTo(keys.size());
+    }
+  }
+
+  @Test
+  void clusterClientsSeeEachKeyOnce_whicheverPortTheyBeginAt() throws Exception {
+    List<String> keys = threeHundredKeys();
+    for (int seed : List.of(trio.redisPort(1), slotsPort(2))) {
+      try (RedisClusterClient lettuce = RedisClusterClient.create("redis://127.0.0.1:" + seed);
+          var connection = lettuce.connect()) {
+        var commands = connection.sync();
+        assertThat(commands.dbsize()).isEqualTo(300);
+        assertThat(commands.keys("*")).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(ScanIterator.scan(commands).stream()).containsExactlyInAnyOrderElementsOf(keys);
+        int slot = SlotHash.getSlot("key7");
+        assertThat(commands.clusterCountKeysInSlot(slot)).isEqualTo(1);
+        assertThat(commands.clusterGetKeysInSlot(slot, 5)).containsExactly("key7");
+      }
+      assertJedisSeesOnce(keys, seed);
+      assertThat(
+              RedisTools.run(
+                  folder, seed, "", RedisTools.CLI, "--cluster", "check", "127.0.0.1:" + seed))
+          .contains("300 keys in 3 masters", "All nodes agree", "All 16384 slots covered");
+    }
+    assertThat(plain.dbSize()).isEqualTo(300);
+    assertThat(plain.keys("*")).hasSize(300);
+  }
+
+  @Test
+  void aMasterTellsOfAndFlushesItsOwnSlots() {
+    List<String> keys = threeHundredKeys();
+    Predicate<String> isOwn = key -> SlotHash.getSlot(key) < 22 * 256;
+    List<String> own = keys.stream().filter(isOwn).toList();
+    String keyspace =
+        "keys=%s,expires=%s,".formatted(own.size(), keys.stream().limit(100).filter(isOwn).count());
+    try (Jedis master = new Jedis("127.0.0.1", slotsPort(0), 60_000)) {
+      // The deadlines are counted at this node's members, which may be a moment behind.
+      Await.until(keyspace, Trio.LIMIT, () -> master.info("keyspace").contains(keyspace));
+      assertThat(master.keys("*")).containsExactlyInAnyOrderElementsOf(own);
+      assertThat(master.randomKey()).isIn(own);
+      master.flushDB();
+      assertThat(master.randomKey()).isNull();
+    }
+    assertThat(plain.dbSize()).isEqualTo(300 - own.size());
+  }
+
+  @Test
+  void aScanOverAllMastersOutlastsNewLeadersAndMovingShards() {
+    List<String> keys = threeHundredKeys();
+    try (var jedis = jedisCluster(slotsPort(0))) {
+      var scan = jedis.scanIteration(20, "*");
+      List<String> found = new ArrayList<>();
+      while (found.size() < 130) {
+        found.addAll(scan.nextBatchList());
+      }
+      troupe.run("members", "transfer", "n" + ((trio.awaitLeader() + 1) % Trio.NODES + 1)).ok();
+      troupe.run("shards", "move", 63, "kv").ok();
+      troupe.run("shards", "move", 0, "kv3").ok();
+      assertThat(scan.collect(found)).containsExactlyInAnyOrderElementsOf(keys);
+    } finally {
+      troupe.run("shards", "move", 63, "kv3").ok();
+      troupe.run("shards", "move", 0, "kv").ok();
+    }
+  }
+
+  @Test
+  void aKilledNodeShowsAsFailed_andTheOthersSpeakForItsSlots() {
+    List<String> keys = threeHundredKeys();
+    String dead = "127.0.0.1:" + slotsPort(2);
+    trio.process(2).kill9();
+    try {
+      awaitMasters(List.of(0, 1));
+      assertThat(with(0, Jedis::clusterNodes))
+          .containsPattern(dead + "@0 master,fail .* disconnected\n");
+      assertThat(with(1, Jedis::clusterShards))
+          .extracting(shard -> shard.getNodes().get(0).getHealth())
+          .containsExactly("online", "online", "fail");
+      assertJedisSeesOnce(keys, trio.redisPort(0));
+    } finally {
+      trio.start(2);
+      trio.awaitWhole();
+    }
+    awaitMasters(Trio.ALL);
+    assertJedisSeesOnce(keys, trio.redisPort(2));
+  }
+
   @Test
   void clusterClientsFindTheirWay() throws Exception {
-    var seeds = Set.of(new HostAndPort("127.0.0.1", trio.redisPort(1)));
-    var patient = DefaultJedisClientConfig.builder().timeoutMillis(60_000).build();
-    try (var jedis =
-            redis.clients.jedis.RedisClusterClient.builder()
-                .nodes(seeds)
-                .clientConfig(patient)
-                .build();
+    try (var jedis = jedisCluster(trio.redisPort(1));
         RedisClusterClient lettuce =
             RedisClusterClient.create("redis://127.0.0.1:" + trio.redisPort(2));
         var connection = lettuce.connect()) {
@@ -178,11 +305,16 @@ class ShardsTest {
   }
 
   @Test
-  void aScriptIsKnownInEachGroupAndReachesItsDeclaredKeys() {
+  void aScriptIsKnownInEachGroupAndReachesTheSlotsOfItsKeys() {
     Await.until("scripts are served", Trio.LIMIT, () -> plain.eval("return 1").equals(1L));
     String digest =
         plain.scriptLoad("return redis.call('incr', KEYS[1]) + redis.call('incr', KEYS[2])");
     assertThat(plain.evalsha(digest, 2, "a", "c")).isEqualTo(2L);
+    assertThat(
+            plain.eval(
+                "return redis.call('incr', '{a}n') + redis.call('incr', '{b}n')", 2, "a", "b"))
+        .isEqualTo(2L);
+    assertThat(plain.eval("return redis.call('incr', '{b}n')", 1, "{b}other")).isEqualTo(2L);
     assertThatThrownBy(() -> plain.eval("return redis.call('get', 'a')"))
         .hasMessageContaining("only the keys in KEYS");
     plain.scriptFlush();

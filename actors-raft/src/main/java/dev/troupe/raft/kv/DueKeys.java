@@ -35,6 +35,7 @@ final class DueKeys {
     return switch (query.op()) {
       case TIME, SCRIPT_EXISTS -> false;
       case DBSIZE, RANDOMKEY, SCAN, KEYS -> anyMatches(query);
+      case COUNT_IN_SLOT, KEYS_IN_SLOT -> store.dueBy(time).hasNext();
       default -> anyIsNamed(query);
     };
   }

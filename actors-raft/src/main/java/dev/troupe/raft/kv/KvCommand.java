@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv;
 
+import java.util.stream.IntStream;
+
 /**
  * The binary form of a command, as it stands in the log:
  *
@@ -19,10 +21,11 @@ public final class KvCommand {
 
   /**
    * The revision of the commands that this version applies. Revision 2 has more {@linkplain
-   * KvOp#revision operations}, and {@link #REVISED}. Propose neither before all members of the
-   * group have it: their states would differ.
+   * KvOp#revision operations}, and {@link #REVISED}; revision 3 has more operations, and {@link
+   * #SAME_SLOT}. Propose none of them before all members of the group have it: their states would
+   * differ.
    */
-  public static final int REVISION = 2;
+  public static final int REVISION = 3;
 
   /**
    * Any command: keys whose deadline log time has reached are not there for it, also before their
@@ -38,6 +41,12 @@ public final class KvCommand {
 
   /** EVAL: the proposing node found the store full. */
   public static final int STORE_FULL = 1 << 2;
+
+  /**
+   * EVAL, from revision 3: in a store of several groups the script also reaches the undeclared keys
+   * in the slots of its declared ones, as in Redis Cluster.
+   */
+  public static final int SAME_SLOT = 1 << 3;
 
   /** SETBIT: the new bit. */
   static final int ONE = 1;
@@ -95,6 +104,16 @@ public final class KvCommand {
   /** Sets a flag in a command that is not submitted yet. */
   public static void addFlag(byte[] command, int flag) {
     command[1] |= (byte) flag;
+  }
+
+  /** The same command with another first number. */
+  public static byte[] withNumber(byte[] command, long number) {
+    KvReader old = new KvReader();
+    if (!old.read(command)) {
+      throw new IllegalArgumentException("these bytes are no command");
+    }
+    byte[][] arguments = IntStream.range(0, old.count()).mapToObj(old::copy).toArray(byte[][]::new);
+    return encode(old.op(), command[1], number, old.second(), arguments);
   }
 
   /** Encodes a command whose arguments are byte arrays. */

@@ -11,6 +11,7 @@ public final class KvFootprint {
 
   private final List<Use> keys = new ArrayList<>(1);
   private final List<byte[]> digests = new ArrayList<>(0);
+  private final List<Integer> slots = new ArrayList<>(0);
   private KvOp op = KvOp.EXEC;
   private long number;
   private long second;
@@ -47,7 +48,16 @@ public final class KvFootprint {
   private void add(KvReader ask) {
     switch (ask.op()) {
       case TIME, SCRIPT_LOAD, EXEC, EXEC_QUERIES -> {}
-      case SCAN, KEYS, DBSIZE, RANDOMKEY, FLUSH, BACKUP, SCRIPT_FLUSH -> wholeStore = true;
+      case SCAN,
+          KEYS,
+          DBSIZE,
+          RANDOMKEY,
+          FLUSH,
+          BACKUP,
+          SCRIPT_FLUSH,
+          COUNT_IN_SLOT,
+          KEYS_IN_SLOT ->
+          wholeStore = true;
       case SCRIPT_EXISTS ->
           IntStream.range(0, ask.count()).mapToObj(ask::copy).forEach(digests::add);
       case EVAL -> addScript(ask);
@@ -66,7 +76,11 @@ public final class KvFootprint {
 
   private void addScript(KvReader ask) {
     runsScript = true;
+    int before = keys.size();
     addKeys(ask, Scripts.FIRST_KEY, Scripts.FIRST_KEY + ask.number(), 1, true);
+    if (ask.has(KvCommand.SAME_SLOT)) {
+      keys.subList(before, keys.size()).forEach(use -> slots.add(Slots.of(use.key())));
+    }
     if (ask.has(KvCommand.BY_DIGEST) && ask.count() > 1) {
       digests.add(ask.copy(1));
     }
@@ -94,6 +108,11 @@ public final class KvFootprint {
   /** Of a script, those that it declares. A key may stand several times. */
   public List<Use> keys() {
     return keys;
+  }
+
+  /** The slots in which its scripts may use any key. A slot may stand several times. */
+  public List<Integer> slots() {
+    return slots;
   }
 
   /** The scripts that it names by their SHA-1. */

@@ -68,7 +68,15 @@ public enum KvOp {
    */
   EVAL(51, Kind.COMMAND, 2),
   SCRIPT_LOAD(52, Kind.COMMAND, 2),
-  SCRIPT_FLUSH(53, Kind.COMMAND, 2);
+  SCRIPT_FLUSH(53, Kind.COMMAND, 2),
+
+  /** How many keys a slot has. The number is the slot. */
+  COUNT_IN_SLOT(22, Kind.QUERY, 3),
+  /**
+   * Some keys of a slot. The number is the slot, the second how many at most; the argument is the
+   * largest reply, as four bytes.
+   */
+  KEYS_IN_SLOT(23, Kind.BULKY_QUERY, 3);
 
   private enum Kind {
     QUERY,

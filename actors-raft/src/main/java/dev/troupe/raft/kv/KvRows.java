@@ -24,7 +24,7 @@ public record KvRows(KvStateMachine machine) {
     return machine.store();
   }
 
-  /** From now on versions are kept, and a script reaches only the keys that it declares. */
+  /** From now on versions are kept, and a script reaches only its {@link KvFootprint}. */
   public void becomePartial() {
     store().versions().keep();
     machine.scripts().confine();
@@ -91,7 +91,7 @@ public record KvRows(KvStateMachine machine) {
     return 0;
   }
 
-  /** DBSIZE, KEYS, SCAN, RANDOMKEY or BACKUP of some slots. Any thread may get the reply. */
+  /** A query about all keys, such as DBSIZE, of some slots. Any thread may get the reply. */
   public Supplier<byte[]> survey(byte[] query, IntPredicate slots, long now) {
     KvReader ask = new KvReader();
     if (!ask.read(query)) {
@@ -108,6 +108,7 @@ public record KvRows(KvStateMachine machine) {
           case SCAN -> scan.page();
           case RANDOMKEY -> scan.any();
           case DBSIZE -> Resp.integer(store.size(slots) - store.hidden(slots));
+          case COUNT_IN_SLOT, KEYS_IN_SLOT -> SlotKeys.answer(store, ask, slots);
           case BACKUP -> machine.backups().answer(store, slots, ask.number(), ask.second(), now);
           default -> KvErrors.MALFORMED;
         };

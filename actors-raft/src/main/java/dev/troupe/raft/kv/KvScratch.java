@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Runs a command on rows that were read elsewhere, and keeps nothing. For one thread. */
@@ -24,7 +25,7 @@ public final class KvScratch {
    * Returns the reply.
    *
    * @param seed above 0, and for a write at least 2 above the last; decides the chance of scripts
-   * @param rows has each key of the command's {@link KvFootprint}
+   * @param rows has each key of the command's {@link KvFootprint}, and of its slots
    * @param changes is told of each row that has changed, or expired by this time
    */
   public byte[] run(
@@ -34,20 +35,28 @@ public final class KvScratch {
       Function<byte[], KvRow> rows,
       BiConsumer<byte[], KvRow> changes) {
     Map<byte[], KvRow> before = new TreeMap<>(Arrays::compare);
-    KvFootprint.of(command).keys().forEach(use -> before.computeIfAbsent(use.key(), rows));
+    Consumer<byte[]> load =
+        name -> before.computeIfAbsent(name, any -> put(name, rows.apply(name)));
     machine.standAt(timeMillis);
-    store.versions().at(0);
+    machine.scripts().loadBy(load);
     store.versions().takeFrom(asked -> before.get(asked.copy()).version());
-    before.forEach(
-        (name, row) -> {
-          if (row.value() != null) {
-            store.put(key.set(name), row.value(), row.deadline());
-          }
-        });
+    KvFootprint.of(command).keys().forEach(use -> load.accept(use.key()));
     byte[] reply = machine.apply(seed, timeMillis, command);
     before.forEach((name, row) -> compare(name, row, seed, changes));
     before.keySet().forEach(name -> store.remove(key.set(name)));
+    machine.scripts().loadBy(name -> {}); // lets go of the rows
     return reply;
+  }
+
+  /** With the version 0, which marks it as unchanged. */
+  private KvRow put(byte[] name, KvRow row) {
+    if (row.value() != null) {
+      long now = store.versions().now();
+      store.versions().at(0);
+      store.put(key.set(name), row.value(), row.deadline());
+      store.versions().at(now);
+    }
+    return row;
   }
 
   private void compare(byte[] name, KvRow before, long seed, BiConsumer<byte[], KvRow> changes) {

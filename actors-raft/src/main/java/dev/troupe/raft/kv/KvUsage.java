@@ -3,6 +3,8 @@ package dev.troupe.raft.kv;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -14,7 +16,7 @@ public final class KvUsage {
 
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong peakBytes = new AtomicLong();
-  private final AtomicLong expiring = new AtomicLong();
+  private final AtomicReference<ExpiringKeys> expiring = new AtomicReference<>(new ExpiringKeys());
   private final AtomicLong hits = new AtomicLong();
   private final AtomicLong misses = new AtomicLong();
   private final AtomicLong expired = new AtomicLong();
@@ -51,7 +53,12 @@ public final class KvUsage {
 
   /** How many keys have a deadline, as of the same command. */
   public long expiring() {
-    return expiring.get() + ofParts(KvUsage::expiring);
+    return expiring(slot -> true);
+  }
+
+  /** The same of some shards: of each 256 slots whose first one is wanted. */
+  public long expiring(IntPredicate slots) {
+    return expiring.get().in(slots) + ofParts(part -> part.expiring(slots));
   }
 
   /** Keys that reads have found at this member. */
@@ -89,6 +96,6 @@ public final class KvUsage {
     scripts.setRelease(store.scripts().size());
     peakBytes.setRelease(Math.max(peakBytes.getPlain(), store.bytes()));
     bytes.setRelease(store.bytes());
-    expiring.setRelease(store.expiring());
+    expiring.setRelease(store.expiringBySlot());
   }
 }

@@ -50,6 +50,8 @@ final class Queries {
         return new Scan(store::slot, ask, store.hiddenUntil()).page();
       case KEYS:
         return new Scan(store::slot, ask, store.hiddenUntil()).all();
+      case COUNT_IN_SLOT, KEYS_IN_SLOT:
+        return SlotKeys.answer(store, ask, slot -> true);
       default:
         return ask.count() == 0 ? KvErrors.MALFORMED : ofKeys();
     }

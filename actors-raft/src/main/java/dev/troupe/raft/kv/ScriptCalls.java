@@ -3,11 +3,8 @@ package dev.troupe.raft.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.troupe.raft.kv.SlotTable.Entry;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The commands that one run of a script calls. */
@@ -33,7 +30,7 @@ final class ScriptCalls {
   private final KvReader one = new KvReader();
   private final Key key = new Key();
   private boolean hasWritten;
-  private Set<byte[]> declared; // null: any key
+  private ScriptReach reach; // null: any key
 
   ScriptCalls(Store store, Access access, KvSettings limits, long time, ScriptShare share) {
     this.store = store;
@@ -43,17 +40,8 @@ final class ScriptCalls {
     this.share = share;
   }
 
-  void confineTo(List<byte[]> keys) {
-    declared = new TreeSet<>(Arrays::compare);
-    declared.addAll(keys);
-  }
-
-  private void checkDeclared(KvFootprint command) throws CommandException {
-    if (command.isOfWholeStore()
-        || !command.keys().stream().allMatch(use -> declared.contains(use.key()))) {
-      throw new CommandException(
-          "ERR in a store of several groups a script reaches only the keys in KEYS");
-    }
+  void confineTo(ScriptReach keys) {
+    reach = keys;
   }
 
   /** The reply to one command, which has at least a name. */
@@ -87,8 +75,10 @@ final class ScriptCalls {
     share.charge(command.is(0, "restore") ? limits.maxValueBytes() : 0); // it may be compressed
     byte[] payload = form.parser().encode(command, limits);
     KvCommand.addFlag(payload, KvCommand.REVISED);
-    if (declared != null) {
-      checkDeclared(KvFootprint.of(payload));
+    if (reach != null) {
+      long unloaded = store.bytes();
+      reach.admit(KvFootprint.of(payload));
+      share.loaded(store.bytes() - unloaded);
     }
     one.read(payload);
     share.charge(payload.length + expectedWork());

@@ -18,7 +18,7 @@ final class ScriptShare {
   final Budget interpreter = new Budget();
   final Random random;
   private final Store store;
-  private final long bytesBefore;
+  private long bytesBefore;
   private long work;
 
   ScriptShare(Store store, long seed) {
@@ -42,6 +42,11 @@ final class ScriptShare {
 
   void done(long more) {
     work += Math.min(more, MOST_WORK + 1);
+  }
+
+  /** Rows that a {@link KvScratch} has fetched are no growth. */
+  void loaded(long bytes) {
+    bytesBefore += bytes;
   }
 
   void checkGrowth() throws CommandException {

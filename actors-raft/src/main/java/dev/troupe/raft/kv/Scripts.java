@@ -2,6 +2,7 @@ package dev.troupe.raft.kv;
 
 import dev.troupe.raft.script.ScriptEngine;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Applies EVAL, SCRIPT LOAD and SCRIPT FLUSH. The scripts of one entry share their limits. */
@@ -12,6 +13,7 @@ final class Scripts {
 
   private final ScriptEngine engine = new ScriptEngine();
   private boolean confined;
+  private Consumer<byte[]> load = key -> {};
   private long index;
   private ScriptShare share; // null until the entry runs a script
 
@@ -22,6 +24,11 @@ final class Scripts {
   /** Other keys than the declared ones may be in another group, or locked. */
   void confine() {
     confined = true;
+  }
+
+  /** For a store that has an undeclared key only once it was told of it. */
+  void loadBy(Consumer<byte[]> loader) {
+    load = loader;
   }
 
   void beginEntry(long entryIndex) {
@@ -72,7 +79,8 @@ final class Scripts {
     ScriptCalls calls = new ScriptCalls(store, access(ask, script), limits, time, share);
     int args = FIRST_KEY + (int) ask.number();
     if (confined) {
-      calls.confineTo(copies(ask, FIRST_KEY, args));
+      calls.confineTo(
+          new ScriptReach(copies(ask, FIRST_KEY, args), ask.has(KvCommand.SAME_SLOT), load));
     }
     byte[] reply =
         engine.run(

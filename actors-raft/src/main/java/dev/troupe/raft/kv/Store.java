@@ -41,6 +41,7 @@ final class Store {
 
   private final SlotTable[] slots = new SlotTable[Slots.COUNT];
   private final TreeSet<Deadline> deadlines = new TreeSet<>();
+  private final ExpiringKeys expiringBySlot = new ExpiringKeys();
   private final Key expired = new Key();
   private final Versions versions = new Versions();
   private final ScriptCache scripts;
@@ -80,6 +81,10 @@ final class Store {
   /** The number of keys that have a deadline. */
   long expiring() {
     return deadlines.size();
+  }
+
+  ExpiringKeys expiringBySlot() {
+    return expiringBySlot;
   }
 
   /** When keys were changed. */
@@ -159,14 +164,14 @@ final class Store {
       counts.expired += entry.deadline <= hiddenUntil ? 1 : 0;
     }
     entry.version = versions.now();
-    moveDeadline(entry, deadline);
+    moveDeadline(key.slot(), entry, deadline);
   }
 
   /** Sets the deadline of a key that is there. */
   void expireAt(Key key, long deadline) {
     Entry entry = forChange(key.slot()).change(key);
     entry.version = versions.now();
-    moveDeadline(entry, deadline);
+    moveDeadline(key.slot(), entry, deadline);
   }
 
   /** True if the key was there. */
@@ -179,7 +184,7 @@ final class Store {
     boolean wasThere = entry.deadline > hiddenUntil;
     counts.expired += wasThere ? 0 : 1;
     versions.remove(entry.hash);
-    moveDeadline(entry, NEVER);
+    moveDeadline(key.slot(), entry, NEVER);
     size--;
     keyBytes -= entry.key.length;
     bytes -= KEY_OVERHEAD + entry.key.length + entry.value.length;
@@ -195,6 +200,7 @@ final class Store {
     }
     Arrays.fill(slots, null);
     deadlines.clear();
+    expiringBySlot.clear();
     size = 0;
     keyBytes = 0;
     bytes = 0;
@@ -210,6 +216,7 @@ final class Store {
       bytes -= KEY_OVERHEAD + e.key.length + e.value.length;
       if (e.deadline != NEVER) {
         deadlines.remove(new Deadline(e.deadline, e.key));
+        expiringBySlot.add(slot, -1);
         bytes -= DEADLINE_OVERHEAD;
       }
     }
@@ -260,16 +267,18 @@ final class Store {
     return table;
   }
 
-  private void moveDeadline(Entry entry, long deadline) {
+  private void moveDeadline(int slot, Entry entry, long deadline) {
     if (entry.deadline == deadline) {
       return;
     }
     if (entry.deadline != NEVER) {
       deadlines.remove(new Deadline(entry.deadline, entry.key));
+      expiringBySlot.add(slot, -1);
       bytes -= DEADLINE_OVERHEAD;
     }
     if (deadline != NEVER) {
       deadlines.add(new Deadline(deadline, entry.key));
+      expiringBySlot.add(slot, 1);
       bytes += DEADLINE_OVERHEAD;
     }
     entry.deadline = deadline;

@@ -16,9 +16,10 @@ final class ClientState {
   final String localAddress;
   final Set<String> channels = new LinkedHashSet<>(0);
   final long openedNanos;
+  boolean atSlotsPort;
   int protocol = RESP2;
   boolean authenticated;
-  boolean followsRedirects;
+  boolean askedForMap;
   boolean asking;
   String name = "";
   String libraryName = "";
@@ -49,11 +50,16 @@ final class ClientState {
     authenticated = isAuthenticated;
     name = "";
     channels.clear();
-    followsRedirects = false;
+    askedForMap = false;
     asking = false;
     session = 0;
     lastSequence = 0;
     window = 1;
+  }
+
+  /** True for a client of Redis Cluster. Its pooled connections never ask for the map. */
+  boolean isOfCluster() {
+    return atSlotsPort || askedForMap;
   }
 
   boolean isResp2() {

@@ -10,12 +10,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What clients of Redis Cluster ask. Any node serves any key, so a redirection only spares a hop,
- * and goes only to connections that have asked for the map.
+ * What clients of Redis Cluster ask. Any node could serve any key, but a redirection makes such a
+ * client renew its map, on which its sums over the masters rest.
  */
 final class ClusterCommands {
   private ClusterCommands() {}
@@ -28,21 +29,40 @@ final class ClusterCommands {
   }
 
   static void cluster(RedisConnection connection, RespCommand c) throws CommandException {
-    connection.reply(answer(connection, c));
+    if (SlotCommands.handles(c)) {
+      map(connection);
+      SlotCommands.execute(connection, c);
+    } else {
+      connection.reply(answer(connection, c));
+    }
   }
 
+  /** The subcommands that need no group. */
   static byte[] answer(RedisConnection connection, RespCommand c) throws CommandException {
     SlotMap map = map(connection);
+    Front front = connection.front();
     String what = c.excerpt(1).toLowerCase(Locale.ROOT);
-    connection.client().followsRedirects |= Set.of("slots", "shards", "nodes").contains(what);
+    if (Set.of("slots", "shards", "nodes").contains(what)) {
+      if (map.ranges().isEmpty()) {
+        throw new CommandException("CLUSTERDOWN this node does not know yet who has which slots");
+      }
+      connection.client().askedForMap = true;
+    }
+    Predicate<Node> failed = node -> front.divided().filter(it -> it.hasFailed(node)).isPresent();
     return switch (what) {
       case "slots" -> Resp.array(map.ranges().stream().map(ClusterCommands::slots).toList());
-      case "shards" -> Resp.array(map.nodes().stream().map(node -> shard(map, node)).toList());
+      case "shards" ->
+          Resp.array(
+              map.nodes().stream().map(node -> shard(map, node, failed.test(node))).toList());
       case "nodes" ->
           Resp.bulk(
-              map.nodes().stream().map(node -> line(map, node)).collect(Collectors.joining()));
+              map.nodes().stream()
+                  .map(node -> line(map, node, failed.test(node)))
+                  .collect(Collectors.joining()));
       case "myid" -> Resp.bulk(map.self().id());
-      case "info" -> Resp.bulk(info(map));
+      case "myshardid" -> Resp.bulk(map.self().shardId());
+      case "replicas", "slaves" -> replicas(map, what, c);
+      case "info" -> Resp.bulk(info(map, front.divided().map(it -> it.isAgreed(map)).orElse(true)));
       case "keyslot" -> keySlot(c);
       default -> throw CommandException.subcommand(c, "CLUSTER");
     };
@@ -55,6 +75,17 @@ final class ClusterCommands {
     return Resp.integer(Slots.of(c.bytes(2)));
   }
 
+  /** Each node is a master. */
+  private static byte[] replicas(SlotMap map, String what, RespCommand c) throws CommandException {
+    if (c.count() != 3) {
+      throw CommandException.arity("cluster|" + what);
+    }
+    if (map.nodes().stream().noneMatch(node -> node.id().equals(c.excerpt(2)))) {
+      throw new CommandException("ERR Unknown node " + c.excerpt(2));
+    }
+    return Resp.array(List.of());
+  }
+
   /** ASKING, READONLY and READWRITE. There are no replicas with stale reads to allow. */
   static void mode(RedisConnection connection, RespCommand c) throws CommandException {
     map(connection);
@@ -62,19 +93,19 @@ final class ClusterCommands {
     connection.reply(Resp.OK);
   }
 
-  /** Throws MOVED or ASK if the command's first key is better served by another node. */
+  /** Throws MOVED or ASK if the command's first key belongs to another node. */
   static void redirect(RedisConnection connection, CommandSpec spec, RespCommand c)
       throws CommandException {
     ClientState client = connection.client();
     boolean asking = client.asking;
     client.asking = false;
-    if (!client.followsRedirects
-        || asking
-        || spec.firstKey() == 0
-        || spec.firstKey() >= c.count()) {
+    if (!client.isOfCluster() || asking || spec.firstKey() == 0 || spec.firstKey() >= c.count()) {
       return;
     }
-    SlotMap map = map(connection);
+    SlotMap map = connection.front().slotMap().orElse(null);
+    if (map == null || map.ranges().isEmpty()) {
+      return;
+    }
     int slot = Slots.of(c.bytes(spec.firstKey()));
     Range range = map.rangeOf(slot);
     if (!range.node().equals(map.self())) {
@@ -94,7 +125,7 @@ final class ClusterCommands {
     return Resp.array(List.of(Resp.integer(range.first()), Resp.integer(range.last()), master));
   }
 
-  private static byte[] shard(SlotMap map, Node node) {
+  private static byte[] shard(SlotMap map, Node node, boolean failed) {
     List<byte[]> ends =
         map.rangesOf(node).stream()
             .flatMap(range -> Stream.of(Resp.integer(range.first()), Resp.integer(range.last())))
@@ -110,7 +141,7 @@ final class ClusterCommands {
             "role",
             "master",
             "health",
-            "online")
+            failed ? "fail" : "online")
         .forEach(text -> about.add(Resp.bulk(text)));
     Collections.addAll(about, Resp.bulk("port"), Resp.integer(node.port()));
     Collections.addAll(about, Resp.bulk("replication-offset"), Resp.integer(0));
@@ -122,17 +153,25 @@ final class ClusterCommands {
             Resp.array(List.of(Resp.map(about)))));
   }
 
-  private static String line(SlotMap map, Node node) {
-    String flags = node.equals(map.self()) ? "myself,master" : "master";
+  private static String line(SlotMap map, Node node, boolean failed) {
+    String flags = node.equals(map.self()) ? "myself,master" : failed ? "master,fail" : "master";
     String slots =
         map.rangesOf(node).stream()
             .map(range -> " " + range.first() + "-" + range.last())
             .collect(Collectors.joining());
-    return "%s %s@0 %s - 0 0 %s connected%s\n"
-        .formatted(node.id(), node.address(), flags, map.epoch(), slots);
+    return "%s %s@0 %s - 0 0 %s %s%s\n"
+        .formatted(
+            node.id(),
+            node.address(),
+            flags,
+            map.epoch(),
+            failed ? "disconnected" : "connected",
+            slots);
   }
 
-  private static String info(SlotMap map) {
+  private static String info(SlotMap map, boolean agreed) {
+    int assigned = map.ranges().isEmpty() ? 0 : Slots.COUNT;
+    int failing = Math.min(assigned, map.leaderless());
     return """
         cluster_state:%5$s
         cluster_slots_assigned:%1$s
@@ -145,13 +184,13 @@ final class ClusterCommands {
         cluster_my_epoch:%4$s
         """
         .formatted(
-            Slots.COUNT,
+            assigned,
             map.nodes().size(),
-            map.ranges().stream().map(Range::node).distinct().count(),
+            map.masters(),
             map.epoch(),
-            map.leaderless() == 0 ? "ok" : "fail",
-            Slots.COUNT - map.leaderless(),
-            map.leaderless())
+            agreed && assigned - failing == Slots.COUNT ? "ok" : "fail",
+            assigned - failing,
+            failing)
         .replace("\n", "\r\n");
   }
 }

@@ -18,6 +18,7 @@ final class CommandTable {
 
   private static final List<CommandSpec> ALL = new ArrayList<>();
   private static final int SIZE = 256; // a power of two, several times the number of commands
+  private static final int SAME_SLOT_REVISION = 3;
   private static final CommandSpec[] BY_HASH = new CommandSpec[SIZE];
 
   static {
@@ -184,7 +185,7 @@ final class CommandTable {
       throws CommandException {
     if (spec.body() instanceof OnKeys onKeys) {
       ClusterCommands.redirect(connection, spec, command);
-      connection.request(encode(connection.front(), spec, onKeys, command));
+      connection.request(encode(connection, spec, onKeys, command));
     } else if (spec.body() instanceof Immediate immediate) {
       connection.reply(immediate.reply(command));
     } else {
@@ -193,23 +194,23 @@ final class CommandTable {
   }
 
   /** What is submitted for a command; a store that is full takes nothing that may make it grow. */
-  static Request encode(Front front, CommandSpec spec, OnKeys body, RespCommand command)
+  static Request encode(
+      RedisConnection connection, CommandSpec spec, OnKeys body, RespCommand command)
       throws CommandException {
+    Front front = connection.front();
     if (front.isFull() && spec.hasFlag("denyoom")) {
       throw CommandException.outOfMemory();
     }
     byte[] payload = body.encode(command, front.limits);
     KvOp op = KvCommand.op(payload);
-    if (op.revision() > front.revision()) {
-      throw CommandException.refusal(
-          "ERR '"
-              + spec.name()
-              + "' is served once all members of the group are known to run a version that has it; not executed");
+    front.requireRevision(op, spec.name());
+    if (op == KvOp.EVAL && front.revision() >= SAME_SLOT_REVISION) {
+      KvCommand.addFlag(payload, KvCommand.SAME_SLOT);
     }
     if (op == KvOp.EVAL && front.isFull()) {
       KvCommand.addFlag(payload, KvCommand.STORE_FULL);
     }
-    return Request.of(op, front.revised(payload));
+    return OwnSlots.request(connection, op, front.revised(payload), command);
   }
 
   /** The command that argument 0 names, with as many arguments as it takes. */

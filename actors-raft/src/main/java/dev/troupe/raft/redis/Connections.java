@@ -21,8 +21,11 @@ final class Connections extends ChannelInitializer<Channel> {
   private final Front front;
   private final ChannelGroup open;
   private final Consumer<ChannelPipeline> between;
+  private final boolean atSlotsPort;
 
-  Connections(Front front, ChannelGroup open, Consumer<ChannelPipeline> between) {
+  Connections(
+      Front front, ChannelGroup open, Consumer<ChannelPipeline> between, boolean atSlotsPort) {
+    this.atSlotsPort = atSlotsPort;
     this.front = front;
     this.open = open;
     this.between = between;
@@ -39,7 +42,7 @@ final class Connections extends ChannelInitializer<Channel> {
     front.stats.accepted.increment();
     channel.closeFuture().addListener(closed -> front.connections.decrementAndGet());
     between.accept(channel.pipeline());
-    channel.pipeline().addLast(new RedisConnection(front));
+    channel.pipeline().addLast(new RedisConnection(front, atSlotsPort));
     open.add(channel);
   }
 

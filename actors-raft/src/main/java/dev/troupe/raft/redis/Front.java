@@ -2,7 +2,9 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import io.netty.util.concurrent.EventExecutor;
@@ -35,6 +37,7 @@ final class Front {
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
   volatile int port;
+  volatile int slotsPort;
   volatile Stats stats; // replaced by CONFIG RESETSTAT
 
   /** True once a WATCH of this node has been answered: from the first one on the store knows. */
@@ -96,6 +99,16 @@ final class Front {
     return revision.getAsInt();
   }
 
+  /** Throws if some member may not know the operation. */
+  void requireRevision(KvOp op, String command) throws CommandException {
+    if (op.revision() > revision()) {
+      throw CommandException.refusal(
+          "ERR '"
+              + command
+              + "' is served once all members of the group are known to run a version that has it; not executed");
+    }
+  }
+
   /** Marks a command as {@link KvCommand#REVISED} if all members know what that means. */
   byte[] revised(byte[] command) {
     if (revision() > 1) {
@@ -106,6 +119,15 @@ final class Front {
 
   Optional<SlotMap> slotMap() {
     return group instanceof SlotMap.Source source ? source.slotMap() : Optional.empty();
+  }
+
+  /** Empty if each node speaks for the whole store at all its ports. */
+  Optional<SlotMap.Divided> divided() {
+    return group instanceof SlotMap.Divided source ? Optional.of(source) : Optional.empty();
+  }
+
+  int portOf(ClientState client) {
+    return client.atSlotsPort ? slotsPort : port;
   }
 
   /** As HELLO and INFO say it. */

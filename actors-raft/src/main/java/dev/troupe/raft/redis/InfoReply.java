@@ -6,6 +6,7 @@ import dev.troupe.raft.kv.Resp;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /** What INFO tells, by sections; the keyspace section needs the group's answer to DBSIZE. */
 final class InfoReply implements Request.Rendering {
@@ -14,10 +15,15 @@ final class InfoReply implements Request.Rendering {
   static final String COMPATIBLE_VERSION = "7.0.0";
 
   private final Front front;
+  private final int port;
+  private final IntPredicate slots;
   private final Set<String> wanted = new TreeSet<>();
 
-  InfoReply(Front front, RespCommand c) {
+  /** {@code slots} are those that the keyspace section is about. */
+  InfoReply(Front front, int port, IntPredicate slots, RespCommand c) {
     this.front = front;
+    this.port = port;
+    this.slots = slots;
     if (c.count() == 1) {
       want("default");
     }
@@ -55,7 +61,7 @@ final class InfoReply implements Request.Rendering {
   private String database(String keys) {
     return keys.equals("0")
         ? ""
-        : "db0:keys=%s,expires=%s,avg_ttl=0\r\n".formatted(keys, front.usage.expiring());
+        : "db0:keys=%s,expires=%s,avg_ttl=0\r\n".formatted(keys, front.usage.expiring(slots));
   }
 
   @Override
@@ -64,6 +70,6 @@ final class InfoReply implements Request.Rendering {
   }
 
   private String sections() {
-    return new InfoSections(front).text(wanted);
+    return new InfoSections(front, port).text(wanted);
   }
 }

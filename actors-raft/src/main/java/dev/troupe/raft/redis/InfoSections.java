@@ -37,11 +37,13 @@ final class InfoSections {
       Stream.concat(ALL.stream().map(Section::name), Stream.of("keyspace")).toList();
 
   private final Front front;
+  private final int port;
   private final Stats stats;
   private final StringBuilder text = new StringBuilder();
 
-  InfoSections(Front front) {
+  InfoSections(Front front, int port) {
     this.front = front;
+    this.port = port;
     this.stats = front.stats;
   }
 
@@ -63,7 +65,7 @@ final class InfoSections {
     line("arch_bits", Integer.getInteger("sun.arch.data.model", Long.SIZE));
     line("process_id", ProcessHandle.current().pid());
     line("run_id", front.runId);
-    line("tcp_port", front.port);
+    line("tcp_port", port);
     line("server_time_usec", TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
     line("uptime_in_seconds", up);
     line("uptime_in_days", TimeUnit.SECONDS.toDays(up));

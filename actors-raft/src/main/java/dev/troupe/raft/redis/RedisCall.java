@@ -2,14 +2,16 @@ package dev.troupe.raft.redis;
 
 import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.kv.OfSlots;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.function.IntPredicate;
 
 /**
  * A request on its way through the group. Its outcome comes on the thread of the group's client and
  * is taken by the event loop of the connection.
  */
-final class RedisCall extends Call implements Pipeline.Owed {
+final class RedisCall extends Call implements Pipeline.Owed, OfSlots {
 
   private static final AtomicReferenceFieldUpdater<RedisCall, Object> OUTCOME =
       AtomicReferenceFieldUpdater.newUpdater(RedisCall.class, Object.class, "outcome");
@@ -55,6 +57,11 @@ final class RedisCall extends Call implements Pipeline.Owed {
 
   Request request() {
     return request;
+  }
+
+  @Override
+  public IntPredicate slots() {
+    return request.slots();
   }
 
   /** One before it has failed since it was looked whether this may be sent. */

@@ -24,6 +24,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   private static final int WAIT_MILLIS = 2;
 
   private final Front front;
+  private final boolean atSlotsPort;
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private ChannelHandlerContext context;
   private ClientState client;
@@ -42,8 +43,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   private boolean inTurn;
   private boolean waiting; // for what others have asked for
 
-  RedisConnection(Front front) {
+  RedisConnection(Front front, boolean atSlotsPort) {
     this.front = front;
+    this.atSlotsPort = atSlotsPort;
   }
 
   @Override
@@ -56,6 +58,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
             Addresses.text(ctx.channel().localAddress()),
             System.nanoTime(),
             !front.needsPassword());
+    client.atSlotsPort = atSlotsPort;
     front.connected.put(client.id, client);
     transaction = new Transaction(front);
     decoder = new RespDecoder(front.limits, front.settings.maxInlineBytes(), ctx.alloc());

@@ -36,6 +36,17 @@ public final class RedisServer {
     /** The port it listens at. */
     int port();
 
+    /**
+     * Listens at a second port, where each connection is that of a client of Redis Cluster: see
+     * {@link SlotMap.Divided}. Both ports share the host, password, TLS and limits.
+     *
+     * @param port 0 for any that is free
+     * @return the port; fails with what the operating system says if it cannot be bound
+     */
+    default CompletionStage<Integer> openSlotsPort(int port) {
+      return CompletableFuture.failedFuture(new UnsupportedOperationException("no second port"));
+    }
+
     /** How many clients are connected. */
     int connections();
 
@@ -131,13 +142,13 @@ public final class RedisServer {
     Loops loops = threads.get();
     ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     ChannelFuture binding =
-        bootstrap(front, loops, new Connections(front, open, between))
+        bootstrap(front, loops, new Connections(front, open, between, false))
             .bind(front.settings.host(), front.settings.port());
     CompletableFuture<Bound> bound = new CompletableFuture<>();
     binding.addListener(
         done -> {
           if (done.isSuccess()) {
-            bound.complete(new Listening(front, binding.channel(), loops, open));
+            bound.complete(new Listening(front, binding.channel(), loops, open, between));
           } else {
             loops.end(() -> bound.completeExceptionally(done.cause()));
           }
@@ -166,13 +177,20 @@ public final class RedisServer {
     private final Channel server;
     private final Loops loops;
     private final ChannelGroup open;
+    private final Consumer<ChannelPipeline> between;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    Listening(Front front, Channel server, Loops loops, ChannelGroup open) {
+    Listening(
+        Front front,
+        Channel server,
+        Loops loops,
+        ChannelGroup open,
+        Consumer<ChannelPipeline> between) {
       this.front = front;
       this.server = server;
       this.loops = loops;
       this.open = open;
+      this.between = between;
       front.port = port();
       var sampling =
           server
@@ -185,6 +203,28 @@ public final class RedisServer {
     @Override
     public int port() {
       return ((InetSocketAddress) server.localAddress()).getPort();
+    }
+
+    @Override
+    public CompletionStage<Integer> openSlotsPort(int port) {
+      ChannelFuture binding =
+          bootstrap(front, loops, new Connections(front, open, between, true))
+              .bind(front.settings.host(), port);
+      Channel second = binding.channel();
+      server.closeFuture().addListener(done -> second.close());
+      CompletableFuture<Integer> bound = new CompletableFuture<>();
+      binding.addListener(
+          done -> {
+            if (done.isSuccess()) {
+              open.add(second); // the server has ended only when this one has, too
+              front.slotsPort = ((InetSocketAddress) second.localAddress()).getPort();
+              LOG.info("Redis Cluster protocol at {}", Addresses.text(second.localAddress()));
+              bound.complete(front.slotsPort);
+            } else {
+              bound.completeExceptionally(done.cause());
+            }
+          });
+      return bound;
     }
 
     @Override

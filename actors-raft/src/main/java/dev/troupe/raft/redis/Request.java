@@ -4,6 +4,7 @@ import dev.troupe.raft.Call;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.Resp2;
+import java.util.function.IntPredicate;
 
 /** A command of a client that the group must answer. */
 final class Request implements Pipeline.Item {
@@ -35,6 +36,7 @@ final class Request implements Pipeline.Item {
   final long sequence;
   final long acknowledged;
   private final Rendering rendering;
+  private IntPredicate slots = slot -> true;
   private boolean resp2;
   private Stats.OfCommand stats;
 
@@ -87,16 +89,27 @@ final class Request implements Pipeline.Item {
    */
   Request numbered(long inSession, long number, long acknowledgedNumber, boolean repeat) {
     return new Request(
-        payload,
-        query,
-        bulky || repeat,
-        false,
-        false,
-        held,
-        inSession,
-        number,
-        acknowledgedNumber,
-        rendering);
+            payload,
+            query,
+            bulky || repeat,
+            false,
+            false,
+            held,
+            inSession,
+            number,
+            acknowledgedNumber,
+            rendering)
+        .within(slots);
+  }
+
+  /** Narrows a command about all keys; to be said before it is submitted. */
+  Request within(IntPredicate some) {
+    slots = some;
+    return this;
+  }
+
+  IntPredicate slots() {
+    return slots;
   }
 
   static Request openSession(byte[] name, Rendering rendering) {

@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** COMMAND, INFO and CONFIG: what tools ask a server about itself. */
@@ -42,13 +44,25 @@ final class ServerCommands {
    * The number of keys comes from the group; where that does not answer, INFO does all the same.
    */
   static void info(RedisConnection connection, RespCommand c) {
-    InfoReply info = new InfoReply(connection.front(), c);
-    if (!info.wants("keyspace")) {
+    Front front = connection.front();
+    Optional<IntPredicate> slots = slotsOfKeyspace(connection);
+    InfoReply info =
+        new InfoReply(front, front.portOf(connection.client()), slots.orElse(slot -> false), c);
+    if (!info.wants("keyspace") || slots.isEmpty()) {
       connection.reply(info.without());
       return;
     }
-    connection.request(
-        Request.of(KvOp.DBSIZE, connection.front().revised(KvCommand.encode(KvOp.DBSIZE)), info));
+    byte[] dbsize = front.revised(KvCommand.encode(KvOp.DBSIZE));
+    connection.request(Request.of(KvOp.DBSIZE, dbsize, info).within(slots.get()));
+  }
+
+  private static Optional<IntPredicate> slotsOfKeyspace(RedisConnection connection) {
+    try {
+      return Optional.of(
+          OwnSlots.map(connection).<IntPredicate>map(map -> map::isOwn).orElse(slot -> true));
+    } catch (CommandException notAgreed) {
+      return Optional.empty();
+    }
   }
 
   private static Predicate<CommandSpec> filter(RespCommand c) throws CommandException {
@@ -94,7 +108,7 @@ final class ServerCommands {
     if (!c.is(1, "get") || c.count() < 3) {
       throw new CommandException("ERR only CONFIG GET is there; settings are in troupe.redis");
     }
-    Map<String, Object> left = settings(front);
+    Map<String, Object> left = settings(front, front.portOf(connection.client()));
     List<byte[]> found = new ArrayList<>();
     for (int i = 2; i < c.count(); i++) {
       for (String name : left.keySet().stream().filter(pattern(c, i)).toList()) {
@@ -106,7 +120,7 @@ final class ServerCommands {
   }
 
   /** What tools ask for, as it is here: no database file, every write in the log. */
-  private static Map<String, Object> settings(Front front) {
+  private static Map<String, Object> settings(Front front, int port) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("save", "");
     all.put("appendonly", "yes");
@@ -116,7 +130,7 @@ final class ServerCommands {
     all.put("maxmemory-policy", "noeviction");
     all.put("maxclients", front.settings.maxConnections());
     all.put("proto-max-bulk-len", front.limits.maxValueBytes());
-    all.put("port", front.port);
+    all.put("port", port);
     all.put("timeout", 0);
     return all;
   }

@@ -82,7 +82,7 @@ final class SessionCommands {
       return connection.transaction().exec(connection.client().isResp2());
     }
     if (spec.body() instanceof OnKeys onKeys && !spec.looksAtAllKeys()) {
-      return CommandTable.encode(connection.front(), spec, onKeys, c);
+      return CommandTable.encode(connection, spec, onKeys, c);
     }
     throw new CommandException(
         "ERR TROUPE.DO takes commands on keys and EXEC, not '" + spec.name() + "'");

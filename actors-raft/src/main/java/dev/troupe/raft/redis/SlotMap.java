@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A store of several groups as clients of Redis Cluster see it: a slot is at the node that leads
- * its group.
+ * A store of several groups as clients of Redis Cluster see it: each slot is at one node.
  *
  * @param epoch the number of the configuration
- * @param ranges all slots, in their order
+ * @param ranges all slots, in their order; none while this node does not know where they are
  * @param leaderless the number of slots whose group has no leader that this node knows
  */
 public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> ranges, int leaderless) {
@@ -21,10 +20,28 @@ public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> range
     Optional<SlotMap> slotMap();
   }
 
-  /** A node and its Redis port. */
+  /**
+   * A source whose calls heed {@link dev.troupe.raft.kv.OfSlots}. Its node tells clients of Redis
+   * Cluster of its own slots only, as they add up what all masters say. The map must name each
+   * node's {@linkplain RedisServer.Bound#openSlotsPort slots port}. No method may block.
+   */
+  public interface Divided extends Source {
+    /** True if the node seems to be dead. */
+    boolean hasFailed(Node node);
+
+    /** True if all nodes that have slots in this map are known to divide them alike. */
+    boolean isAgreed(SlotMap map);
+  }
+
+  /** A node and the port at which clients of Redis Cluster find it. */
   public record Node(String name, String host, int port) {
     String id() {
       return ScriptEngine.sha1(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Each node is a shard, in the sense of Redis, without replicas. */
+    String shardId() {
+      return ScriptEngine.sha1(("shard of " + name).getBytes(StandardCharsets.UTF_8));
     }
 
     String address() {
@@ -42,6 +59,15 @@ public record SlotMap(long epoch, Node self, List<Node> nodes, List<Range> range
       }
     }
     throw new IllegalArgumentException("no range has the slot " + slot);
+  }
+
+  boolean isOwn(int slot) {
+    return rangeOf(slot).node().equals(self);
+  }
+
+  /** The nodes that have slots. */
+  long masters() {
+    return ranges.stream().map(Range::node).distinct().count();
   }
 
   List<Range> rangesOf(Node node) {

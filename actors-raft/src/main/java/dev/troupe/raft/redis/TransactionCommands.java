@@ -87,11 +87,11 @@ final class TransactionCommands {
     Transaction transaction = connection.transaction();
     try {
       if (spec.body() instanceof OnKeys onKeys && !spec.looksAtAllKeys()) {
-        Request request = CommandTable.encode(connection.front(), spec, onKeys, c);
+        Request request = CommandTable.encode(connection, spec, onKeys, c);
         transaction.queue(request, spec.hasFlag("denyoom"));
       } else if (spec.body() instanceof Immediate immediate) {
         transaction.queue(immediate.reply(c));
-      } else if (spec.name().equals("cluster")) {
+      } else if (spec.name().equals("cluster") && !SlotCommands.handles(c)) {
         transaction.queue(ClusterCommands.answer(connection, c));
       } else if (spec.name().equals("unwatch")) {
         transaction.queue(Resp.OK); // EXEC ends all watching anyway

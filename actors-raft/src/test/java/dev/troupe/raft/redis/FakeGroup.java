@@ -29,8 +29,10 @@ import java.util.function.Function;
  * answer reads late as the contract allows, keeps sessions, and fails what it is told to fail. What
  * it promises to calls of one source is what a real group promises.
  */
-final class FakeGroup implements GroupClient, SlotMap.Source, AutoCloseable {
+final class FakeGroup implements GroupClient, SlotMap.Divided, AutoCloseable {
   volatile SlotMap slots;
+  volatile Set<SlotMap.Node> failedNodes = Set.of();
+  volatile boolean agreed = true;
 
   private static final class Session {
     final long number;
@@ -242,5 +244,15 @@ final class FakeGroup implements GroupClient, SlotMap.Source, AutoCloseable {
   @Override
   public Optional<SlotMap> slotMap() {
     return Optional.ofNullable(slots);
+  }
+
+  @Override
+  public boolean hasFailed(SlotMap.Node node) {
+    return failedNodes.contains(node);
+  }
+
+  @Override
+  public boolean isAgreed(SlotMap map) {
+    return agreed;
   }
 }

@@ -66,6 +66,10 @@ final class Redis implements AutoCloseable {
         .resolve();
   }
 
+  int openSlotsPort() {
+    return server.openSlotsPort(0).toCompletableFuture().join();
+  }
+
   RawClient connect() {
     return new RawClient(server.port());
   }

@@ -38,7 +38,7 @@ final class ChosenPort {
     boolean well =
         usual != raftLane
             && !settings.ports().containsValue(usual)
-            && !hasNeighbour(settings)
+            && !hasNeighbour(settings, usual)
             && usual <= 65_535
             && Ports.isFree(settings.bindHost(), usual)
             && (!kind.isOptional() || Ports.isFree(settings.clientHost(false), usual));
@@ -49,12 +49,14 @@ final class ChosenPort {
     return port;
   }
 
-  /** True if another node of this machine has ports that lie close to ours. */
-  private static boolean hasNeighbour(NodeSettings settings) {
+  /** True if another node of this machine has ports that lie close to ours, or has this one. */
+  private static boolean hasNeighbour(NodeSettings settings, int port) {
     Member self = settings.self();
     return settings.members().values().stream()
         .filter(member -> !member.name().equals(self.name()) && member.host().equals(self.host()))
         .anyMatch(
-            member -> Math.abs(member.clusterPort() - self.clusterPort()) < Place.PORTS_A_NODE);
+            member ->
+                member.redisPort() == port
+                    || Math.abs(member.clusterPort() - self.clusterPort()) < Place.PORTS_A_NODE);
   }
 }

@@ -1,7 +1,9 @@
 package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
+import dev.troupe.app.ops.NodePort;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupClient;
@@ -13,7 +15,6 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import dev.troupe.raft.redis.SlotMap;
-import dev.troupe.shards.Placement;
 import dev.troupe.shards.ShardConfiguration;
 import dev.troupe.shards.ShardException;
 import dev.troupe.shards.ShardSettings;
@@ -22,23 +23,24 @@ import dev.troupe.shards.ShardedStore;
 import dev.troupe.shards.Shards;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
 
 /** The store's groups on this node, and what clients of Redis Cluster are told of them. */
-final class StoreGroups implements GroupClient, SlotMap.Source, Extension {
+final class StoreGroups implements GroupClient, SlotMap.Divided, Extension {
   /** In a node's status: it can be a member of a sharded store. */
   static final String SHARDING = "sharding";
 
@@ -53,19 +55,20 @@ final class StoreGroups implements GroupClient, SlotMap.Source, Extension {
   private static final Duration ASK_LIMIT = Duration.ofSeconds(3);
   private static final long MAP_NANOS = Duration.ofMillis(20).toNanos();
 
+  private static final Set<MemberStatus> PRESENT =
+      Set.of(MemberStatus.joining(), MemberStatus.weaklyUp(), MemberStatus.up());
+
   /** For a page of small keys, or a session. */
   private static final int ENTRY_MARGIN = 320 << 10;
 
-  private record Made(Optional<SlotMap> map, long nanos) {}
+  private record Made(StoreSlots.Division division, Optional<SlotMap> map, long nanos) {}
 
   private final ActorSystem<?> system;
-
-  /** By the address of their ActorSystem. */
-  private final Map<String, SlotMap.Node> redisPorts = new ConcurrentHashMap<>();
 
   private NodeSettings node;
   private GroupFounders founders;
   private GroupUpkeep upkeep;
+  private StoreSlots slots;
   private volatile ShardedStore store;
   private volatile Configuration members = Configuration.NONE;
   private volatile Made made;
@@ -102,6 +105,8 @@ final class StoreGroups implements GroupClient, SlotMap.Source, Extension {
     groups.node = node;
     groups.founders = file;
     groups.upkeep = new GroupUpkeep(system, node, settings.spreadLeaders());
+    int slotsPort = node.ports().get(NodePort.SLOTS);
+    groups.slots = new StoreSlots(new SlotMap.Node(node.name(), node.self().host(), slotsPort));
     groups.store =
         ShardedStore.start(
             system,
@@ -133,10 +138,27 @@ final class StoreGroups implements GroupClient, SlotMap.Source, Extension {
     if (store.isSharded()) {
       others(all).forEach(founders::see);
       upkeep.step(first, others(all), store.placement().latest().groups());
-      node.addresses().resolve(members.voters()).values().stream()
-          .filter(address -> !redisPorts.containsKey(address))
-          .forEach(this::ask);
     }
+  }
+
+  /** Keeps the slot map current; also for one group, so that it is ready at the first join. */
+  void lookAtCluster() {
+    CurrentClusterState cluster = Cluster.get(system).state();
+    var unreachable = cluster.getUnreachable();
+    Map<String, Long> alive = new TreeMap<>();
+    for (var member : cluster.getMembers()) {
+      if (PRESENT.contains(member.status()) && !unreachable.contains(member)) {
+        alive.put(member.address().toString(), member.uniqueAddress().longUid());
+      }
+    }
+    for (var question : slots.update(node.addresses().resolve(members.voters()), alive)) {
+      ask(question.address()).thenAccept(status -> slots.heard(question, status));
+    }
+  }
+
+  /** Adds what the others need to this node's status. */
+  void tell(ObjectNode status) {
+    slots.tell(status.put(SHARDING, true));
   }
 
   private List<RaftStatus> others(List<RaftStatus> all) {
@@ -149,17 +171,7 @@ final class StoreGroups implements GroupClient, SlotMap.Source, Extension {
   }
 
   private CompletableFuture<Optional<JsonNode>> ask(String address) {
-    return StatusExchange.ask(system, address, ASK_LIMIT)
-        .whenComplete(
-            (answer, never) ->
-                answer.ifPresent(
-                    status ->
-                        redisPorts.put(
-                            address,
-                            new SlotMap.Node(
-                                status.path("name").asText(),
-                                status.path("host").asText(),
-                                status.at("/ports/redis").asInt()))));
+    return StatusExchange.ask(system, address, ASK_LIMIT);
   }
 
   Optional<String> problem(List<RaftStatus> all) {
@@ -220,49 +232,39 @@ final class StoreGroups implements GroupClient, SlotMap.Source, Extension {
     if (!store.isSharded()) {
       return Optional.empty();
     }
+    StoreSlots.Division division = slots.division();
     Made last = made;
-    if (last == null || System.nanoTime() - last.nanos() > MAP_NANOS) {
-      last = new Made(Optional.of(makeMap()), System.nanoTime());
+    if (last == null
+        || !last.division().equals(division)
+        || System.nanoTime() - last.nanos() > MAP_NANOS) {
+      last = new Made(division, Optional.of(makeMap(division)), System.nanoTime());
       made = last;
     }
     return last.map();
   }
 
-  /** This node stands in for a leader that it does not know. */
-  private SlotMap makeMap() {
-    SlotMap.Node self = new SlotMap.Node(node.name(), node.self().host(), node.redisPort());
-    SortedMap<String, SlotMap.Node> nodes = new TreeMap<>();
-    node.addresses()
-        .resolve(members.voters())
-        .forEach((name, address) -> nodes.computeIfAbsent(name, any -> redisPorts.get(address)));
-    nodes.put(self.name(), self);
-    Function<String, SlotMap.Node> leader =
-        group -> store.leader(group).map(nodes::get).orElse(self);
-    Placement placement = store.placement();
-    List<SlotMap.Range> ranges = new ArrayList<>();
-    for (int first = 0, next = 1; first < Shards.COUNT; next++) {
-      String from = placement.places().get(first).group();
-      String to = store.owner(first);
-      if (next == Shards.COUNT
-          || !placement.places().get(next).group().equals(from)
-          || !store.owner(next).equals(to)) {
-        Optional<SlotMap.Node> importing =
-            from.equals(to) ? Optional.empty() : Optional.of(leader.apply(to));
-        ranges.add(
-            new SlotMap.Range(
-                Shards.firstSlot(first),
-                Shards.firstSlot(next) - 1,
-                leader.apply(from),
-                importing));
-        first = next;
-      }
-    }
+  private SlotMap makeMap(StoreSlots.Division division) {
     int leaderless =
         IntStream.range(0, Shards.COUNT)
             .filter(shard -> store.leader(store.owner(shard)).isEmpty())
             .map(shard -> Shards.SLOTS)
             .sum();
     return new SlotMap(
-        placement.latest().number(), self, List.copyOf(nodes.values()), ranges, leaderless);
+        store.placement().latest().number(),
+        slots.self(),
+        division.nodes(),
+        division.ranges(),
+        leaderless);
+  }
+
+  @Override
+  public boolean hasFailed(SlotMap.Node other) {
+    return slots.division().failed().contains(other);
+  }
+
+  @Override
+  public boolean isAgreed(SlotMap map) {
+    StoreSlots.Division division = slots.division();
+    return division.agreed() && division.ranges().equals(map.ranges());
   }
 }

@@ -14,17 +14,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The revision of the store's commands that this node may propose. A member of an older version
- * would apply a newer one differently. So the node stays at revision 1 until statuses show that
+ * would apply a newer one differently. So the node goes on to a revision only when statuses show
+ * that
  *
  * <ul>
- *   <li>every member has the latest revision, or
+ *   <li>every member has it, or
  *   <li>another member uses it already, or
- *   <li>the group is new: a majority began with empty logs, and has met no member that did not.
+ *   <li>the group is new: a majority began with empty logs, and has it; and this node has met no
+ *       member that did not.
  * </ul>
  *
  * <p>A file keeps the result across restarts.
@@ -37,26 +41,34 @@ final class StoreRevision {
   private static final String FOUNDING = "founding";
 
   private final String self;
-  private final Path file;
+  private final Path data;
   private final Map<String, JsonNode> told = new HashMap<>();
   private Configuration members = Configuration.NONE;
   private boolean started;
   private boolean founding;
-  private volatile boolean latest;
+  private volatile int used = 1;
 
   StoreRevision(String self, Path data) {
     this.self = self;
-    this.file = data.resolve("store.revision-" + KvCommand.REVISION);
-    this.latest = Files.exists(file);
+    this.data = data;
+    later().filter(revision -> Files.exists(file(revision))).max().ifPresent(kept -> used = kept);
+  }
+
+  private IntStream later() {
+    return IntStream.rangeClosed(used + 1, KvCommand.REVISION);
+  }
+
+  private Path file(int revision) {
+    return data.resolve("store.revision-" + revision);
   }
 
   int get() {
-    return latest ? KvCommand.REVISION : 1;
+    return used;
   }
 
   /** True while this node takes the group for new, and has not heard from a majority yet. */
   synchronized boolean isFounding() {
-    return founding && !latest;
+    return founding && used == 1;
   }
 
   /** A new node is not ready before it can serve all commands. */
@@ -81,7 +93,8 @@ final class StoreRevision {
 
   /** The members whose status is still needed, with their addresses. */
   synchronized Map<String, String> toAsk() {
-    Map<String, String> others = new TreeMap<>(latest ? Map.of() : members.members());
+    Map<String, String> others =
+        new TreeMap<>(used == KvCommand.REVISION ? Map.of() : members.members());
     others.remove(self);
     return others;
   }
@@ -105,27 +118,29 @@ final class StoreRevision {
   }
 
   private void decide() {
-    if (latest || members.isEmpty()) {
-      return;
+    if (!members.isEmpty()) {
+      later().filter(this::isSafe).max().ifPresent(this::use);
     }
+  }
+
+  private boolean isSafe(int revision) {
     Set<String> names = members.members().keySet();
-    if (names.stream()
-            .allMatch(
-                name -> name.equals(self) || said(name, SUPPORTED).asInt() >= KvCommand.REVISION)
-        || names.stream().anyMatch(name -> said(name, USED).asInt() >= KvCommand.REVISION)
-        || founding
-            && members.isQuorum(name -> name.equals(self) || said(name, FOUNDING).asBoolean())) {
-      latest = true;
-      remember();
-    }
+    Predicate<String> has = name -> name.equals(self) || said(name, SUPPORTED).asInt() >= revision;
+    return names.stream().allMatch(has)
+        || names.stream().anyMatch(name -> said(name, USED).asInt() >= revision)
+        || isFounding()
+            && told.keySet().stream().allMatch(has)
+            && members.isQuorum(name -> name.equals(self) || said(name, FOUNDING).asBoolean());
   }
 
   private JsonNode said(String member, String field) {
     return told.getOrDefault(member, MissingNode.getInstance()).path(field);
   }
 
-  private void remember() {
-    LOG.info("the store serves the commands of revision {}", KvCommand.REVISION);
+  private void use(int revision) {
+    used = revision;
+    LOG.info("the store serves the commands of revision {}", revision);
+    Path file = file(revision);
     try {
       Disk.replace(file, "All members of the store's group have this revision of its commands.\n");
     } catch (IOException e) {

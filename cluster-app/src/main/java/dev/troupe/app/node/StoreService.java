@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.NodePort;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
@@ -37,7 +38,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The replicated store: this node's member of its group, and the Redis port in front of it. */
+/** The replicated store: this node's member of its group, and the Redis ports in front of it. */
 final class StoreService implements NodeService {
 
   /** Its role. */
@@ -46,6 +47,9 @@ final class StoreService implements NodeService {
   private static final Duration BIND_LIMIT = Duration.ofSeconds(10);
   private static final Duration ASK_LIMIT = Duration.ofSeconds(5);
   private static final Duration STATUS_INTERVAL = Duration.ofMillis(500);
+
+  /** After a node has come or gone, the others need two such steps to agree on the slots. */
+  private static final Duration SLOTS_INTERVAL = Duration.ofMillis(200);
 
   /**
    * For answers that are under way when the node is told to stop. Above the default request
@@ -84,7 +88,7 @@ final class StoreService implements NodeService {
     return member.group().equals(ClusterView.STORE);
   }
 
-  /** Starts the member and opens the port. */
+  /** Starts the member and opens the ports. */
   @Override
   public Running start(NodeContext node) throws Exception {
     Config config = node.system().settings().config();
@@ -101,9 +105,11 @@ final class StoreService implements NodeService {
     Part part = new Part(node.system(), node.settings(), group);
     try {
       part.door = bind(group, redis, limits, usage, part);
+      int slotsPort = node.settings().ports().get(NodePort.SLOTS);
+      bound(part.door.openSlotsPort(slotsPort), NodePort.SLOTS, slotsPort);
       return part;
     } catch (Exception e) {
-      part.refresh.cancel();
+      part.close();
       throw e;
     }
   }
@@ -122,24 +128,29 @@ final class StoreService implements NodeService {
   private static RedisServer.Bound bind(
       GroupClient group, RedisSettings redis, KvSettings limits, KvUsage usage, Part part)
       throws Exception {
+    Consumer<ChannelPipeline> tls = tls(part.system.settings().config());
+    return bound(
+        RedisServer.bind(
+            part.system,
+            group,
+            redis,
+            limits,
+            usage,
+            part.last::get,
+            part::isRemoved,
+            tls,
+            part.revision::get),
+        NodePort.REDIS,
+        redis.port());
+  }
+
+  private static <T> T bound(CompletionStage<T> binding, NodePort kind, int port) throws Exception {
     try {
-      Consumer<ChannelPipeline> tls = tls(part.system.settings().config());
-      return RedisServer.bind(
-              part.system,
-              group,
-              redis,
-              limits,
-              usage,
-              part.last::get,
-              part::isRemoved,
-              tls,
-              part.revision::get)
-          .toCompletableFuture()
-          .get(BIND_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      return binding.toCompletableFuture().get(BIND_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       BindException failure =
           new BindException(
-              "cannot listen at port %s (troupe.node.ports.redis)".formatted(redis.port()));
+              "cannot listen at port %s (troupe.node.ports.%s)".formatted(port, kind.key()));
       failure.initCause(e.getCause());
       throw failure;
     }
@@ -163,6 +174,7 @@ final class StoreService implements NodeService {
     private final AtomicReference<Optional<RaftStatus>> last =
         new AtomicReference<>(Optional.empty());
     private final Cancellable refresh;
+    private final Cancellable slotsRefresh;
     private final String self;
     private final StoredMembership membership;
     private final NodeSettings settings;
@@ -186,6 +198,11 @@ final class StoreService implements NodeService {
               .scheduler()
               .scheduleWithFixedDelay(
                   STATUS_INTERVAL, STATUS_INTERVAL, this::poll, system.executionContext());
+      this.slotsRefresh =
+          system
+              .scheduler()
+              .scheduleWithFixedDelay(
+                  SLOTS_INTERVAL, SLOTS_INTERVAL, shards::lookAtCluster, system.executionContext());
     }
 
     private void poll() {
@@ -229,7 +246,8 @@ final class StoreService implements NodeService {
       status
           .details()
           .put("unknownStorage", store.filter(RaftStatus::hasUnknownStorage).isPresent());
-      revision.tell(status.details().put(StoreGroups.SHARDING, true));
+      shards.tell(status.details());
+      revision.tell(status.details());
       return CompletableFuture.completedFuture(status);
     }
 
@@ -274,6 +292,10 @@ final class StoreService implements NodeService {
     @Override
     public void close() {
       refresh.cancel();
+      slotsRefresh.cancel();
+      if (door == null) {
+        return;
+      }
       try {
         door.close(GRACE).toCompletableFuture().get(2 * GRACE.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException | TimeoutException e) {

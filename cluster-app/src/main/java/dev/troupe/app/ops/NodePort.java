@@ -19,7 +19,9 @@ public enum NodePort {
   /** SFTP, to the files of Frangipani. */
   SFTP("frangipani"),
   /** ZooKeeper's client protocol. */
-  ZOOKEEPER("zookeeper");
+  ZOOKEEPER("zookeeper"),
+  /** The Redis protocol for clients of Redis Cluster, where a node speaks for its own slots. */
+  SLOTS("store");
 
   /** Null for the ports that every node is given. */
   private final String role;

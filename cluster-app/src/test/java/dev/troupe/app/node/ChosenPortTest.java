@@ -8,6 +8,7 @@ import dev.troupe.app.ops.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,17 @@ class ChosenPortTest {
     try (ServerSocket taken =
         new ServerSocket(cluster + 2, 1, InetAddress.getByName("127.0.0.1"))) {
       assertThat(ports("").get(NodePort.SFTP)).isNotNull().isNotEqualTo(taken.getLocalPort());
+    }
+  }
+
+  @Test
+  void theSlotsPortGivesWayToPortsThatOlderFilesName() {
+    int usual = cluster + 4;
+    assertThat(ports("")).containsEntry(NodePort.SLOTS, usual);
+    for (String key : List.of("ports.http", "ports.zookeeper", "members.n2.redis-port")) {
+      assertThat(ports("troupe.node." + key + " = " + usual).get(NodePort.SLOTS))
+          .isNotNull()
+          .isNotEqualTo(usual);
     }
   }
 

@@ -40,7 +40,7 @@ class StoreRevisionTest {
     n1.heard("n3", ServiceStatus.ready().json());
     assertThat(n1.get()).isEqualTo(1);
     n1.heard("n3", status(node("n3", 9)));
-    assertThat(node("n1", 9).get()).isEqualTo(2);
+    assertThat(node("n1", 9).get()).isEqualTo(3);
   }
 
   @Test
@@ -50,7 +50,36 @@ class StoreRevisionTest {
     n1.heard("n2", status(node("n2", 0)));
     StoreRevision late = node("n3", 0);
     late.heard("n1", status(n1));
-    assertThat(List.of(n1.get(), late.get())).containsOnly(2);
+    assertThat(List.of(n1.get(), late.get())).containsOnly(3);
+  }
+
+  private static ObjectNode statusOfRevision2(int used, boolean founding) {
+    return ServiceStatus.ready()
+        .json()
+        .put("supportedRevision", 2)
+        .put("revision", used)
+        .put("founding", founding);
+  }
+
+  @Test
+  void besideAMemberOfRevision2ThatOneStays() throws IOException {
+    Files.createFile(Files.createDirectories(folder.resolve("n1")).resolve("store.revision-2"));
+    StoreRevision n1 = node("n1", 9);
+    assertThat(n1.get()).isEqualTo(2);
+    n1.heard("n2", status(node("n2", 9)));
+    n1.heard("n3", statusOfRevision2(2, false));
+    assertThat(n1.get()).isEqualTo(2);
+    n1.heard("n3", status(node("n3", 9)));
+    assertThat(n1.get()).isEqualTo(3);
+  }
+
+  @Test
+  void aGroupThatIsFoundedWithAMemberOfRevision2BeginsWithThatOne() throws IOException {
+    StoreRevision n1 = node("n1", 0);
+    n1.heard("n2", statusOfRevision2(1, true));
+    n1.heard("n3", status(node("n3", 0)));
+    assertThat(n1.get()).isEqualTo(2);
+    assertThat(n1.problem()).isEmpty();
   }
 
   @Test

@@ -1,0 +1,46 @@
+package dev.troupe.raft.redis;
+
+import dev.troupe.raft.kv.CommandException;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+import dev.troupe.raft.kv.Resp;
+import dev.troupe.raft.kv.Slots;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** CLUSTER COUNTKEYSINSLOT and GETKEYSINSLOT. As in Redis, another master's slot is empty. */
+final class SlotCommands {
+  private static final String COUNT = "countkeysinslot";
+  private static final String KEYS = "getkeysinslot";
+
+  private SlotCommands() {}
+
+  static boolean handles(RespCommand c) {
+    return c.is(1, COUNT) || c.is(1, KEYS);
+  }
+
+  static void execute(RedisConnection connection, RespCommand c) throws CommandException {
+    boolean counts = c.is(1, COUNT);
+    String name = "cluster|" + (counts ? COUNT : KEYS);
+    if (c.count() != (counts ? 3 : 4)) {
+      throw CommandException.arity(name);
+    }
+    long slot = c.integer(2);
+    long most = counts ? 0 : c.integer(3);
+    if (slot < 0 || slot >= Slots.COUNT || most < 0) {
+      throw new CommandException(
+          counts ? "ERR Invalid slot" : "ERR Invalid slot or number of keys");
+    }
+    if (!OwnSlots.map(connection).map(map -> map.isOwn((int) slot)).orElse(true)) {
+      connection.reply(counts ? Resp.integer(0) : Resp.array(List.of()));
+      return;
+    }
+    Front front = connection.front();
+    KvOp op = counts ? KvOp.COUNT_IN_SLOT : KvOp.KEYS_IN_SLOT;
+    front.requireRevision(op, name);
+    byte[] room = ByteBuffer.allocate(Integer.BYTES).putInt(front.limits.maxReplyBytes()).array();
+    byte[] payload =
+        counts ? KvCommand.encode(op, 0, slot, 0) : KvCommand.encode(op, 0, slot, most, room);
+    connection.request(Request.of(op, front.revised(payload)));
+  }
+}
