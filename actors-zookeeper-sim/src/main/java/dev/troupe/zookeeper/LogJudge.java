@@ -1,10 +1,13 @@
 package dev.troupe.zookeeper;
 
 import dev.troupe.zookeeper.ZooKeeperEvent.Origin;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Follows the log as the first member applies it. The state machine says only which write it has
@@ -23,6 +26,8 @@ final class LogJudge {
   private final Map<Origin, SimLink> byOrigin = new HashMap<>();
   private final Map<ByteBuffer, Long> proposedAt = new HashMap<>();
   private final Map<String, List<String>> outcomes = new HashMap<>();
+  private final Map<Map.Entry<Origin, Long>, List<byte[]>> pieces = new HashMap<>();
+  private final Map<SimLink, Long> executed = new HashMap<>();
 
   LogJudge(Stage stage, Timeline timeline, SessionJudge sessions) {
     this.stage = stage;
@@ -94,6 +99,13 @@ final class LogJudge {
     }
     long proposed = proposedAt.get(ByteBuffer.wrap(command));
     Object event = ZooKeeperKryo.CODEC.fromBytes(command);
+    if (event instanceof ZooKeeperEvent.Piece piece) {
+      Optional<Object> whole = joined(piece, steps);
+      if (whole.isEmpty()) {
+        return;
+      }
+      event = whole.get();
+    }
     Applied step = steps.get(0);
     if (event instanceof ZooKeeperEvent.Touched touched) {
       for (long session : touched.sessions()) {
@@ -115,6 +127,32 @@ final class LogJudge {
     }
   }
 
+  /** The write, if this piece ends one that the log has whole. No other piece may be answered. */
+  private Optional<Object> joined(ZooKeeperEvent.Piece piece, List<Applied> steps) {
+    List<byte[]> known =
+        pieces.computeIfAbsent(Map.entry(piece.origin(), piece.sequence()), w -> new ArrayList<>());
+    known.add(piece.bytes());
+    boolean whole = piece.last() && known.size() == piece.number() + 1;
+    boolean answered = steps.stream().anyMatch(step -> step.cause() instanceof Applied.Answered);
+    stage.require(
+        whole || !answered,
+        "a write in pieces is executed only when all are in the log",
+        () -> "piece " + piece.number() + " of " + byOrigin.get(piece.origin()) + " is answered");
+    if (!whole) {
+      return Optional.empty();
+    }
+    SimLink link = byOrigin.get(piece.origin());
+    boolean next = executed.getOrDefault(link, 0L) + 1 == piece.sequence();
+    stage.require(
+        answered || !next || !sessions.isNewest(link),
+        "a write whose pieces are all in the log is executed",
+        () -> "write " + piece.sequence() + " of " + link + " is not");
+    stage.countIf(answered, Reached.WRITES_IN_PIECES);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    known.forEach(bytes::writeBytes);
+    return Optional.of(ZooKeeperKryo.CODEC.fromBytes(bytes.toByteArray()));
+  }
+
   private void execute(SimLink link, Request.Write write, TreeModel next, long proposed) {
     Asked asked = link.unexecuted.poll();
     if (!stage.require(
@@ -123,6 +161,7 @@ final class LogJudge {
         () -> link + " has executed " + Phrases.of(write) + " in the place of " + asked)) {
       return;
     }
+    executed.merge(link, 1L, Long::sum);
     sessions.wrote(link, write, proposed);
     asked.outcome = next.write(link.session, (Request.Write) asked.request);
     asked.zxid = next.zxid;

@@ -58,7 +58,8 @@ final class SimEnsemble {
     GroupClient group = watched(SimulatedMember.start(context, world, spec));
     ZooKeeperSettings settings = settings(context.getSystem().settings().config());
     return ZooKeeperServer.create(
-        new ServerSetup(member, settings, group, feed, clock(world), world.random()));
+        new ServerSetup(
+            member, settings, group, feed, clock(world), world.random(), () -> stage.pieceBytes));
   }
 
   private ZooKeeperSettings settings(Config config) {

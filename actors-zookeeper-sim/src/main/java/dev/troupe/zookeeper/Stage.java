@@ -57,6 +57,9 @@ final class Stage implements AutoCloseable {
   /** Whether one in two long faults is of disks, so that a leader may stay and not commit. */
   final boolean disksStall;
 
+  /** Short in some runs, so that most of their writes go through the log in pieces. */
+  final int pieceBytes;
+
   private final Map<Reached, Long> counts = new EnumMap<>(Reached.class);
 
   Stage(long seed, String replay) {
@@ -66,6 +69,7 @@ final class Stage implements AutoCloseable {
     Weather rough = seed % 2 == 0 ? Weather.LONG_FAULTS : Weather.STORM;
     weather = seed % 7 == 0 ? Weather.CALM : rough;
     disksStall = seed % 4 == 2;
+    pieceBytes = seed % 3 == 2 ? 24 : Integer.MAX_VALUE;
   }
 
   /** The true time, in nanoseconds. */

@@ -55,7 +55,7 @@ public final class Backup {
     Znode.Content content =
         new Znode.Content(
             data,
-            acl,
+            SaslIds.stored(acl),
             lifetime,
             stat.czxid(),
             stat.ctime(),

@@ -27,27 +27,40 @@ record Credentials(List<Id> ids, boolean admitted) {
   Credentials plus(Request.Auth auth, ZooKeeperSettings settings) throws Refusal {
     if (!auth.scheme().equals(Id.DIGEST)) {
       Refusal.unless(!auth.scheme().equals(Id.SUPER.scheme()), ErrorCode.AUTH_FAILED);
-      Refusal.unless(has(ids, auth.scheme()), ErrorCode.AUTH_FAILED);
+      Refusal.unless(!auth.scheme().equals(Id.SASL), ErrorCode.AUTH_FAILED);
+      Refusal.unless(has(shown(), auth.scheme()), ErrorCode.AUTH_FAILED);
       return this;
     }
     Refusal.unless(
         auth.secret() != null && auth.secret().length <= MAX_SECRET_BYTES, ErrorCode.AUTH_FAILED);
     Id proved = AclRules.digest(auth.secret());
+    return plus(proved, settings.users().contains(proved), settings.superUsers().contains(proved));
+  }
+
+  /** With a user who has logged in by SASL. */
+  Credentials plusSasl(String user, ZooKeeperSettings settings) throws Refusal {
+    boolean superUser = settings.saslUsers().superUsers().contains(user);
+    return plus(SaslIds.stored(new Id(Id.SASL, user)), true, superUser);
+  }
+
+  private Credentials plus(Id proved, boolean known, boolean superUser) throws Refusal {
     if (ids.contains(proved)) {
       return this;
     }
     Refusal.unless(ids.size() < MAX_IDS, ErrorCode.AUTH_FAILED);
     List<Id> more = new ArrayList<>(ids);
     more.add(proved);
-    boolean superUser = settings.superUsers().contains(proved);
     if (superUser) {
       more.add(Id.SUPER);
     }
-    return new Credentials(
-        List.copyOf(more), admitted || superUser || settings.users().contains(proved));
+    return new Credentials(List.copyOf(more), admitted || superUser || known);
   }
 
   Response whoAmI() {
-    return new Response.Identities(ids.stream().map(id -> AclRules.withoutDigest(id, "")).toList());
+    return new Response.Identities(shown());
+  }
+
+  private List<Id> shown() {
+    return ids.stream().map(id -> AclRules.withoutDigest(SaslIds.shown(id), "")).toList();
   }
 }

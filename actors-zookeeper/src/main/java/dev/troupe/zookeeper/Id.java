@@ -7,6 +7,7 @@ public record Id(String scheme, String id) {
   public static final String DIGEST = "digest";
   public static final String IP = "ip";
   public static final String X509 = "x509";
+  public static final String SASL = "sasl";
 
   public static final Id ANYONE = new Id(WORLD, "anyone");
 

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.function.Function;
 
 /**
  * The addresses that begin with the same {@code bits}, such as 10.0.0.0/8.
@@ -18,23 +19,32 @@ record IpRange(int width, int bits, long high, long low) implements Comparable<I
 
   /** Reads a range, or an address as the range of itself. No name is looked up. */
   static Optional<IpRange> parse(String text) {
+    return parse(text, NetUtil::createByteArrayFromIpAddressString);
+  }
+
+  /** The same with another reader of addresses, which returns null for what is none. */
+  static Optional<IpRange> parse(String text, Function<String, byte[]> addresses) {
     int slash = text.indexOf('/');
-    byte[] address =
-        NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
+    byte[] address = addresses.apply(slash < 0 ? text : text.substring(0, slash));
     if (address == null) {
       return Optional.empty();
     }
-    int width = address.length * Byte.SIZE;
-    ByteBuffer padded = ByteBuffer.wrap(Arrays.copyOf(address, 2 * Long.BYTES));
-    IpRange one = new IpRange(width, width, padded.getLong(), padded.getLong());
+    IpRange one = of(address);
     if (slash < 0) {
       return Optional.of(one);
     }
     return Optional.of(text.substring(slash + 1))
         .filter(bits -> BITS.matcher(bits).matches())
         .map(Integer::parseInt)
-        .filter(bits -> bits <= width)
+        .filter(bits -> bits <= one.width)
         .map(one::widenedTo);
+  }
+
+  /** The range of one address, which has 4 or 16 bytes. */
+  static IpRange of(byte[] address) {
+    int width = address.length * Byte.SIZE;
+    ByteBuffer padded = ByteBuffer.wrap(Arrays.copyOf(address, 2 * Long.BYTES));
+    return new IpRange(width, width, padded.getLong(), padded.getLong());
   }
 
   /** The range of the first {@code fewer} bits. */

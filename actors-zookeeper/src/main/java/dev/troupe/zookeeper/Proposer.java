@@ -8,10 +8,12 @@ import dev.troupe.zookeeper.Connection.State;
 import dev.troupe.zookeeper.ZooKeeperEvent.Origin;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** What a server asks of its group: connections, writes, touches, and the zxid for a sync. */
 final class Proposer {
@@ -57,6 +59,7 @@ final class Proposer {
   private final Consumer<ZooKeeperServer.Command> self;
   private final ZooKeeperSettings settings;
   private final ZooKeeperEvent.Limits limits;
+  private final IntSupplier pieceBytes;
   private final String member;
   private final long server;
   private final Map<Long, Touch> touches = new LinkedHashMap<>();
@@ -68,6 +71,7 @@ final class Proposer {
     this.self = self;
     this.settings = setup.settings();
     this.limits = settings.limits();
+    this.pieceBytes = setup.pieceBytes();
     this.member = setup.member();
     this.server = setup.random().nextLong();
   }
@@ -95,17 +99,36 @@ final class Proposer {
     long sequence = ++connection.writesProposed;
     Origin origin = new Origin(server, connection.number);
     List<Id> ids = connection.credentials.ids();
-    propose(
-        connection,
-        sequence,
-        new ZooKeeperEvent.Written(origin, connection.session, sequence, ids, limits, write));
+    long session = connection.session;
+    byte[] whole =
+        ZooKeeperKryo.CODEC.toBytes(
+            new ZooKeeperEvent.Written(
+                origin, session, sequence, ids, limits, SaslIds.stored(write)));
+    int length = pieceBytes.getAsInt();
+    if (whole.length <= length) {
+      propose(connection, sequence, whole);
+      return;
+    }
+    for (int from = 0; from < whole.length; from += length) {
+      int to = Math.min(whole.length, from + length);
+      byte[] bytes = Arrays.copyOfRange(whole, from, to);
+      boolean last = to == whole.length;
+      propose(
+          connection,
+          sequence,
+          new ZooKeeperEvent.Piece(origin, session, sequence, from / length, bytes, last));
+    }
   }
 
   private void propose(Connection connection, long sequence, ZooKeeperEvent event) {
+    propose(connection, sequence, ZooKeeperKryo.CODEC.toBytes(event));
+  }
+
+  private void propose(Connection connection, long sequence, byte[] event) {
     calls.add(
         new Asking(
             Call.Kind.WRITE,
-            ZooKeeperKryo.CODEC.toBytes(event),
+            event,
             connection,
             reply -> {},
             why -> self.accept(new ZooKeeperServer.Failed(connection, sequence, why))));

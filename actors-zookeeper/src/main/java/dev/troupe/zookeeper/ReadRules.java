@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Answers one connection's reads from one version of the tree (§4.4).
  *
- * @param maxReplyBytes a client drops the connection at a longer reply, and would ask for ever
+ * @param maxReplyBytes the port could send a longer reply, but its client may not take it
  */
 record ReadRules(DataTree tree, long session, List<Id> ids, int maxReplyBytes, Watcher watcher) {
 
@@ -40,7 +40,7 @@ record ReadRules(DataTree tree, long session, List<Id> ids, int maxReplyBytes, W
       Znode node = readable(get.path(), Acl.READ | Acl.ADMIN);
       boolean admin = AclRules.allows(node.acl(), Acl.ADMIN, ids);
       return new Response.Acls(
-          admin ? node.acl() : AclRules.withoutDigests(node.acl()), node.stat());
+          SaslIds.shown(admin ? node.acl() : AclRules.withoutDigests(node.acl())), node.stat());
     } else if (read instanceof Request.GetAllChildrenNumber get) {
       return new Response.Count((int) readable(get.path(), Acl.READ).totals().count() - 1);
     } else if (read instanceof Request.GetEphemerals get) {

@@ -2,6 +2,7 @@ package dev.troupe.zookeeper;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a client asks within its session (§2.2). Data may be null, which is not the same as empty.
@@ -100,6 +101,13 @@ public sealed interface Request {
   record Ping() implements Request {}
 
   record Auth(String scheme, byte[] secret) implements Request {}
+
+  /**
+   * A step of a login by SASL, which the port has judged.
+   *
+   * @param user whom this step has proved
+   */
+  record Sasl(Response.Sasl answer, Optional<String> user) implements Request {}
 
   record WhoAmI() implements Request {}
 

@@ -74,13 +74,18 @@ final class RequestOrder {
 
   /** The request, or the refusal that stands in its place. */
   private Request admit(Connection connection, Request request) {
-    if (request instanceof Request.Auth auth) {
-      try {
+    try {
+      if (request instanceof Request.Auth auth) {
         connection.credentials = connection.credentials.plus(auth, settings);
         return request;
-      } catch (Refusal refusal) {
-        return new Request.Invalid(ErrorCode.AUTH_FAILED);
+      } else if (request instanceof Request.Sasl sasl) {
+        if (sasl.user().isPresent()) {
+          connection.credentials = connection.credentials.plusSasl(sasl.user().get(), settings);
+        }
+        return request;
       }
+    } catch (Refusal refusal) {
+      return new Request.Invalid(ErrorCode.AUTH_FAILED);
     }
     boolean harmless = request instanceof Request.Ping || request instanceof Request.CloseSession;
     return harmless || connection.credentials.admitted()
@@ -90,6 +95,7 @@ final class RequestOrder {
 
   private static boolean isLastWord(Request request) {
     return request instanceof Request.CloseSession
+        || (request instanceof Request.Sasl sasl && sasl.answer().code() != ErrorCode.OK)
         || (request instanceof Request.Invalid invalid
             && (invalid.code() == ErrorCode.AUTH_FAILED
                 || invalid.code() == ErrorCode.AUTHENTICATION_REQUIRED));
@@ -152,10 +158,20 @@ final class RequestOrder {
         connections.close(connection, "its watches cannot be set again");
         return;
       }
+    } else if (response instanceof Response.Sasl sasl && sasl.code() != ErrorCode.OK) {
+      warnings.loginFailed(connection, !settings.saslUsers().isEmpty(), now);
+    } else if (next.request() instanceof Request.Read read && isLong(response)) {
+      warnings.longReply(connection, read, Reply.HEADER_BYTES + response.bytes(), now);
     }
     if (!(next.request() instanceof Request.SetWatches && connections.closeIfFlooded(connection))) {
       answer(connection, response, now);
     }
+  }
+
+  /** Where the limit of requests is raised, the clients' limit is taken to be raised alike. */
+  private boolean isLong(Response response) {
+    return Reply.HEADER_BYTES + response.bytes()
+        > Math.max(Reply.USUAL_CLIENT_BYTES, settings.maxRequestBytes());
   }
 
   private void answer(Connection connection, Response response, long now) {
@@ -183,6 +199,8 @@ final class RequestOrder {
           .answer(watching);
     } else if (request instanceof Request.Invalid invalid) {
       return new Response.Failed(invalid.code());
+    } else if (request instanceof Request.Sasl sasl) {
+      return sasl.answer();
     }
     return request instanceof Request.WhoAmI ? pending.credentials().whoAmI() : Response.Done.OK;
   }

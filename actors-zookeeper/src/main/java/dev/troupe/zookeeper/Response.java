@@ -6,7 +6,7 @@ import java.util.List;
 /** What a server tells a client. Responses share their arrays and lists with the tree. */
 public sealed interface Response {
 
-  /** Its length on the wire, behind the header; exact for the reads that can be large. */
+  /** Its length on the wire, behind the header; exact for data, lists and a multi's results. */
   default long bytes() {
     return Integer.BYTES;
   }
@@ -27,25 +27,35 @@ public sealed interface Response {
   enum Done implements Response {
     OK,
     DELETED,
-    CHECKED
+    CHECKED;
+
+    @Override
+    public long bytes() {
+      return 0;
+    }
   }
 
   /** The path of a new znode, or of a sync. */
   record Name(String path) implements Response {
     @Override
     public long bytes() {
-      return Integer.BYTES + (long) path.length();
+      return Paths.wireBytes(path);
     }
   }
 
   record Created(String path, Stat stat) implements Response {
     @Override
     public long bytes() {
-      return Integer.BYTES + (long) path.length() + Stat.BYTES;
+      return (long) Paths.wireBytes(path) + Stat.BYTES;
     }
   }
 
-  record Status(Stat stat) implements Response {}
+  record Status(Stat stat) implements Response {
+    @Override
+    public long bytes() {
+      return Stat.BYTES;
+    }
+  }
 
   record Data(byte[] data, Stat stat) implements Response {
     @Override
@@ -76,6 +86,9 @@ public sealed interface Response {
   record Count(int count) implements Response {}
 
   record Identities(List<Id> ids) implements Response {}
+
+  /** The next challenge of a login. With a code other than OK the token is null. */
+  record Sasl(ErrorCode code, byte[] token) implements Response {}
 
   /** One for each operation of a multi. */
   record Results(List<Response> results) implements Response {

@@ -2,6 +2,7 @@ package dev.troupe.zookeeper;
 
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.GroupClient;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -9,6 +10,7 @@ import java.util.random.RandomGenerator;
  *
  * @param feed from the state machine of the same member
  * @param random draws the sessions' passwords
+ * @param pieceBytes a longer write goes through the log in pieces of this length
  */
 record ServerSetup(
     String member,
@@ -16,4 +18,5 @@ record ServerSetup(
     GroupClient group,
     Feed feed,
     NodeClock clock,
-    RandomGenerator random) {}
+    RandomGenerator random,
+    IntSupplier pieceBytes) {}

@@ -1,12 +1,14 @@
 package dev.troupe.zookeeper;
 
 import dev.troupe.zookeeper.ZooKeeperEvent.Origin;
+import java.util.List;
 
 /**
  * A client's session (§2.1), which belongs to its newest connection.
  *
  * @param written the number of that connection's last write
  * @param heard the reading of the {@link SessionClock} from which its timeout counts
+ * @param pieces what the log has brought so far of that connection's next write
  */
 record Session(
     long id,
@@ -16,10 +18,16 @@ record Session(
     String member,
     String client,
     long written,
-    long heard) {
+    long heard,
+    List<byte[]> pieces) {
 
   Session heardAt(long time, long lastWrite) {
-    return new Session(id, password, timeoutMillis, origin, member, client, lastWrite, time);
+    return new Session(
+        id, password, timeoutMillis, origin, member, client, lastWrite, time, pieces);
+  }
+
+  Session holding(List<byte[]> now) {
+    return new Session(id, password, timeoutMillis, origin, member, client, written, heard, now);
   }
 
   /** A little late, because log time may run faster than the clocks of servers and clients. */

@@ -24,11 +24,15 @@ record Snapshot(
     List<Session> sessions,
     Restoring restoring,
     DataTree tree) {
-  private static final int FORMAT = 2;
+  /** Members of the first version read no later one, so it is used wherever it is enough. */
+  private static final int WITHOUT_PIECES = 2;
+
+  private static final int FORMAT = 3;
 
   void writeTo(OutputStream stream) throws IOException {
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream, 1 << 16));
-    out.writeInt(FORMAT);
+    boolean pieces = sessions.stream().anyMatch(session -> !session.pieces().isEmpty());
+    out.writeInt(pieces ? FORMAT : WITHOUT_PIECES);
     out.writeLong(time);
     out.writeLong(clock.served());
     out.writeLong(clock.lastTick());
@@ -37,13 +41,13 @@ record Snapshot(
     out.writeInt(sessions.size());
     for (Session session : sessions) {
       write(out, session);
+      if (pieces) {
+        write(out, session.pieces());
+      }
     }
     out.writeLong(restoring.id());
     out.writeLong(restoring.deadline());
-    out.writeInt(restoring.pieces().size());
-    for (byte[] piece : restoring.pieces()) {
-      writeBytes(out, piece);
-    }
+    write(out, restoring.pieces());
     out.writeLong(tree.zxid());
     tree.walk((path, node) -> ZnodeFormat.write(out, path, node));
     ZnodeFormat.writeEnd(out);
@@ -62,6 +66,13 @@ record Snapshot(
     out.writeLong(session.heard());
   }
 
+  private static void write(DataOutputStream out, List<byte[]> pieces) throws IOException {
+    out.writeInt(pieces.size());
+    for (byte[] piece : pieces) {
+      writeBytes(out, piece);
+    }
+  }
+
   static Snapshot read(InputStream stream) throws IOException {
     DataInputStream in = new DataInputStream(stream);
     int format = in.readInt();
@@ -70,7 +81,12 @@ record Snapshot(
     }
     long time = in.readLong();
     return new Snapshot(
-        time, clock(in, format, time), in.readLong(), sessions(in), restoring(in), tree(in));
+        time,
+        clock(in, format, time),
+        in.readLong(),
+        sessions(in, format),
+        restoring(in),
+        tree(in));
   }
 
   private static SessionClock clock(DataInputStream in, int format, long time) throws IOException {
@@ -81,7 +97,7 @@ record Snapshot(
     return new SessionClock(in.readLong(), in.readLong(), in.readLong());
   }
 
-  private static List<Session> sessions(DataInputStream in) throws IOException {
+  private static List<Session> sessions(DataInputStream in, int format) throws IOException {
     List<Session> sessions = new ArrayList<>();
     for (int left = in.readInt(); left > 0; left--) {
       sessions.add(
@@ -93,19 +109,22 @@ record Snapshot(
               readText(in),
               readText(in),
               in.readLong(),
-              in.readLong()));
+              in.readLong(),
+              format > WITHOUT_PIECES ? pieces(in) : List.of()));
     }
     return sessions;
   }
 
   private static Restoring restoring(DataInputStream in) throws IOException {
-    long id = in.readLong();
-    long deadline = in.readLong();
+    return new Restoring(in.readLong(), in.readLong(), TreePVector.from(pieces(in)));
+  }
+
+  private static List<byte[]> pieces(DataInputStream in) throws IOException {
     List<byte[]> pieces = new ArrayList<>();
     for (int left = in.readInt(); left > 0; left--) {
       pieces.add(readBytes(in));
     }
-    return new Restoring(id, deadline, TreePVector.from(pieces));
+    return pieces;
   }
 
   private static DataTree tree(DataInputStream in) throws IOException {

@@ -23,12 +23,13 @@ final class Warnings {
           case MARSHALLING_ERROR ->
               request instanceof Request.Read
                   ? "the reply would exceed troupe.zookeeper.max-reply-bytes"
-                  : "it is malformed, or exceeds troupe.zookeeper.max-request-bytes";
+                  : "it is malformed, or exceeds troupe.zookeeper.max-request-bytes"
+                      + " (which counts as 1 MiB at most until all members are upgraded)";
           case QUOTA_EXCEEDED ->
               request instanceof Request.Write
                   ? "it would exceed a hard quota or troupe.zookeeper.max-tree-bytes"
                   : "it would exceed troupe.zookeeper.max-watch-bytes";
-          case AUTHENTICATION_REQUIRED -> "it has proved none of troupe.zookeeper.auth.users";
+          case AUTHENTICATION_REQUIRED -> "it has proved no user of troupe.zookeeper.auth";
           default -> "";
         };
     if (!why.isEmpty() && isDue(why, now)) {
@@ -36,6 +37,27 @@ final class Warnings {
       String what =
           request instanceof Request.Read ? request.toString() : request.getClass().getSimpleName();
       log.warn("refusing {} of {}: {}", shortened(what), connection.peer.address(), why);
+    }
+  }
+
+  void loginFailed(Connection connection, boolean hasUsers, long now) {
+    closed(
+        connection,
+        hasUsers
+            ? "its login by SASL has failed: it is no user of troupe.zookeeper.auth.sasl.jaas-file,"
+                + " has another password, or does not speak DIGEST-MD5"
+            : "it tries SASL, and troupe.zookeeper.auth.sasl.jaas-file is not set",
+        now);
+  }
+
+  /** A client that cannot take it sees only a lost connection, again and again. */
+  void longReply(Connection connection, Request.Read read, long bytes, long now) {
+    if (isDue("long reply", now)) {
+      log.warn(
+          "the reply to {} of {} has {} bytes; a Java client needs a jute.maxbuffer of that size",
+          shortened(read.toString()),
+          connection.peer.address(),
+          bytes);
     }
   }
 

@@ -46,6 +46,15 @@ public sealed interface ZooKeeperEvent extends KryoMessage {
       Origin origin, long session, long sequence, List<Id> ids, Limits limits, Request.Write write)
       implements ZooKeeperEvent {}
 
+  /**
+   * A piece of a {@link Written} that is too long for one entry. The last piece executes it.
+   *
+   * @param sequence that of the write
+   * @param number counts the pieces from 0
+   */
+  record Piece(Origin origin, long session, long sequence, int number, byte[] bytes, boolean last)
+      implements ZooKeeperEvent {}
+
   /** A server has heard from these sessions' clients. */
   record Touched(long server, long number, long[] sessions) implements ZooKeeperEvent {}
 

@@ -38,5 +38,6 @@ public final class ZooKeeperKryo implements KryoModule {
     table.add(795, ZooKeeperEvent.Restored.class);
     table.add(796, SessionInfo.class);
     table.add(797, RestoreResult.class);
+    table.add(798, ZooKeeperEvent.Piece.class);
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -52,6 +53,8 @@ final class ZooKeeperMachine implements StateMachine {
       touch(touched);
     } else if (event instanceof ZooKeeperEvent.Connected connected) {
       connect(connected);
+    } else if (event instanceof ZooKeeperEvent.Piece piece) {
+      join(piece);
     } else {
       return ZooKeeperKryo.CODEC.toBytes(restorePiece((ZooKeeperEvent.Restored) event));
     }
@@ -85,7 +88,8 @@ final class ZooKeeperMachine implements StateMachine {
             event.member(),
             event.client(),
             0,
-            clock.at(time));
+            clock.at(time),
+            List.of());
     sessions.put(id, session);
     tell(new Applied.Attached(session));
   }
@@ -94,15 +98,42 @@ final class ZooKeeperMachine implements StateMachine {
    * FIFO client order (§2.3). A write of a connection that its client has left must not follow the
    * writes of the next one, and no write may pass a lost one of its own connection.
    */
+  private boolean isNext(Session session, Origin origin, long sequence) {
+    if (session == null || !session.origin().equals(origin)) {
+      tell(new Applied.Rejected(origin, "its session has moved or ended"));
+      return false;
+    }
+    if (sequence != session.written() + 1) {
+      tell(new Applied.Rejected(origin, "an earlier write was lost"));
+      return false;
+    }
+    return true;
+  }
+
+  /** The pieces of a write that stays incomplete go when their session moves or ends. */
+  private void join(ZooKeeperEvent.Piece piece) {
+    Session session = sessions.get(piece.session());
+    if (!isNext(session, piece.origin(), piece.sequence())) {
+      return;
+    }
+    if (piece.number() != session.pieces().size()) {
+      tell(new Applied.Rejected(piece.origin(), "a piece of its write was lost"));
+      return;
+    }
+    List<byte[]> pieces = new ArrayList<>(session.pieces());
+    pieces.add(piece.bytes());
+    sessions.put(session.id(), session.holding(piece.last() ? List.of() : pieces));
+    if (piece.last()) {
+      ByteBuffer whole = ByteBuffer.allocate(pieces.stream().mapToInt(one -> one.length).sum());
+      pieces.forEach(whole::put);
+      write((ZooKeeperEvent.Written) ZooKeeperKryo.CODEC.fromBytes(whole.array()));
+    }
+  }
+
   private void write(ZooKeeperEvent.Written event) {
     Origin origin = event.origin();
     Session session = sessions.get(event.session());
-    if (session == null || !session.origin().equals(origin)) {
-      tell(new Applied.Rejected(origin, "its session has moved or ended"));
-      return;
-    }
-    if (event.sequence() != session.written() + 1) {
-      tell(new Applied.Rejected(origin, "an earlier write was lost"));
+    if (!isNext(session, origin, event.sequence())) {
       return;
     }
     if (event.write() instanceof Request.CloseSession) {

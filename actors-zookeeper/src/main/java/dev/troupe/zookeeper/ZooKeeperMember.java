@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -84,15 +86,43 @@ public final class ZooKeeperMember {
       String self,
       ZooKeeperSettings settings,
       Function<Supplier<StateMachine>, GroupClient> group) {
+    return start(system, self, settings, group, () -> true);
+  }
+
+  /**
+   * The same for a group that may have members of a version whose requests end at 1 MiB. Such a
+   * member stops at a longer write, until it is upgraded.
+   *
+   * @param upgraded whether the group has none, for good; until then longer requests are refused
+   */
+  public static ZooKeeperMember start(
+      ActorSystem<?> system,
+      String self,
+      ZooKeeperSettings settings,
+      Function<Supplier<StateMachine>, GroupClient> group,
+      BooleanSupplier upgraded) {
+    IntSupplier pieceBytes =
+        () ->
+            settings.hasLongWrites() && upgraded.getAsBoolean()
+                ? ZooKeeperSettings.ENTRY_BYTES
+                : Integer.MAX_VALUE;
     Feed feed = new Feed();
     GroupClient client = group.apply(() -> new ZooKeeperMachine(feed.forNewMachine()));
     return new ZooKeeperMember(
         system,
-        new ServerSetup(self, settings, client, feed, NodeClock.system(), new SecureRandom()));
+        new ServerSetup(
+            self, settings, client, feed, NodeClock.system(), new SecureRandom(), pieceBytes));
   }
 
   public ZooKeeperSettings settings() {
     return setup.settings();
+  }
+
+  /** The longest request that the member takes at present. */
+  public int maxRequestBytes() {
+    return setup.pieceBytes().getAsInt() == Integer.MAX_VALUE
+        ? Math.min(settings().maxRequestBytes(), ZooKeeperSettings.ENTRY_BYTES)
+        : settings().maxRequestBytes();
   }
 
   /** The actor that a port gives its connections to. */

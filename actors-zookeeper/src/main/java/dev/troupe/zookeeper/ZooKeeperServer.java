@@ -228,7 +228,7 @@ public final class ZooKeeperServer extends AbstractBehavior<ZooKeeperServer.Comm
         connections.close(connection, "the client is silent");
       } else if (!connection.credentials.admitted()
           && now - connection.openedNanos > setup.settings().stallTimeout().toNanos()) {
-        drop(connection, "it has proved none of troupe.zookeeper.auth.users in time");
+        drop(connection, "it has proved no user of troupe.zookeeper.auth in time");
       }
     }
     touch(all);

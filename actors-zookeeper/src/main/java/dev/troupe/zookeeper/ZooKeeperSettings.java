@@ -3,8 +3,13 @@ package dev.troupe.zookeeper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** The typed view of {@code troupe.zookeeper}; {@code reference.conf} explains each key. */
 public record ZooKeeperSettings(
@@ -23,12 +28,62 @@ public record ZooKeeperSettings(
     Duration containerUnusedFor,
     boolean authRequired,
     List<Id> users,
-    List<Id> superUsers) {
+    List<Id> superUsers,
+    SaslUsers saslUsers,
+    AllowedNetworks allowedNetworks) {
+
+  /** The most that {@code max-request-bytes} may be. */
+  public static final int LONGEST_REQUEST_BYTES = 16 << 20;
+
+  /** A request of this length fits into one entry of the log. */
+  static final int ENTRY_BYTES = 1 << 20;
+
+  /** So often a member may hold a long write: as a request, as pieces, and joined again. */
+  private static final int COPIES_OF_A_WRITE = 6;
 
   private static final String PATH = "troupe.zookeeper.";
   private static final long MIB = 1 << 20;
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration YEAR = Duration.ofDays(365);
+
+  /** Without SASL's users, and open to all networks. */
+  public ZooKeeperSettings(
+      boolean linearizableReads,
+      Duration minSessionTimeout,
+      Duration maxSessionTimeout,
+      int maxSessions,
+      int maxConnections,
+      long maxTreeBytes,
+      long maxWatchBytes,
+      int maxRequestBytes,
+      int maxReplyBytes,
+      long maxBufferBytes,
+      Duration stallTimeout,
+      Duration containerEmptyFor,
+      Duration containerUnusedFor,
+      boolean authRequired,
+      List<Id> users,
+      List<Id> superUsers) {
+    this(
+        linearizableReads,
+        minSessionTimeout,
+        maxSessionTimeout,
+        maxSessions,
+        maxConnections,
+        maxTreeBytes,
+        maxWatchBytes,
+        maxRequestBytes,
+        maxReplyBytes,
+        maxBufferBytes,
+        stallTimeout,
+        containerEmptyFor,
+        containerUnusedFor,
+        authRequired,
+        users,
+        superUsers,
+        SaslUsers.NONE,
+        AllowedNetworks.ALL);
+  }
 
   /**
    * Of an application's whole configuration.
@@ -47,7 +102,7 @@ public record ZooKeeperSettings(
         count(config, "max-connections"),
         bytes(config, "max-tree-bytes", MIB, Long.MAX_VALUE),
         bytes(config, "max-watch-bytes", MIB, Long.MAX_VALUE),
-        (int) bytes(config, "max-request-bytes", 1024, MIB),
+        (int) bytes(config, "max-request-bytes", 1024, LONGEST_REQUEST_BYTES),
         (int) bytes(config, "max-reply-bytes", 1024, 256 * MIB),
         bytes(config, "max-buffer-bytes", 4 * MIB, Long.MAX_VALUE),
         time(config, "stall-timeout", Duration.ofMillis(100), HOUR),
@@ -55,12 +110,25 @@ public record ZooKeeperSettings(
         time(config, "containers.unused-for", Duration.ZERO, YEAR),
         config.getBoolean(PATH + "auth.required"),
         users(config, "auth.users"),
-        users(config, "auth.super-users"));
+        users(config, "auth.super-users"),
+        saslUsers(config),
+        allowedNetworks(config));
   }
 
   /** The heap to set aside for the tree, the watches and the requests under way. */
   public long heapBytes() {
-    return maxTreeBytes + maxWatchBytes + maxBufferBytes;
+    long longWrite = hasLongWrites() ? (long) COPIES_OF_A_WRITE * maxRequestBytes : 0;
+    return maxTreeBytes + maxWatchBytes + maxBufferBytes + longWrite;
+  }
+
+  /** Whether a write may be too long for one entry of the log. */
+  public boolean hasLongWrites() {
+    return maxRequestBytes > ENTRY_BYTES;
+  }
+
+  /** Whether strangers are kept out, as a port beyond loopback demands. */
+  public boolean restrictsClients() {
+    return authRequired || !allowedNetworks.isEmpty();
   }
 
   ZooKeeperEvent.Limits limits() {
@@ -85,6 +153,32 @@ public record ZooKeeperSettings(
           "each must be name:digest, with the Base64 of the SHA-1 of name:password");
     }
     return users.stream().map(user -> new Id(Id.DIGEST, user)).toList();
+  }
+
+  private static SaslUsers saslUsers(Config config) {
+    String key = PATH + "auth.sasl.jaas-file";
+    String file = config.getString(key);
+    Map<String, String> passwords;
+    try {
+      passwords = file.isEmpty() ? Map.of() : SaslUsers.read(Path.of(file));
+    } catch (IOException e) {
+      throw new ConfigException.BadValue(config.getValue(key).origin(), key, e.getMessage(), e);
+    }
+    Set<String> supers = Set.copyOf(config.getStringList(PATH + "auth.sasl.super-users"));
+    require(
+        config, "auth.sasl.super-users", passwords.keySet().containsAll(supers), "users of " + key);
+    return new SaslUsers(passwords, supers);
+  }
+
+  private static AllowedNetworks allowedNetworks(Config config) {
+    List<Optional<IpRange>> ranges =
+        config.getStringList(PATH + "allowed-networks").stream().map(AllowedNetworks::parse).toList();
+    require(
+        config,
+        "allowed-networks",
+        ranges.stream().allMatch(Optional::isPresent),
+        "addresses or networks such as 10.0.0.0/8 and fd00::/8");
+    return new AllowedNetworks(ranges.stream().map(Optional::orElseThrow).toList());
   }
 
   private static Duration time(Config config, String key, Duration least, Duration most) {

@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.troupe.zookeeper.client.ClientSettings;
+import dev.troupe.zookeeper.client.ZooKeeperClient;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -252,7 +254,7 @@ class ApacheClientTest {
   }
 
   @Test
-  void aHundredThousandChildrenAreListedIfTheyFitAndRefusedIfNot() throws Exception {
+  void aHundredThousandChildrenAreListedAndMoreForAClientThatTakesThem() throws Exception {
     create("/wide");
     for (int batch = 0; batch < 20; batch++) {
       List<Op> creates = new ArrayList<>();
@@ -263,8 +265,9 @@ class ApacheClientTest {
     }
     assertThat(one.getChildren("/wide", false)).hasSize(100_000);
     create("/wide/" + "long".repeat(50_000));
-    assertThatThrownBy(() -> one.getChildren("/wide", false))
-        .isInstanceOf(KeeperException.MarshallingErrorException.class);
+    try (ZooKeeperClient roomy = ZooKeeperClient.open(ClientSettings.of(ensemble.address(0)))) {
+      assertThat(roomy.getChildren("/wide").toCompletableFuture().join()).hasSize(100_001);
+    }
     assertThat(one.getAllChildrenNumber("/wide")).isEqualTo(100_001);
   }
 

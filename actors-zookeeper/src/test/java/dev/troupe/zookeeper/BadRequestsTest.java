@@ -311,6 +311,26 @@ class BadRequestsTest {
     }
   }
 
+  /** ClickHouse reads its 36 bytes, and would take a further one for the next frame's start. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aHandshakeIsAnsweredWithTheReadOnlyFlagOnlyIfItHasOne(int flagBytes) throws Exception {
+    RawClient.Granted granted;
+    try (RawClient first = new RawClient(port)) {
+      granted = first.hello(0, 40_000, 0, null).granted();
+    }
+    long unknown = 4711;
+    for (long session : new long[] {0, granted.session(), unknown}) {
+      byte[] hello = jute(new ConnectRequest(0, 0, 40_000, session, granted.password(), false));
+      try (RawClient client = new RawClient(port)) {
+        client.send(frame(Arrays.copyOf(hello, hello.length - 1 + flagBytes)));
+        ByteBuffer answer = client.nextFrame();
+        assertThat(answer.remaining()).isEqualTo(36 + flagBytes);
+        assertThat(answer.getLong(8) == 0).isEqualTo(session == unknown);
+      }
+    }
+  }
+
   @Test
   void aSessionBelongsToItsNewestConnectionThatKnowsThePassword() throws Exception {
     try (RawClient first = new RawClient(port);

@@ -25,7 +25,12 @@ public final class RawClient implements AutoCloseable {
   private final DataInputStream in;
 
   public RawClient(int port) throws IOException {
-    socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    this(port, InetAddress.getLoopbackAddress());
+  }
+
+  /** One that comes from this address of the loopback network. */
+  public RawClient(int port, InetAddress from) throws IOException {
+    socket = new Socket(InetAddress.getLoopbackAddress(), port, from, 0);
     socket.setTcpNoDelay(true);
     socket.setSoTimeout((int) TestEnsemble.LIMIT.toMillis());
     in = new DataInputStream(socket.getInputStream());
@@ -87,7 +92,7 @@ public final class RawClient implements AutoCloseable {
     return new Answer(reply.getInt(), reply.getLong(), reply.getInt(), reply);
   }
 
-  private ByteBuffer nextFrame() throws IOException {
+  public ByteBuffer nextFrame() throws IOException {
     byte[] bytes = new byte[in.readInt()];
     in.readFully(bytes);
     return ByteBuffer.wrap(bytes);

@@ -31,6 +31,11 @@ public final class TestEnsemble implements AutoCloseable {
 
   /** Starts so many members, with these lines below {@code troupe.zookeeper}. */
   public TestEnsemble(Path folder, int size, String settings) throws IOException {
+    this(folder, size, settings, "");
+  }
+
+  /** The same with further lines, whose keys are whole. */
+  public TestEnsemble(Path folder, int size, String settings, String others) throws IOException {
     Map<String, String> addresses = new TreeMap<>();
     for (int i = 0; i < size; i++) {
       Config own =
@@ -42,8 +47,9 @@ public final class TestEnsemble implements AutoCloseable {
                       pekko.remote.artery.canonical.port = 0
                       troupe.journal { segment-bytes = 8 MiB, reserve-bytes = 0 }
                       troupe.zookeeper { %s }
+                      %s
                       """
-                          .formatted(settings)));
+                          .formatted(settings, others)));
       systems.add(ActorSystem.create(Behaviors.empty(), "test", ConfigFactory.load(own)));
       addresses.put(name(i), systems.get(i).address().toString());
     }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -246,6 +247,46 @@ class ZooKeeperMachineTest {
     ZooKeeperMachine other = new ZooKeeperMachine(step -> {});
     other.restore(new ByteArrayInputStream(snapshot));
     return other;
+  }
+
+  private ZooKeeperEvent.Piece piece(Request.Write write, int number) {
+    byte[] whole =
+        ZooKeeperKryo.CODEC.toBytes(
+            new ZooKeeperEvent.Written(origin, session, 1, List.of(), limits, write));
+    byte[] third =
+        Arrays.copyOfRange(whole, whole.length * number / 3, whole.length * (number + 1) / 3);
+    return new ZooKeeperEvent.Piece(origin, session, 1, number, third, number == 2);
+  }
+
+  @Test
+  void aWriteInPiecesGoesOnBehindASnapshot() throws IOException {
+    Request.Write write = create("/long", CreateMode.PERSISTENT);
+    apply(piece(write, 0));
+    apply(piece(write, 1));
+    ZooKeeperMachine other = restored(saved(machine));
+    other.apply(0, time, ZooKeeperKryo.CODEC.toBytes(piece(write, 2)));
+    assertThat(other.tree().find("/long")).isNotNull();
+    assertThat(saved(other)).startsWith(0, 0, 0, 2);
+  }
+
+  @Test
+  void aWriteThatLacksAPieceIsNotExecutedAndGoesWithItsConnection() throws IOException {
+    Request.Write write = create("/long", CreateMode.PERSISTENT);
+    apply(piece(write, 0));
+    assertThat(apply(piece(write, 2))).isInstanceOf(Applied.Rejected.class);
+    assertThat(machine.tree().find("/long")).isNull();
+    assertThat(saved(machine)).startsWith(0, 0, 0, 3);
+    origin = new Origin(1, 2);
+    connect();
+    assertThat(saved(machine)).startsWith(0, 0, 0, 2);
+  }
+
+  /** A log may have such an entry from a member without SASL, whose client was told so. */
+  @Test
+  void theSchemeSaslStaysInvalidInTheLog() {
+    List<Acl> acl = List.of(new Acl(Acl.ALL, new Id(Id.SASL, "kafka")));
+    assertThat(write(new Request.SetAcl("/", acl, -1)))
+        .isEqualTo(new Response.Failed(ErrorCode.INVALID_ACL));
   }
 
   private void makeOneOfEachKind() {

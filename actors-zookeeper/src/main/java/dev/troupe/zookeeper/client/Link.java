@@ -16,6 +16,7 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ZKConfig;
 
 /** One handle of ZooKeeper's own client: its states, and its callbacks as stages. */
 final class Link {
@@ -35,6 +36,9 @@ final class Link {
   interface Reading<T> {
     void send(ZooKeeper handle, Watcher watcher, Answer<T> answer);
   }
+
+  /** Servers send a list of children of any length, and the handle takes 1 MB by itself. */
+  private static final int MAX_REPLY_BYTES = 64 << 20;
 
   private final ClientSettings settings;
   private final Object lock;
@@ -56,6 +60,9 @@ final class Link {
     ZKClientConfig config = new ZKClientConfig();
     // With SASL each connection begins with a reverse lookup of the server's name.
     config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
+    if (config.getProperty(ZKConfig.JUTE_MAXBUFFER) == null) {
+      config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(MAX_REPLY_BYTES));
+    }
     settings.properties().forEach(config::setProperty);
     int timeout = (int) settings.sessionTimeout().toMillis();
     try {

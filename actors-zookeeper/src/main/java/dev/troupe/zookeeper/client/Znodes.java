@@ -128,8 +128,17 @@ public abstract sealed class Znodes permits ZooKeeperClient, ZooKeeperSession {
                 handle.getData(
                     path,
                     watcher,
-                    (code, asked, none, data, stat) -> answer.give(code, new Content(data, stat)),
+                    (code, asked, none, data, stat) ->
+                        answer.give(ifWhole(code, stat), new Content(data, stat)),
                     null));
+  }
+
+  /**
+   * The handle stops reading a reply at a value of over twice the system property jute.maxbuffer,
+   * and reports success with what it has. The stat comes last, so it is missing then.
+   */
+  private static int ifWhole(int code, Stat stat) {
+    return code == Code.OK.intValue() && stat == null ? Code.MARSHALLINGERROR.intValue() : code;
   }
 
   public CompletionStage<Stat> setData(String path, byte[] data, int version) {
@@ -158,7 +167,10 @@ public abstract sealed class Znodes permits ZooKeeperClient, ZooKeeperSession {
             watch,
             (handle, watcher, answer) ->
                 handle.getChildren(
-                    path, watcher, (code, asked, none, names) -> answer.give(code, names), null));
+                    path,
+                    watcher,
+                    (code, asked, none, names, stat) -> answer.give(ifWhole(code, stat), names),
+                    null));
   }
 
   public CompletionStage<Access> getAcl(String path) {
@@ -169,7 +181,8 @@ public abstract sealed class Znodes permits ZooKeeperClient, ZooKeeperSession {
                 handle.getACL(
                     path,
                     null,
-                    (code, asked, none, acl, stat) -> answer.give(code, new Access(acl, stat)),
+                    (code, asked, none, acl, stat) ->
+                        answer.give(ifWhole(code, stat), new Access(acl, stat)),
                     null));
   }
 

@@ -36,6 +36,7 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
 
   private final Door door;
   private final Inbound inbound;
+  private final ReplyWriter writer = new ReplyWriter();
   private final Outbound outbound;
   private final Stall reading = new Stall();
   private final Stall writing = new Stall();
@@ -50,10 +51,15 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
 
   ClientSocket(Door door) {
     this.door = door;
-    this.inbound = new Inbound(door.requests(), door.settings().maxRequestBytes());
+    this.inbound =
+        new Inbound(door.requests(), door.maxRequestBytes(), new SaslExchange(door.settings()));
     this.outbound =
         new Outbound(
-            door.replies(), new EventBacklog(door.events()), inbound::answered, this::onTaken);
+            writer,
+            door.replies(),
+            new EventBacklog(door.events()),
+            inbound::answered,
+            this::onTaken);
   }
 
   @Override
@@ -122,11 +128,14 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
       phase = Phase.ENDING;
       door.answerWord(socket, bytes.readSlice(Integer.BYTES));
     } else if (bytes.readableBytes() >= Integer.BYTES + length) {
-      Optional<Handshake> handshake =
-          RequestReader.handshake(bytes.skipBytes(Integer.BYTES).readSlice(length));
+      ByteBuf frame = bytes.skipBytes(Integer.BYTES).readSlice(length);
+      Optional<Handshake> handshake = RequestReader.handshake(frame);
       if (handshake.isEmpty()) {
         end("its handshake is malformed");
         return;
+      }
+      if (!frame.isReadable()) {
+        writer.omitReadOnlyFlag();
       }
       phase = Phase.REQUESTS;
       known = true;

@@ -6,6 +6,7 @@ import dev.troupe.zookeeper.Request;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /** Cuts one connection's bytes into requests, as long as the port has room for them. */
 final class Inbound {
@@ -30,16 +31,18 @@ final class Inbound {
   private static final int MAX_SKIPPED = 128 << 20;
 
   private final Budget budget;
-  private final int maxBytes;
+  private final IntSupplier maxBytes;
+  private final SaslExchange sasl;
   private final ArrayDeque<Integer> unanswered = new ArrayDeque<>();
   private long held;
   private boolean frameCounted;
   private int toSkip;
   private int skippedXid;
 
-  Inbound(Budget budget, int maxBytes) {
+  Inbound(Budget budget, IntSupplier maxBytes, SaslExchange sasl) {
     this.budget = budget;
     this.maxBytes = maxBytes;
+    this.sasl = sasl;
   }
 
   Stop read(ByteBuf in, List<Packet> packets) {
@@ -55,7 +58,7 @@ final class Inbound {
       if (length < RequestReader.HEADER_BYTES || length > MAX_SKIPPED) {
         return Stop.GARBAGE;
       }
-      int kept = length > maxBytes ? RequestReader.HEADER_BYTES : length;
+      int kept = length > maxBytes.getAsInt() ? RequestReader.HEADER_BYTES : length;
       if (!frameCounted && !count(kept + OVERHEAD)) {
         return Stop.NO_ROOM;
       }
@@ -65,7 +68,7 @@ final class Inbound {
       frameCounted = false;
       ByteBuf frame = in.skipBytes(Integer.BYTES).readSlice(kept);
       if (kept == length) {
-        packets.add(RequestReader.packet(frame));
+        packets.add(RequestReader.packet(frame, sasl));
       } else {
         skippedXid = frame.readInt();
         toSkip = length - kept;

@@ -10,15 +10,15 @@ import java.util.List;
 
 /**
  * One connection's replies on their way to its socket. A reply only points into the tree until the
- * socket has room, so a client that never reads holds few bytes.
+ * socket has room, and is written a buffer at a time. So a connection holds few bytes, however long
+ * its replies are.
  */
 final class Outbound {
-  private static final int BATCH_BYTES = 64 << 10;
-
   /** Waiting replies keep old versions of data in the heap. */
   private static final int BACKLOG_BYTES = 4 << 20;
 
   private final ArrayDeque<Reply> waiting = new ArrayDeque<>();
+  private final ReplyWriter writer;
   private final Budget budget;
   private final EventBacklog events;
   private final Runnable answered;
@@ -32,7 +32,9 @@ final class Outbound {
    * @param answered runs for each reply to a request, when it is written
    * @param taken runs when the socket has taken bytes
    */
-  Outbound(Budget budget, EventBacklog events, Runnable answered, Runnable taken) {
+  Outbound(
+      ReplyWriter writer, Budget budget, EventBacklog events, Runnable answered, Runnable taken) {
+    this.writer = writer;
     this.budget = budget;
     this.events = events;
     this.answered = answered;
@@ -55,7 +57,7 @@ final class Outbound {
   }
 
   boolean isEmpty() {
-    return waiting.isEmpty() && unsent == 0;
+    return waiting.isEmpty() && !writer.isWithinReply() && unsent == 0;
   }
 
   /** Whether the socket has bytes that its client has not taken. */
@@ -65,23 +67,13 @@ final class Outbound {
 
   /** Writes the next batch, unless the last one is still under way or the port has no room. */
   void write(ChannelHandlerContext socket) {
-    if (unsent > 0 || waiting.isEmpty() || !budget.allows(0, waiting.peek().response().bytes())) {
+    if (unsent > 0 || !hasRoomForMore(0)) {
       return;
     }
     ByteBuf out = socket.alloc().ioBuffer();
-    ReplyWriter writer = new ReplyWriter(out);
     do {
-      Reply reply = waiting.remove();
-      waitingBytes -= reply.response().bytes();
-      events.remove(reply);
-      writer.frame(reply);
-      if (!(reply.response() instanceof Response.Event
-          || reply.response() instanceof Response.Connected)) {
-        answered.run();
-      }
-    } while (out.readableBytes() < BATCH_BYTES
-        && !waiting.isEmpty()
-        && budget.allows(out.readableBytes(), waiting.peek().response().bytes()));
+      writeNext(out);
+    } while (out.readableBytes() < ReplyWriter.BUFFER_BYTES && hasRoomForMore(out.readableBytes()));
     unsent = out.readableBytes();
     budget.add(unsent);
     var unused =
@@ -93,6 +85,29 @@ final class Outbound {
                   unsent = 0;
                   taken.run();
                 });
+  }
+
+  private boolean hasRoomForMore(long own) {
+    return writer.isWithinReply()
+        ? budget.allows(own, ReplyWriter.BUFFER_BYTES)
+        : !waiting.isEmpty() && budget.allows(own, waiting.peek().response().bytes());
+  }
+
+  private void writeNext(ByteBuf out) {
+    boolean ofRequest = true; // no other reply is written in parts
+    if (writer.isWithinReply()) {
+      writer.resume(out);
+    } else {
+      Reply reply = waiting.remove();
+      Response response = reply.response();
+      waitingBytes -= response.bytes();
+      events.remove(reply);
+      writer.begin(reply, out);
+      ofRequest = !(response instanceof Response.Event || response instanceof Response.Connected);
+    }
+    if (ofRequest && !writer.isWithinReply()) {
+      answered.run();
+    }
   }
 
   void clear() {

@@ -43,13 +43,23 @@ final class RequestReader {
           List.of(WatchKind.PERSISTENT),
           List.of(WatchKind.RECURSIVE));
 
+  /**
+   * A request has no more parts than fit into so many bytes, whatever its limit is. As objects they
+   * take many times their length, on each member.
+   */
+  private static final int MAX_PARTS_BYTES = 1 << 20;
+
+  private static final int LEAST_OPERATION_BYTES = 14;
+  private static final int LEAST_ACL_ENTRY_BYTES = 12;
+
   private final ByteBuf in;
+  private int partsBytes;
 
   private RequestReader(ByteBuf frame) {
     this.in = frame;
   }
 
-  /** Reads a connection's first frame. Old clients end it before the flag "read-only". */
+  /** Reads a connection's first frame, up to the flag "read-only", which old clients lack. */
   static Optional<Handshake> handshake(ByteBuf frame) {
     RequestReader reader = new RequestReader(frame);
     try {
@@ -66,16 +76,16 @@ final class RequestReader {
   }
 
   /** Reads a frame that has at least a header. */
-  static Packet packet(ByteBuf frame) {
+  static Packet packet(ByteBuf frame, SaslExchange sasl) {
     int xid = frame.readInt();
     try {
-      return new Packet(xid, new RequestReader(frame).request(frame.readInt()));
+      return new Packet(xid, new RequestReader(frame).request(frame.readInt(), sasl));
     } catch (Malformed e) {
       return new Packet(xid, new Request.Invalid(e.code));
     }
   }
 
-  private Request request(int type) {
+  private Request request(int type, SaslExchange sasl) {
     return switch (type) {
       case OpCode.CREATE,
           OpCode.CREATE2,
@@ -107,7 +117,7 @@ final class RequestReader {
       case OpCode.GET_ALL_CHILDREN_NUMBER -> new Request.GetAllChildrenNumber(text());
       case OpCode.WHO_AM_I -> new Request.WhoAmI();
       case OpCode.RECONFIG -> new Request.Invalid(ErrorCode.RECONFIG_DISABLED);
-      case OpCode.SASL -> new Request.Invalid(ErrorCode.AUTH_FAILED);
+      case OpCode.SASL -> sasl.take(buffer());
       default -> new Request.Invalid(ErrorCode.UNIMPLEMENTED);
     };
   }
@@ -152,24 +162,33 @@ final class RequestReader {
       if (done) {
         return List.copyOf(all);
       }
+      countPart(LEAST_OPERATION_BYTES);
       all.add(operation.apply(type));
     }
   }
 
   private List<Acl> acl() {
-    return list(() -> new Acl(integer(), new Id(text(), text())));
+    return list(LEAST_ACL_ENTRY_BYTES, () -> new Acl(integer(), new Id(text(), text())));
   }
 
   private List<String> texts() {
-    return list(this::text);
+    return list(Integer.BYTES, this::text);
   }
 
-  private <T> List<T> list(Supplier<T> element) {
+  private <T> List<T> list(int leastBytes, Supplier<T> element) {
     List<T> all = new ArrayList<>();
     for (int left = length(); left > 0; left--) {
+      countPart(leastBytes);
       all.add(element.get());
     }
     return List.copyOf(all);
+  }
+
+  private void countPart(int leastBytes) {
+    partsBytes += leastBytes;
+    if (partsBytes > MAX_PARTS_BYTES) {
+      throw new Malformed(ErrorCode.MARSHALLING_ERROR);
+    }
   }
 
   private static <T> T oneOf(List<T> choices, int index) {

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +38,13 @@ public final class ZooKeeperPort implements AutoCloseable {
   private static final int BACKLOG = 4096;
 
   private static final long CLOSE_MILLIS = 5_000;
+  private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Door door;
   private final Consumer<ChannelPipeline> between;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final AtomicBoolean refusing = new AtomicBoolean();
+  private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
   private final EventLoopGroup loops;
   private final boolean ownLoops;
   private final Channel listener;
@@ -64,7 +67,8 @@ public final class ZooKeeperPort implements AutoCloseable {
    * Listens.
    *
    * @param between adds something between a new socket and the protocol, such as TLS
-   * @throws IllegalArgumentException for a host beyond loopback, unless authentication is required
+   * @throws IllegalArgumentException for a host beyond loopback, unless the settings require
+   *     authentication or name the allowed networks
    */
   public static ZooKeeperPort bind(
       ZooKeeperMember member,
@@ -78,15 +82,18 @@ public final class ZooKeeperPort implements AutoCloseable {
     if (address.isUnresolved()) {
       throw new IOException("ZooKeeper's port cannot be opened: the host " + host + " is unknown");
     }
-    if (!address.getAddress().isLoopbackAddress() && !settings.authRequired()) {
+    if (!address.getAddress().isLoopbackAddress() && !settings.restrictsClients()) {
       throw new IllegalArgumentException(
-          "ZooKeeper's port at " + host + " needs troupe.zookeeper.auth.required = on");
+          "ZooKeeper's port at "
+              + host
+              + " needs troupe.zookeeper.auth.required = on or troupe.zookeeper.allowed-networks");
     }
     long room = settings.maxBufferBytes();
     Door door =
         new Door(
             member.server(),
             settings,
+            member::maxRequestBytes,
             words,
             new Budget(room),
             new Budget(room),
@@ -137,6 +144,10 @@ public final class ZooKeeperPort implements AutoCloseable {
   private final class Admission extends ChannelInitializer<Channel> {
     @Override
     protected void initChannel(Channel channel) {
+      if (!isAllowed(channel)) {
+        var unused = channel.close();
+        return;
+      }
       if (open.size() >= door.settings().maxConnections()) {
         if (!refusing.getAndSet(true)) {
           LOG.warn("refusing connections beyond troupe.zookeeper.max-connections");
@@ -149,6 +160,23 @@ public final class ZooKeeperPort implements AutoCloseable {
       between.accept(channel.pipeline());
       channel.pipeline().addLast(new ClientSocket(door));
     }
+  }
+
+  private boolean isAllowed(Channel channel) {
+    if (!(channel.remoteAddress() instanceof InetSocketAddress client
+        && channel.localAddress() instanceof InetSocketAddress own)) {
+      return false; // it is gone already
+    }
+    if (door.settings().allowedNetworks().admit(client.getAddress(), own.getAddress())) {
+      return true;
+    }
+    long now = System.nanoTime();
+    long due = nextWarning.get();
+    if (now - due >= 0 && nextWarning.compareAndSet(due, now + WARNING_PAUSE_NANOS)) {
+      LOG.warn(
+          "refusing {}: it is not in troupe.zookeeper.allowed-networks", client.getHostString());
+    }
+    return false;
   }
 
   private void checkStalls() {

@@ -31,7 +31,8 @@ final class ZkAccessCommands {
       description = {
         "Shows a znode's ACL, or replaces it by the entries.",
         "An entry is world:anyone:PERMS, auth::PERMS for the user of --auth, "
-            + "digest:USER:HASH:PERMS, ip:RANGE:PERMS or x509:NAME:PERMS. PERMS are letters: "
+            + "digest:USER:HASH:PERMS, sasl:USER:PERMS, ip:RANGE:PERMS or x509:NAME:PERMS. "
+            + "PERMS are letters: "
             + "c creates and d deletes children, r reads, w writes, a changes the ACL."
       })
   static final class Acl extends ZkBase {

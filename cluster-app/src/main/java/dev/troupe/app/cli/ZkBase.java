@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.Stat;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,9 +45,13 @@ abstract class ZkBase implements Callable<Integer> {
 
   /** The refusal, with the option that would help. */
   String explain(ZooKeeperFailure.Refused refused) {
-    boolean ofIdentity =
-        refused.code() == Code.NOAUTH || refused.code() == Code.SESSIONCLOSEDREQUIRESASLAUTH;
-    return refused.getMessage() + (ofIdentity ? "; --auth names a user" : "");
+    return refused.getMessage()
+        + switch (refused.code()) {
+          case NOAUTH, SESSIONCLOSEDREQUIRESASLAUTH ->
+              "; --auth names a user, and --sasl makes it one of SASL";
+          case MARSHALLINGERROR -> "; see troupe.zookeeper.max-request-bytes and max-reply-bytes";
+          default -> "";
+        };
   }
 
   /** Prints the result once; a command that goes on afterwards does so itself. */

@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.zk.ZkConnection;
+import dev.troupe.app.zk.ZkLogin;
 import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
 import java.io.InputStream;
@@ -70,6 +71,12 @@ final class ZkCommand implements Runnable {
           "A file with USER:PASSWORD in its first line (default: the value of TROUPE_ZK_AUTH).")
   private Path authFile;
 
+  @Option(
+      names = "--sasl",
+      scope = ScopeType.INHERIT,
+      description = "Log in as that user by SASL (DIGEST-MD5), in place of the scheme digest.")
+  private boolean sasl;
+
   @Mixin private final TlsOptions trust = new TlsOptions();
 
   @Option(
@@ -113,6 +120,10 @@ final class ZkCommand implements Runnable {
     return secret("--auth", authFile, "TROUPE_ZK_AUTH");
   }
 
+  ZkLogin login() {
+    return new ZkLogin("--", auth(), sasl);
+  }
+
   /** From the file if there is one, else from the environment. No message shows it. */
   static Optional<String> secret(String option, Path file, String variable) {
     if (file != null && file.toString().contains(":") && !Files.exists(file)) {
@@ -141,23 +152,23 @@ final class ZkCommand implements Runnable {
   }
 
   ZkConnection connect() {
-    Optional<String> auth = auth();
+    ZkLogin login = login();
     ZkTransport transport = transport();
     if (servers == null) {
-      return nodes().connect(transport, auth, limit());
+      return nodes().connect(transport, login, limit());
     }
     if (cluster.isGiven()) {
       throw CommandFailure.usage("--server names the cluster: give no other option for that");
     }
-    return connect(checkServers("--server", servers), transport, auth);
+    return connect(checkServers("--server", servers), transport, login);
   }
 
-  ZkConnection connect(String list, ZkTransport transport, Optional<String> auth) {
+  ZkConnection connect(String list, ZkTransport transport, ZkLogin login) {
     String silent = "no ZooKeeper answers at %s within %s s".formatted(list, timeoutSeconds);
     return ZkConnection.open(
         list,
         transport,
-        auth,
+        login,
         limit(),
         () -> new CommandFailure(ExitCode.NOBODY, silent + transport.doubt()));
   }

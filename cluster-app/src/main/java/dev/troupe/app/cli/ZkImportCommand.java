@@ -6,9 +6,11 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.zk.Draft;
+import dev.troupe.app.zk.ImportWarnings;
 import dev.troupe.app.zk.TreeImport;
 import dev.troupe.app.zk.ZkAdmin;
 import dev.troupe.app.zk.ZkConnection;
+import dev.troupe.app.zk.ZkLogin;
 import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
@@ -49,6 +51,9 @@ final class ZkImportCommand extends ZkBase {
           "A file with the source's USER:PASSWORD (default: the value of TROUPE_ZK_SOURCE_AUTH).")
   private Path authFile;
 
+  @Option(names = "--source-sasl", description = "As --sasl, for the source.")
+  private boolean sasl;
+
   @Option(names = "--source-tls", description = "As --tls, for the source.")
   private boolean tls;
 
@@ -68,7 +73,8 @@ final class ZkImportCommand extends ZkBase {
 
   @Option(
       names = "--open-acl",
-      description = "Open all copies to everybody, as for a source whose ACLs name SASL users.")
+      description =
+          "Open all copies to everybody, as for a source whose ACLs name Kerberos principals.")
   private boolean openAcl;
 
   @Override
@@ -81,34 +87,37 @@ final class ZkImportCommand extends ZkBase {
       throw CommandFailure.usage(target + " is the service's own; --to names another path");
     }
     Optional<String> auth = ZkCommand.secret("--source-auth", authFile, "TROUPE_ZK_SOURCE_AUTH");
+    ZkLogin login = new ZkLogin("--source-", auth, sasl);
     ZkTransport transport = ZkTransport.of("--source-", tls, cacert, cert);
     ZkNodes nodes = zk.nodes();
     List<String> ancestors;
-    try (ZkConnection cluster = nodes.connect(zk.transport(), zk.auth(), zk.limit())) {
+    try (ZkConnection cluster = nodes.connect(zk.transport(), zk.login(), zk.limit())) {
       ancestors = TreeImport.missingAncestors(cluster, target);
     }
     TreeImport.Plan plan = new TreeImport.Plan(from, target, ancestors, skipUnreadable, openAcl);
+    ZkAdmin admin = new ZkAdmin(nodes.first(), zk.auth(), zk.limit(), screen());
+    ImportWarnings warnings = ImportWarnings.of(admin);
     try (Draft draft = Draft.temporary()) {
-      TreeImport.LeftOut leftOut = copy(servers, transport, auth, plan, draft);
-      report(
-          plan,
-          new ZkAdmin(nodes.first(), zk.auth(), zk.limit(), screen()).restore(draft.file()),
-          leftOut);
+      TreeImport.LeftOut leftOut = copy(servers, transport, login, plan, draft, warnings);
+      report(plan, admin.restore(draft.file()), leftOut);
     }
+    warnings.lines().forEach(result.putArray("warnings")::add);
+    warnings.lines().forEach(line -> screen().line("warning: " + line));
     return ExitCode.OK;
   }
 
   private TreeImport.LeftOut copy(
       String servers,
       ZkTransport transport,
-      Optional<String> auth,
+      ZkLogin login,
       TreeImport.Plan plan,
-      Draft draft)
+      Draft draft,
+      ImportWarnings warnings)
       throws IOException {
     Screen screen = screen();
-    try (ZkConnection connection = zk.connect(servers, transport, auth);
+    try (ZkConnection connection = zk.connect(servers, transport, login);
         OutputStream out = draft.write()) {
-      return TreeImport.copy(connection, plan, out, screen);
+      return TreeImport.copy(connection, plan, out, screen, warnings);
     } catch (ZooKeeperFailure.Refused refused) {
       throw new CommandFailure(
           ExitCode.FAILED, "nothing was imported: the source: " + refused.getMessage(), refused);

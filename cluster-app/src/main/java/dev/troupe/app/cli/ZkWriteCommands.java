@@ -8,6 +8,7 @@ import dev.troupe.app.Screen;
 import dev.troupe.app.zk.AclText;
 import dev.troupe.app.zk.TreeWalk;
 import dev.troupe.app.zk.ZkConnection;
+import dev.troupe.zookeeper.ZooKeeperSettings;
 import dev.troupe.zookeeper.client.Znodes;
 import dev.troupe.zookeeper.client.ZooKeeperFailure;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
 /** {@code zk set}, {@code create} and {@code rm}. */
 final class ZkWriteCommands {
   /** No setting lets a request be longer. */
-  private static final int MAX_DATA_BYTES = 1 << 20;
+  private static final int MAX_DATA_BYTES = ZooKeeperSettings.LONGEST_REQUEST_BYTES;
 
   private ZkWriteCommands() {}
 
@@ -50,7 +51,9 @@ final class ZkWriteCommands {
     byte[] data =
         typed.equals(ZkBase.STANDARD) ? in.readNBytes(MAX_DATA_BYTES) : typed.getBytes(UTF_8);
     if (data.length >= MAX_DATA_BYTES) {
-      throw new CommandFailure(ExitCode.FAILED, "a znode's data must be shorter than 1 MiB");
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "a znode's data must be shorter than " + (MAX_DATA_BYTES >> 20) + " MiB");
     }
     return data;
   }

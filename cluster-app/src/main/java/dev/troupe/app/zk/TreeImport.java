@@ -23,7 +23,10 @@ import org.apache.zookeeper.data.ACL;
 /** Reads a subtree of another ZooKeeper into a {@link Backup}. */
 public final class TreeImport {
   private static final String SYSTEM = "/zookeeper";
-  private static final Set<String> SCHEMES = Set.of(Id.WORLD, Id.DIGEST, Id.IP, Id.X509);
+  private static final Set<String> SCHEMES = Set.of(Id.WORLD, Id.DIGEST, Id.SASL, Id.IP, Id.X509);
+
+  /** Longer data are read one at a time, because many of them would fill the command's heap. */
+  private static final int MAX_PIPELINED_BYTES = 1 << 20;
 
   /**
    * What to copy.
@@ -44,6 +47,8 @@ public final class TreeImport {
 
   private record Found(List<String> children, Znodes.Content content, List<Acl> acl) {}
 
+  private final ZkConnection source;
+  private final ImportWarnings warnings;
   private final Plan plan;
   private final Screen screen;
   private final Backup backup;
@@ -53,7 +58,10 @@ public final class TreeImport {
   private long visited;
   private long known = 1;
 
-  private TreeImport(Plan plan, Screen screen, Backup backup) {
+  private TreeImport(
+      ZkConnection source, Plan plan, Screen screen, Backup backup, ImportWarnings warnings) {
+    this.source = source;
+    this.warnings = warnings;
     this.plan = plan;
     this.screen = screen;
     this.backup = backup;
@@ -87,7 +95,14 @@ public final class TreeImport {
 
   public static LeftOut copy(ZkConnection source, Plan plan, OutputStream out, Screen screen)
       throws IOException {
-    TreeImport work = new TreeImport(plan, screen, new Backup(out));
+    return copy(source, plan, out, screen, new ImportWarnings(Long.MAX_VALUE, Long.MAX_VALUE));
+  }
+
+  /** The same, and shows each copied znode to {@code warnings}. */
+  public static LeftOut copy(
+      ZkConnection source, Plan plan, OutputStream out, Screen screen, ImportWarnings warnings)
+      throws IOException {
+    TreeImport work = new TreeImport(source, plan, screen, new Backup(out), warnings);
     TreeWalk.run(
         source,
         List.of(plan.from()),
@@ -100,7 +115,14 @@ public final class TreeImport {
   /** The stat is read after the list, so that its counter is beyond all listed children. */
   private CompletionStage<Found> read(ZooKeeperSession session, String path) {
     CompletionStage<List<String>> children = session.getChildren(path);
-    CompletionStage<Znodes.Content> content = session.getData(path);
+    CompletionStage<Znodes.Content> content =
+        session
+            .exists(path)
+            .thenCompose(
+                stat ->
+                    stat.isPresent() && stat.get().getDataLength() > MAX_PIPELINED_BYTES
+                        ? CompletableFuture.completedFuture(new Znodes.Content(null, stat.get()))
+                        : session.getData(path));
     CompletionStage<List<Acl>> acl =
         plan.openAcl()
             ? CompletableFuture.completedFuture(Acl.OPEN)
@@ -148,7 +170,16 @@ public final class TreeImport {
             path, "Troupe lacks its ACL's scheme " + scheme + "; --open-acl drops all ACLs");
       }
     }
-    Stat stat = own(found.content().stat());
+    Znodes.Content content = found.content();
+    if (content.data() == null && content.stat().getDataLength() > 0) {
+      content = source.read(session -> session.getData(path));
+    }
+    Stat stat = own(content.stat());
+    if (!target.equals("/")) {
+      warnings.check(target, stat.dataLength(), found.children(), found.acl());
+    } else {
+      warnings.check(target, 0, found.children(), Acl.OPEN);
+    }
     if (path.equals(plan.from())) {
       for (String ancestor : plan.ancestors()) {
         long zxid = stat.czxid();
@@ -157,7 +188,7 @@ public final class TreeImport {
         backup.add(ancestor, new byte[0], found.acl(), ofOneChild);
       }
     }
-    backup.add(target, found.content().data(), found.acl(), stat);
+    backup.add(target, content.data(), found.acl(), stat);
   }
 
   private String target(String path) {

@@ -55,6 +55,13 @@ public final class ZkAdmin {
     return checked(HttpURLConnection.HTTP_OK, body.toByteArray()).path("sessions");
   }
 
+  /** The node's settings, by the names of the command "configuration". */
+  JsonNode configuration() throws IOException {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    get("configuration", body);
+    return checked(HttpURLConnection.HTTP_OK, body.toByteArray());
+  }
+
   public void snapshot(OutputStream out) throws IOException {
     get("snapshot", out);
   }

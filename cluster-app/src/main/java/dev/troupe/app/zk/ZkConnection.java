@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 
 /** A command's one session. A refusal is thrown as it is; all else ends the command. */
 public final class ZkConnection implements AutoCloseable {
-  /** ZooKeeper itself sends a list of children of any length, and its client takes 1 MB. */
-  private static final int MAX_REPLY_BYTES = 64 << 20;
+  /** ZooKeeper's client has its limit for one value from a system property, which it reads once. */
+  private static final int MAX_VALUE_BYTES = 64 << 20;
 
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(15);
 
@@ -47,16 +47,16 @@ public final class ZkConnection implements AutoCloseable {
   public static ZkConnection open(
       String servers,
       ZkTransport transport,
-      Optional<String> auth,
+      ZkLogin login,
       Duration limit,
       Supplier<CommandFailure> unreachable) {
+    System.getProperties().putIfAbsent("jute.maxbuffer", Integer.toString(MAX_VALUE_BYTES));
     ClientSettings settings =
         transport
             .applyTo(ClientSettings.of(servers))
             .withSessionTimeout(SESSION_TIMEOUT)
-            .withRequestLimit(limit)
-            .withProperty("jute.maxbuffer", Integer.toString(MAX_REPLY_BYTES));
-    ZooKeeperClient client = ZooKeeperClient.open(auth.map(settings::withAuth).orElse(settings));
+            .withRequestLimit(limit);
+    ZooKeeperClient client = ZooKeeperClient.open(login.applyTo(settings));
     CompletableFuture<Void> connected = client.whenConnected().toCompletableFuture();
     failIfHopeless(connected, servers, transport);
     try {
@@ -76,6 +76,16 @@ public final class ZkConnection implements AutoCloseable {
       connection.close();
       throw e;
     }
+  }
+
+  /** The same with a user of the scheme digest, or with none. */
+  public static ZkConnection open(
+      String servers,
+      ZkTransport transport,
+      Optional<String> auth,
+      Duration limit,
+      Supplier<CommandFailure> unreachable) {
+    return open(servers, transport, new ZkLogin("--", auth, false), limit, unreachable);
   }
 
   private static void failIfHopeless(

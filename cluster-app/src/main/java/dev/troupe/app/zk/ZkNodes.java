@@ -43,7 +43,12 @@ public final class ZkNodes {
     return nodes.get(0).place();
   }
 
+  /** With a user of the scheme digest, or with none. */
   public ZkConnection connect(ZkTransport transport, Optional<String> auth, Duration limit) {
+    return connect(transport, new ZkLogin("--", auth, false), limit);
+  }
+
+  public ZkConnection connect(ZkTransport transport, ZkLogin login, Duration limit) {
     String servers = nodes.stream().map(ZkNodes::address).collect(Collectors.joining(","));
     String problem = service(nodes.get(0)).path("problem").asText("");
     String why =
@@ -51,7 +56,7 @@ public final class ZkNodes {
     return ZkConnection.open(
         servers,
         transport,
-        auth,
+        login,
         limit,
         () ->
             new CommandFailure(

@@ -3,7 +3,9 @@ package dev.troupe.app.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.zookeeper.AclRules;
+import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.ZooKeeperSettings;
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +17,7 @@ final class SuperUsers {
       RawHeader.create("WWW-Authenticate", "Basic realm=\"zookeeper\"");
 
   private static final String KEY = "troupe.zookeeper.auth.super-users";
+  private static final String KEYS = KEY + " or auth.sasl.super-users";
 
   private SuperUsers() {}
 
@@ -24,18 +27,21 @@ final class SuperUsers {
    * @param authorization its header: HTTP's Basic, or "digest name:password" as in ZooKeeper
    */
   static Optional<String> refusal(ZooKeeperSettings settings, Optional<String> authorization) {
-    if (settings.superUsers().isEmpty()) {
+    if (settings.superUsers().isEmpty() && settings.saslUsers().superUsers().isEmpty()) {
       return settings.authRequired()
           ? Optional.of("this passes all ACLs and needs a super-user, but " + KEY + " names none")
           : Optional.empty();
     }
     Optional<byte[]> secret = authorization.flatMap(SuperUsers::secret);
     if (secret.isEmpty()) {
-      return Optional.of("this passes all ACLs: give the name and password of one of " + KEY);
+      return Optional.of("this passes all ACLs: give the name and password of one of " + KEYS);
     }
     return settings.superUsers().contains(AclRules.digest(secret.get()))
+            || saslUser(settings, secret.get())
+                .filter(settings.saslUsers().superUsers()::contains)
+                .isPresent()
         ? Optional.empty()
-        : Optional.of("this name and password are not among " + KEY);
+        : Optional.of("this name and password are not among " + KEYS);
   }
 
   /** The same for what world:anyone may read: whoever ZooKeeper's port would serve may see it. */
@@ -44,13 +50,29 @@ final class SuperUsers {
     boolean known =
         authorization
             .flatMap(SuperUsers::secret)
-            .map(AclRules::digest)
-            .filter(id -> settings.users().contains(id) || settings.superUsers().contains(id))
+            .filter(secret -> isUser(settings, secret))
             .isPresent();
     return known || !settings.authRequired()
         ? Optional.empty()
         : Optional.of(
-            "give the name and password of one of troupe.zookeeper.auth.users or super-users");
+            "give the name and password of one of troupe.zookeeper.auth.users, super-users or sasl");
+  }
+
+  private static boolean isUser(ZooKeeperSettings settings, byte[] secret) {
+    Id id = AclRules.digest(secret);
+    return settings.users().contains(id)
+        || settings.superUsers().contains(id)
+        || saslUser(settings, secret).isPresent();
+  }
+
+  /** The user of the JAAS file whom "name:password" proves. */
+  private static Optional<String> saslUser(ZooKeeperSettings settings, byte[] secret) {
+    String name = new String(secret, UTF_8).split(":", 2)[0];
+    return settings
+        .saslUsers()
+        .password(name)
+        .filter(password -> MessageDigest.isEqual(secret, (name + ":" + password).getBytes(UTF_8)))
+        .map(password -> name);
   }
 
   private static Optional<byte[]> secret(String header) {

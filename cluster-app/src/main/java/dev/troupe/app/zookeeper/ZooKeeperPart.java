@@ -6,6 +6,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.app.node.UpgradedMembers;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.journal.SyncTimes;
 import dev.troupe.journal.TroupeJournal;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 /** One node's part of ZooKeeper. */
 final class ZooKeeperPart implements NodeService.Running {
   private final RoleGroup group;
+  private final UpgradedMembers upgraded;
   private final ZooKeeperMember member;
   private final ZooKeeperMeters meters;
   private final String host;
@@ -42,12 +44,15 @@ final class ZooKeeperPart implements NodeService.Running {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
     Consumer<ChannelPipeline> tls = node.clientTls("ZooKeeper");
     group = new RoleGroup(node.system(), node.settings(), node.cluster(), RoleVoters.ZOOKEEPER);
-    member = ZooKeeperMember.start(node.system(), node.settings().name(), settings, group::start);
+    String name = node.settings().name();
+    upgraded =
+        new UpgradedMembers(name, node.settings().data(), ZooKeeperService.NAME, "longWrites");
+    member = ZooKeeperMember.start(node.system(), name, settings, group::start, upgraded::all);
     meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
     TroupeJournal journal = TroupeJournal.get(node.system());
     ZooKeeperAdmin admin =
         new ZooKeeperAdmin(node.system(), member, () -> monitored(journal.syncTimes()));
-    host = node.settings().clientHost(settings.authRequired());
+    host = node.settings().clientHost(settings.restrictsClients());
     int number = node.settings().ports().get(NodePort.ZOOKEEPER);
     try {
       port = admin.bind(host, number, tls);
@@ -61,6 +66,9 @@ final class ZooKeeperPart implements NodeService.Running {
     }
     routes = new CommandRoutes(node.system(), member, admin);
     tree = TreeRoutes.of(node.system(), Optional.of(member));
+    if (settings.hasLongWrites()) {
+      upgraded.follow(node.system(), group);
+    }
   }
 
   /** By ZooKeeper's keys, in milliseconds. All groups of the node share these syncs. */
@@ -84,6 +92,7 @@ final class ZooKeeperPart implements NodeService.Running {
             "this node has no vote in ZooKeeper's group",
             "no leader known of ZooKeeper's group");
     status.details().put("address", Member.withPort(host, port.port()));
+    upgraded.tell(status.details().put("maxRequestBytes", member.maxRequestBytes()));
     return member
         .report(ServerReport.Detail.SUMS, limit)
         .handle(
@@ -121,6 +130,7 @@ final class ZooKeeperPart implements NodeService.Running {
 
   @Override
   public void close() {
+    upgraded.close();
     routes.close();
     port.close();
     group.close();

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,13 +55,17 @@ class ZkCommandsTest {
   @BeforeAll
   static void start() throws IOException {
     root = " --auth " + Files.writeString(data.resolve("root"), "root:all\n");
+    String users = "Server { DigestLoginModule required user_kafka=\"a:b\" user_admin=\"all\"; };";
+    Path jaas = Files.writeString(data.resolve("jaas.conf"), users);
     NodesInThisJvm.configure(
         data,
         """
         troupe.node.roles = [store, zookeeper]
         troupe.zookeeper.auth.super-users = ["%s"]
+        troupe.zookeeper.auth.sasl { jaas-file = "%s", super-users = [admin] }
+        troupe.zookeeper.max-request-bytes = 1500000
         """
-            .formatted(AclRules.digest("root:all".getBytes(UTF_8)).id()));
+            .formatted(AclRules.digest("root:all".getBytes(UTF_8)).id(), jaas));
     nodes = new NodesInThisJvm(data, 1, AllServices::start);
     nodes.remember();
     JsonNode services = new StatusClient().ask(nodes.places()).get(0).services();
@@ -124,7 +129,7 @@ class ZkCommandsTest {
     byte[] binary = {0, -1, '\n', 7};
     piped(0, "zk set /app/box -", binary);
     assertThat(piped(0, "zk get /app/box", new byte[0])).isEqualTo(binary);
-    piped(1, "zk set /app/box -", new byte[1 << 20]);
+    piped(1, "zk set /app/box -", new byte[1_500_000]);
 
     assertThat(troupe(0, "zk ls /app/ --server " + server).lines())
         .containsExactly("box", "grüße", "job-0000000001");
@@ -144,6 +149,7 @@ class ZkCommandsTest {
     "zk create -e -c /a, at most",
     "zk create /a --acl world:anyone:x, SCHEME:ID:PERMS",
     "zk ls --auth ann:secret, takes a file",
+    "zk ls --sasl, --auth names one",
     "zk ls --server nowhere, HOST:PORT",
     "zk ls --timeout 0, --timeout",
     "zk watch /a --count 0, --count",
@@ -204,6 +210,50 @@ class ZkCommandsTest {
     assertThat(troupe(0, "zk acl /wholly/shown --auth ~/ann")).contains(user + ":wa");
     assertThat(troupe(0, "zk ls")).doesNotContain("refused");
     troupe(0, "zk rm -r /acl /partly /wholly" + root);
+  }
+
+  @Test
+  void saslUsersLogInAndTheirAclsAreImported() throws IOException {
+    Files.writeString(here.resolve("kafka"), "kafka:a:b");
+    Files.writeString(here.resolve("admin"), "admin:all");
+    Files.writeString(here.resolve("guess"), "kafka:all");
+    troupe(0, "zk create /kafka mine --auth ~/kafka --sasl --acl auth::cdrwa");
+    assertThat(troupe(1, "zk get /kafka --auth ~/kafka")).contains("--sasl");
+    assertThat(troupe(1, "zk get /kafka --auth ~/guess --sasl")).contains("refuses the client's");
+
+    String copy = "zk import " + server + "/kafka --to /copy --source-auth ~/kafka --source-sasl";
+    assertThat(troupe(1, copy + " --auth ~/kafka --sasl")).contains("super-users");
+    assertThat(json(copy + " --auth ~/admin --sasl").path("warnings").toString())
+        .contains("jaas-file has them: kafka");
+    assertThat(troupe(0, "zk acl /copy --auth ~/kafka --sasl")).isEqualTo("sasl:kafka:cdrwa");
+    troupe(1, "zk get /copy");
+    troupe(0, "zk rm -r /kafka /copy --auth ~/admin --sasl");
+  }
+
+  @Test
+  void aLongListAndALongValueAreReadImportedWithWarningsAndRemoved() throws IOException {
+    NodesInThisJvm.await(
+        () ->
+            new StatusClient()
+                .ask(nodes.places())
+                .get(0)
+                .services()
+                .at("/zookeeper/longWrites")
+                .asBoolean());
+    byte[] value = new byte[1_400_000];
+    new Random(1).nextBytes(value);
+    piped(0, "zk create /wide -", value);
+    for (int i = 0; i < 110; i++) {
+      create("/wide/" + "n".repeat(10_000), CreateMode.PERSISTENT_SEQUENTIAL);
+    }
+    assertThat(json("zk import " + server + "/wide --to /copy" + root).path("warnings"))
+        .map(JsonNode::asText)
+        .containsExactly(
+            "/copy: reading its data needs a Java client's jute.maxbuffer to be at least 1400088",
+            "/copy: listing its children needs a Java client's jute.maxbuffer to be at least 1101628");
+    assertThat(Arrays.mismatch(piped(0, "zk get /copy", new byte[0]), value)).isEqualTo(-1);
+    assertThat(json("zk ls /copy").path("children").size()).isEqualTo(110);
+    assertThat(json("zk rm -r /wide /copy").path("deleted").asInt()).isEqualTo(222);
   }
 
   @Test
