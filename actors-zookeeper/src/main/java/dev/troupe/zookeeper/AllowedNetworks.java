@@ -2,8 +2,8 @@ package dev.troupe.zookeeper;
 
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.util.List;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,8 +22,8 @@ public final class AllowedNetworks {
   }
 
   /**
-   * Reads one network by the JDK, which looks up no name for these forms. Netty's reader would start
-   * the logging, which a node sets up only after it has read its settings.
+   * Reads one network by the JDK, which looks up no name for these forms. Netty's reader would
+   * start the logging, which a node sets up only after it has read its settings.
    */
   static Optional<IpRange> parse(String network) {
     return IpRange.parse(network, AllowedNetworks::literal);

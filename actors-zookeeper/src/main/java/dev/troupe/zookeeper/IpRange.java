@@ -4,8 +4,8 @@ import io.netty.util.NetUtil;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The addresses that begin with the same {@code bits}, such as 10.0.0.0/8.

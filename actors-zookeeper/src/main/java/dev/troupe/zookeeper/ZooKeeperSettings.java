@@ -172,7 +172,9 @@ public record ZooKeeperSettings(
 
   private static AllowedNetworks allowedNetworks(Config config) {
     List<Optional<IpRange>> ranges =
-        config.getStringList(PATH + "allowed-networks").stream().map(AllowedNetworks::parse).toList();
+        config.getStringList(PATH + "allowed-networks").stream()
+            .map(AllowedNetworks::parse)
+            .toList();
     require(
         config,
         "allowed-networks",

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.netty.util.NetUtil;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -18,8 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import com.typesafe.config.Config;
-import java.io.InputStream;
 
 /** Only the listed networks reach the port. */
 @Timeout(120)
@@ -113,7 +113,16 @@ class AllowedNetworksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "localhost", "192.0.2.0/33", "192.0.2/24", "2001:db8::/", "1:2:3", "300.0.0.1"})
+  @ValueSource(
+      strings = {
+        "",
+        "localhost",
+        "192.0.2.0/33",
+        "192.0.2/24",
+        "2001:db8::/",
+        "1:2:3",
+        "300.0.0.1"
+      })
   void whatIsNoNetworkIsRefusedAtTheStart(String text) {
     assertThatThrownBy(() -> allowing(text)).hasMessageContaining("allowed-networks");
   }
