@@ -53,6 +53,7 @@ class RaftProperties implements RaftObserver {
   private final TreeMap<Long, Committed> committed = new TreeMap<>();
   private final Map<String, RoleName> roles = new HashMap<>();
   private final Map<String, Long> lastIndexes = new HashMap<>();
+  private final Map<String, Long> handedOver = new HashMap<>();
   private final Map<String, RaftState> states = new TreeMap<>();
   private final Set<Configuration> configurations = new LinkedHashSet<>();
   private final WrittenStates written = new WrittenStates();
@@ -74,6 +75,11 @@ class RaftProperties implements RaftObserver {
   /** Highest index that is known to be committed by anyone. */
   long committedIndex() {
     return committed.isEmpty() ? 0 : committed.lastKey();
+  }
+
+  /** The last entry that the member's state machine may have applied. */
+  long appliedAtMost(String member) {
+    return Math.max(handedOver.getOrDefault(member, 0L), states.get(member).snapshot().index());
   }
 
   int terms() {
@@ -108,6 +114,7 @@ class RaftProperties implements RaftObserver {
   public void recovered(String member, RaftState state) {
     states.put(member, state);
     roles.remove(member);
+    handedOver.remove(member);
     lastIndexes.put(member, state.log().lastIndex());
     long index = state.log().baseIndex();
     check(
@@ -204,6 +211,7 @@ class RaftProperties implements RaftObserver {
 
   @Override
   public void committed(String member, long firstIndex, List<Entry> entries) {
+    handedOver.put(member, firstIndex + entries.size() - 1);
     long index = firstIndex;
     long inTerm = states.get(member).term();
     for (Entry entry : entries) {

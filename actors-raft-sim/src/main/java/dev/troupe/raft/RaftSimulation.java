@@ -56,6 +56,7 @@ public final class RaftSimulation implements Simulation<RunReport> {
       if (trace != null) {
         world.sim.traceTo(trace);
       }
+      world.watchMembers();
       world.sim.network().usual(RunConditions.LINKS);
       List<SimClient> clients = clients(world);
       RunConditions.playFaults(world, settings.faults());

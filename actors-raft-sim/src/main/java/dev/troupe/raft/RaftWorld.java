@@ -41,6 +41,7 @@ final class RaftWorld implements AutoCloseable {
   final RaftProperties properties;
   private final Exercise exercise;
   private final ReadWatch reads;
+  private final FailureWatch failures = new FailureWatch();
   private final WorldParts parts;
   private final TreeMap<String, String> members = new TreeMap<>();
   private final List<String> spares = new ArrayList<>();
@@ -78,7 +79,7 @@ final class RaftWorld implements AutoCloseable {
     this.parts = parts;
     this.properties = parts.properties();
     this.exercise = new Exercise(properties);
-    this.reads = new ReadWatch(exercise::leads);
+    this.reads = new ReadWatch(exercise::leads, properties);
     sim =
         Sim.seeded(
             seed,
@@ -94,6 +95,16 @@ final class RaftWorld implements AutoCloseable {
     members.keySet().forEach(name -> sim.node(name, this::root));
     spares.forEach(name -> sim.node(name, this::root));
     properties.watch(sim);
+  }
+
+  /**
+   * Fails the run at the very step at which a member goes wrong. The judges at the end need luck to
+   * see the same, and a run that needs luck is hard to shrink. Not for runs that break a lease's
+   * bound on drift, or whose state machines may throw.
+   */
+  void watchMembers() {
+    sim.always("only its disk makes a member fail", failures::violation);
+    sim.always("reads see what is committed (§8)", reads::violation);
   }
 
   /** Something asked of a node's member by an operator, and what to do with its reply. */
@@ -147,7 +158,8 @@ final class RaftWorld implements AutoCloseable {
                   exercise);
           ActorRef<RaftNode.Command> member =
               context.spawn(
-                  reads.receiving(world.nodeName(), Raft.supervised(setup, settings)), "member");
+                  reads.receiving(world.nodeName(), failures.supervised(setup, settings)),
+                  "member");
           world.network().register("member", member);
           world.network().register("client", client);
           return Behaviors.receive(Object.class)

@@ -2,6 +2,7 @@ package dev.troupe.raft;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -9,8 +10,13 @@ import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Counts in which way queries were answered, by what a member receives and what it sends: under a
- * lease no follower is heard between the query and its answer.
+ * Follows each query from its arrival at a member to its answer.
+ *
+ * <p>The answer must come from a state with all that was committed at the arrival (thesis §6.4).
+ * Clients notice an older state only if it lacks an acknowledged write of the very key they read.
+ *
+ * <p>It also counts in which way queries were answered: under a lease no follower is heard between
+ * the query and its answer.
  */
 final class ReadWatch {
 
@@ -22,17 +28,26 @@ final class ReadWatch {
   private record Asked(boolean leading, long heard) {}
 
   private final Predicate<String> leads;
+  private final RaftProperties properties;
   private final Map<Batch, Asked> asked = new HashMap<>();
+  private final Map<Batch, Long> committedAtArrival = new HashMap<>();
   private final Map<String, Long> heard = new HashMap<>();
   private long byLease;
   private long confirmed;
   private long byFollowers;
+  private Optional<String> violation = Optional.empty();
 
   /**
    * @param leads whether a node's member leads now
    */
-  ReadWatch(Predicate<String> leads) {
+  ReadWatch(Predicate<String> leads, RaftProperties properties) {
     this.leads = leads;
+    this.properties = properties;
+  }
+
+  /** The first answer from a state that was too old. */
+  Optional<String> violation() {
+    return violation;
   }
 
   long byLease() {
@@ -66,9 +81,10 @@ final class ReadWatch {
 
   private void onReceived(String node, RaftNode.Command message) {
     if (message instanceof ClientMessage.Read read) {
-      asked.put(
-          new Batch(node, read.client(), read.incarnation(), read.batch()),
-          new Asked(leads.test(node), heard.getOrDefault(node, 0L)));
+      Batch batch = new Batch(node, read.client(), read.incarnation(), read.batch());
+      asked.put(batch, new Asked(leads.test(node), heard.getOrDefault(node, 0L)));
+      // Of a doubled batch, the answer may be to the first copy.
+      committedAtArrival.putIfAbsent(batch, properties.committedIndex());
     } else if (message instanceof RaftMessage.AppendAccepted
         || message instanceof RaftMessage.AppendRejected
         || message instanceof RaftMessage.SnapshotReply) {
@@ -104,6 +120,7 @@ final class ReadWatch {
   }
 
   private void onAnswered(Batch batch, boolean lease, int queries) {
+    checkState(batch);
     Asked question = asked.get(batch);
     if (!question.leading()) {
       byFollowers += queries;
@@ -111,6 +128,17 @@ final class ReadWatch {
       byLease += queries;
     } else {
       confirmed += queries;
+    }
+  }
+
+  private void checkState(Batch batch) {
+    long needed = committedAtArrival.get(batch);
+    long state = properties.appliedAtMost(batch.node());
+    if (state < needed && violation.isEmpty()) {
+      violation =
+          Optional.of(
+              (batch.node() + " answers a query with the entries up to " + state)
+                  + (", but " + needed + " was committed when it came"));
     }
   }
 }
