@@ -1,5 +1,6 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.app.ops.Disk;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.ClusterFile;
@@ -156,7 +157,7 @@ final class UpCommand implements Callable<Integer> {
 
   private void makeFolder() throws IOException {
     try {
-      Files.createDirectories(options.data());
+      Disk.createFolders(options.data());
     } catch (FileSystemException e) {
       throw CommandFailure.usage(
           "--data: cannot make the folder %s: %s"

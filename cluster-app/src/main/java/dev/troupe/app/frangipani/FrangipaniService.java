@@ -1,5 +1,6 @@
 package dev.troupe.app.frangipani;
 
+import dev.troupe.app.ops.Disk;
 import com.typesafe.config.Config;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.Handover;
@@ -46,7 +47,7 @@ public final class FrangipaniService implements NodeService {
 
   @Override
   public Running start(NodeContext node) throws IOException {
-    return new FrangipaniPart(node, Files.createDirectories(node.folder(this)));
+    return new FrangipaniPart(node, Disk.createFolders(node.folder(this)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.ops.Disk;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
@@ -57,7 +58,7 @@ public final class NodeProcess {
   }
 
   private static LockFile lockFolder(Path data) throws IOException {
-    Files.createDirectories(data);
+    Disk.createFolders(data);
     return LockFile.take(data.resolve("node.lock"))
         .orElseThrow(
             () ->

@@ -1,5 +1,9 @@
 package dev.troupe.app.ops;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +19,19 @@ public final class Disk {
 
   private Disk() {}
 
-  /** Replaces a file's text by way of a neighbour that is moved over it. */
+  /** Replaces a file's text by way of a neighbour that is moved over it, durably. */
   public static void replace(Path file, String text) throws IOException {
-    Files.createDirectories(file.toAbsolutePath().getParent());
+    Path folder = createFolders(file.toAbsolutePath().getParent());
     Path next = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(next, text, StandardCharsets.UTF_8);
+    Files.writeString(next, text, StandardCharsets.UTF_8, CREATE, TRUNCATE_EXISTING, WRITE, DSYNC);
     Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    dev.troupe.journal.Disk.real().syncFolder(folder);
+  }
+
+  /** Syncs the parent of each new folder, or a power failure could take it with all its files. */
+  public static Path createFolders(Path folder) throws IOException {
+    dev.troupe.journal.Disk.real().createFolders(folder);
+    return folder;
   }
 
   /** True if both are the same file or folder, whatever symbolic links lead there. */
