@@ -98,17 +98,24 @@ final class MembersCommand implements Callable<Integer> {
   int remove(String name, boolean force) throws Exception {
     Duration limit = limit();
     PrintWriter err = spec.commandLine().getErr();
-    if (!force) {
-      MembersRequest request = new MembersRequest(options.require());
-      RetirementWatch.await(
-          name, () -> request.send(MembersClient.retire(name), limit), limit, err);
+    if (force) {
+      int status = change(MembersClient.remove(name).put("force", true));
+      err.println(name + " is removed. Keep its folder until `troupe status` shows no lost data");
+      return status;
     }
-    int status = change(MembersClient.remove(name).put("force", force));
-    err.println(
-        force
-            ? name + " is removed. Keep its folder until `troupe status` shows no lost data"
-            : name + " is removed, and may be switched off");
-    return status;
+    MembersRequest request = new MembersRequest(options.require());
+    RetirementWatch watch = new RetirementWatch(name, err);
+    try {
+      JsonNode last = watch.await(() -> request.send(MembersClient.retire(name), limit), limit);
+      int status = change(MembersClient.remove(name));
+      err.println(
+          last.path("known").asBoolean(true)
+              ? name + " is removed, and may be switched off"
+              : "the cluster has no node " + name);
+      return status;
+    } catch (CommandFailure failure) {
+      throw watch.explain(failure);
+    }
   }
 
   int keep(String name) throws Exception {

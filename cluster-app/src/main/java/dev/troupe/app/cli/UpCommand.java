@@ -1,10 +1,10 @@
 package dev.troupe.app.cli;
 
-import dev.troupe.app.ops.Disk;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.KeptNodes;
 import dev.troupe.app.ops.LocalCluster;
 import dev.troupe.app.ops.LockFile;

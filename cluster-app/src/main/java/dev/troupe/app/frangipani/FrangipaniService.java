@@ -1,16 +1,15 @@
 package dev.troupe.app.frangipani;
 
-import dev.troupe.app.ops.Disk;
 import com.typesafe.config.Config;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.Disk;
 import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.sftp.SftpSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -53,12 +53,37 @@ final class MemberRemoval {
             progress -> {
               Duration left = Duration.ofNanos(deadline - System.nanoTime());
               if (progress.mayLeave()) {
-                return removeVotes(member, left.compareTo(PAUSE) > 0 ? left : PAUSE);
+                return removeVotes(member, left.compareTo(PAUSE) > 0 ? left : PAUSE)
+                    .thenCompose(reply -> whenNoGroupCountsOn(member, reply, OTHERS_TRIES));
               } else if (progress.has(Handover.State.REFUSED) || left.compareTo(PAUSE) < 0) {
                 return CompletableFuture.completedFuture(notRemoved(member, progress));
               }
               return Patterns.after(PAUSE, system, () -> remove(member, deadline));
             });
+  }
+
+  /** A group without a member here follows the store by itself, a moment later. */
+  private CompletionStage<GroupAdmin.Reply> whenNoGroupCountsOn(
+      String member, GroupAdmin.Reply reply, int tries) {
+    if (!(reply instanceof GroupAdmin.Done) || !retirement.playsStore(member)) {
+      return CompletableFuture.completedFuture(reply);
+    } else if (tries == 0) {
+      return CompletableFuture.completedFuture(stillVotes(member));
+    }
+    return cluster
+        .get()
+        .thenCompose(
+            now ->
+                VoterHandover.votesInARoleGroup(member, now)
+                    ? Patterns.after(
+                        PAUSE, system, () -> whenNoGroupCountsOn(member, reply, tries - 1))
+                    : CompletableFuture.completedFuture(reply));
+  }
+
+  private static GroupAdmin.Reply stillVotes(String member) {
+    return new GroupAdmin.Unknown(
+        member
+            + " has left the store's group, but still votes in another: let it run, and ask again");
   }
 
   static GroupAdmin.Reply notRemoved(String member, Retirement.Progress progress) {
@@ -87,10 +112,7 @@ final class MemberRemoval {
       return CompletableFuture.completedFuture(ofStore);
     }
     if (tries == 0) {
-      return CompletableFuture.completedFuture(
-          new GroupAdmin.Unknown(
-              member
-                  + " has left the store's group, but still votes in another: let it run, and ask again"));
+      return CompletableFuture.completedFuture(stillVotes(member));
     }
     return leavesOthers(member)
         .thenCompose(

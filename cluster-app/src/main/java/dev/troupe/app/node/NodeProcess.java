@@ -1,11 +1,11 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.ops.Disk;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.PidFile;

@@ -95,7 +95,9 @@ public final class NodeSystem {
 
   /** Services of another kind have no data to hand over. */
   Retirement retirement() {
-    return services instanceof PlayedServices played ? played.retirement() : Retirement.NONE;
+    return services instanceof PlayedServices played
+        ? played.retirement()
+        : new Retirement(settings);
   }
 
   int generation() {

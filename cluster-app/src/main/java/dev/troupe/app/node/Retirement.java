@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +21,10 @@ import java.util.stream.Collectors;
  */
 final class Retirement {
 
-  /** The services' answers, in the order in which they were asked. */
+  /** Asked before the services, whatever the node plays. */
+  private static final String VOTES = "votes";
+
+  /** The answers, in the order in which they were asked; none for a name that nobody knows. */
   record Progress(Map<String, Handover> services) {
 
     boolean mayLeave() {
@@ -31,9 +35,9 @@ final class Retirement {
       return services.values().stream().anyMatch(it -> it.state() == state);
     }
 
-    /** False if the store held everything up, which is asked first and moves no data. */
+    /** False if the votes hold everything up. */
     boolean hasBegun() {
-      return services.keySet().stream().anyMatch(name -> !name.equals(StoreService.NAME));
+      return services.keySet().stream().anyMatch(name -> !name.equals(VOTES));
     }
 
     String words() {
@@ -45,7 +49,8 @@ final class Retirement {
 
     ObjectNode json() {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
-      json.put("mayLeave", mayLeave()).put("begun", hasBegun()).put("progress", words());
+      json.put("mayLeave", mayLeave()).put("known", !services.isEmpty());
+      json.put("begun", hasBegun()).put("progress", words());
       ObjectNode each = json.putObject("services");
       services.forEach(
           (name, handover) ->
@@ -62,15 +67,21 @@ final class Retirement {
     }
   }
 
-  /** For a node without services. */
-  static final Retirement NONE = new Retirement(null, List.of());
-
-  private final NodeContext here;
+  private final NodeSettings settings;
+  private final Optional<NodeContext> here;
   private final List<NodeService> services;
 
   Retirement(NodeContext here, List<NodeService> services) {
-    this.here = here;
+    this.settings = here.settings();
+    this.here = Optional.of(here);
     this.services = services;
+  }
+
+  /** For a node without services. */
+  Retirement(NodeSettings settings) {
+    this.settings = settings;
+    this.here = Optional.empty();
+    this.services = List.of();
   }
 
   /**
@@ -78,7 +89,12 @@ final class Retirement {
    * the later ones their work, and a refusal ends what the earlier ones have begun.
    */
   CompletionStage<Progress> advance(String node, ClusterView cluster) {
-    CompletionStage<Progress> all = CompletableFuture.completedFuture(new Progress(Map.of()));
+    if (!isKnown(node, cluster)) {
+      return CompletableFuture.completedFuture(new Progress(Map.of()));
+    }
+    Handover votes = VoterHandover.of(node, playsStore(node), cluster);
+    CompletionStage<Progress> all =
+        CompletableFuture.completedFuture(new Progress(Map.of(VOTES, votes)));
     for (NodeService service : servicesOf(node, cluster)) {
       all = all.thenCompose(sofar -> next(sofar, service, node, cluster));
     }
@@ -95,7 +111,7 @@ final class Retirement {
       return CompletableFuture.completedFuture(sofar);
     }
     return service
-        .retire(here, node, cluster)
+        .retire(here.orElseThrow(), node, cluster)
         .exceptionally(failure -> Handover.waiting(reason(failure)))
         .thenApply(handover -> sofar.with(service.name(), handover));
   }
@@ -112,7 +128,7 @@ final class Retirement {
           all.thenCompose(
               failures ->
                   service
-                      .keep(here, node)
+                      .keep(here.orElseThrow(), node)
                       .handle(
                           (done, failure) -> {
                             if (failure != null) {
@@ -124,26 +140,35 @@ final class Retirement {
     return all;
   }
 
-  /** A dead voter whose roles nobody knows may have data of any service that the cluster has. */
+  /** The statuses have each member of the store's group, whether it answers or not. */
+  private boolean isKnown(String node, ClusterView cluster) {
+    return isDescribed(node)
+        || cluster.nodes().stream().anyMatch(it -> it.place().name().equals(node));
+  }
+
+  private boolean isDescribed(String node) {
+    return seen().containsKey(node) || settings.members().containsKey(node);
+  }
+
+  boolean playsStore(String node) {
+    return RoleVoters.plays(settings, seen(), node, StoreService.NAME);
+  }
+
+  /** A node whose roles are unknown here may have data of any service that the cluster has. */
   private List<NodeService> servicesOf(String node, ClusterView cluster) {
-    if (services.isEmpty()) {
-      return services;
-    }
-    Map<String, ClusterDirectory.Node> seen = here.cluster().nodes();
-    NodeSettings settings = here.settings();
-    boolean described = seen.containsKey(node) || settings.members().containsKey(node);
-    if (!described && !cluster.away(ClusterView.STORE).contains(node)) {
-      return List.of();
-    }
     return services.stream()
-        .filter(service -> RoleVoters.plays(settings, seen, node, service.name()))
-        .filter(service -> described || isInTheCluster(service.name()))
+        .filter(service -> RoleVoters.plays(settings, seen(), node, service.name()))
+        .filter(service -> isDescribed(node) || isInTheCluster(service.name(), cluster))
         .toList();
   }
 
-  private boolean isInTheCluster(String role) {
-    return !here.cluster().playing(role).isEmpty()
-        || here.settings().members().values().stream().anyMatch(it -> it.roles().contains(role));
+  private boolean isInTheCluster(String role, ClusterView cluster) {
+    return cluster.nodes().stream().anyMatch(it -> it.services().has(role))
+        || settings.members().values().stream().anyMatch(it -> it.roles().contains(role));
+  }
+
+  private Map<String, ClusterDirectory.Node> seen() {
+    return here.isPresent() ? here.get().cluster().nodes() : Map.of();
   }
 
   private static String reason(Throwable failure) {

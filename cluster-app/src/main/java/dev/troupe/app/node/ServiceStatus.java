@@ -27,12 +27,12 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
    * show it, and nobody who waits for the part to be ready is held up.
    */
   public void degrade(String why) {
-    details.put("degraded", why);
+    details.put("damage", why);
   }
 
   /** Why it is not ready, or else degraded; empty if it is well. */
   Optional<String> illness() {
-    return problem.or(() -> Optional.ofNullable(details.path("degraded").textValue()));
+    return problem.or(() -> Optional.ofNullable(details.path("damage").textValue()));
   }
 
   /** True if it can serve clients. */

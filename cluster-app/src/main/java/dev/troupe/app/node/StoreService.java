@@ -63,11 +63,6 @@ final class StoreService implements NodeService {
   }
 
   @Override
-  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    return CompletableFuture.completedFuture(VoterHandover.of(leaving, cluster));
-  }
-
-  @Override
   public void check(Config config) {
     RaftSettings raft = RaftSettings.of(config);
     KvSettings kv = KvSettings.of(config);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Majority;
 import dev.troupe.app.ops.NodeView;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,50 +13,92 @@ import java.util.TreeSet;
 
 /** Whether the Raft groups can do without a node's votes. Each voter has all of a group's data. */
 final class VoterHandover {
+  private static final List<String> ROLE_GROUPS =
+      List.of(RoleVoters.MASTERS.group(), RoleVoters.ZOOKEEPER.group());
+
   private VoterHandover() {}
 
-  static Handover of(String node, ClusterView cluster) {
-    Optional<JsonNode> leader = cluster.leaderStatus(ClusterView.STORE);
-    if (leader.isEmpty()) {
+  /**
+   * @param playsStore if not, the node keeps its votes for as long as the others' files list it
+   *     (see {@link RoleVoters}), so its groups must be able to go on while it is off
+   */
+  static Handover of(String node, boolean playsStore, ClusterView cluster) {
+    Optional<JsonNode> store = cluster.leaderStatus(ClusterView.STORE);
+    if (store.isEmpty()) {
       return Handover.waiting("nobody leads");
-    }
-    ObjectNode after = leader.get().deepCopy();
-    if (after.withObjectProperty("voters").remove(node) == null) {
-      return ofRoleGroups(node, cluster);
-    } else if (after.path("voters").isEmpty()) {
+    } else if (isOnlyVoter(node, store.get())) {
       return Handover.refused("a group cannot be without voters");
     }
-    // The leader would append the change all the same, and could commit nothing after it.
-    Majority majority = Majority.of(after, cluster.away(ClusterView.STORE));
-    return majority.mayFail() < 0
+    Handover handover = withoutVote(node, store.get(), cluster.away(ClusterView.STORE), "");
+    for (String group : ROLE_GROUPS) {
+      Optional<JsonNode> status = latest(group, cluster).filter(it -> it.path("voters").has(node));
+      if (handover.equals(Handover.DONE) && status.isPresent()) {
+        handover = ofRoleGroup(node, playsStore, group, status.get(), cluster);
+      }
+    }
+    return handover;
+  }
+
+  private static Handover ofRoleGroup(
+      String node, boolean playsStore, String group, JsonNode status, ClusterView cluster) {
+    Set<String> away = new TreeSet<>();
+    status.path("voters").fieldNames().forEachRemaining(away::add);
+    List<String> playing =
+        cluster.nodes().stream()
+            .filter(it -> it.services().has(group))
+            .map(it -> it.place().name())
+            .toList();
+    away.removeAll(playing);
+    if (isOnlyVoter(node, status)) {
+      return playing.stream().allMatch(node::equals)
+          ? Handover.refused(
+              "%s is the only node of the group %s. Give another node its role, or give up its data by --force"
+                  .formatted(node, group))
+          : Handover.waiting("no other node votes in the group " + group + " yet");
+    } else if (playsStore) {
+      return withoutVote(node, status, away, " in the group " + group);
+    }
+    away.add(node);
+    return Majority.of(status, away).mayFail() < 0
         ? Handover.waiting(
-            "the voters that stay are no majority while %s is away"
-                .formatted(String.join(" and ", majority.away())))
+            "the group %s has no majority without %s. It needs a further node with its role"
+                .formatted(group, String.join(" and ", away)))
         : Handover.DONE;
   }
 
-  /**
-   * A node without the store keeps its votes for as long as the others' files list it (see {@link
-   * RoleVoters}), so those groups must be able to go on while it is off.
-   */
-  private static Handover ofRoleGroups(String node, ClusterView cluster) {
-    for (NodeView other : cluster.nodes()) {
-      if (other.place().name().equals(node) && other.services().has(StoreService.NAME)) {
-        return Handover.DONE; // an earlier try has removed it from the store's group alone
-      }
+  /** A leader would append the change all the same, and could commit nothing after it. */
+  private static Handover withoutVote(String node, JsonNode group, Set<String> away, String where) {
+    ObjectNode after = group.deepCopy();
+    if (after.withObjectProperty("voters").remove(node) == null) {
+      return Handover.DONE;
     }
-    Set<String> off = new TreeSet<>(Set.of(node));
-    cluster.nodes().stream()
-        .filter(it -> !it.reachable())
-        .forEach(it -> off.add(it.place().name()));
-    for (NodeView other : cluster.nodes()) {
-      for (String group : List.of(RoleVoters.MASTERS.group(), RoleVoters.ZOOKEEPER.group())) {
-        JsonNode status = other.services().path(group);
-        if (status.path("voters").has(node) && Majority.of(status, off).mayFail() < 0) {
-          return Handover.waiting("the group " + group + " has no majority without " + node);
-        }
-      }
-    }
-    return Handover.DONE;
+    Majority majority = Majority.of(after, away);
+    return majority.mayFail() < 0
+        ? Handover.waiting(
+            "the voters that stay%s are no majority while %s is away"
+                .formatted(where, String.join(" and ", majority.away())))
+        : Handover.DONE;
+  }
+
+  private static boolean isOnlyVoter(String node, JsonNode group) {
+    return group.path("voters").has(node) && group.path("voters").size() == 1;
+  }
+
+  /** Also in a group of which the asked node has no member. */
+  static boolean votesInARoleGroup(String node, ClusterView cluster) {
+    return ROLE_GROUPS.stream()
+        .flatMap(group -> latest(group, cluster).stream())
+        .anyMatch(status -> status.path("voters").has(node) || status.path("outgoing").has(node));
+  }
+
+  /** Empty if the cluster lacks the group, or has not founded it yet. */
+  private static Optional<JsonNode> latest(String group, ClusterView cluster) {
+    return cluster.nodes().stream()
+        .map(NodeView::services)
+        .map(services -> services.path(group))
+        .filter(status -> status.path("term").asLong() > 0)
+        .max(
+            Comparator.<JsonNode>comparingLong(status -> status.path("term").asLong())
+                .thenComparingLong(status -> status.path("commit").asLong()));
   }
 }

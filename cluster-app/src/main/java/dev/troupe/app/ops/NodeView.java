@@ -90,7 +90,7 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
   /** Whether one of its services tells of damage, though it may serve. */
   boolean isDegraded() {
     for (JsonNode service : services()) {
-      if (service.has("degraded")) {
+      if (service.has("damage")) {
         return true;
       }
     }

@@ -53,7 +53,7 @@ public final class StatusTable {
   /** Ready, or why not; then what the service tells in words. Its numbers are for programs. */
   private static String state(JsonNode service) {
     String serves =
-        service.has("degraded") ? "degraded: " + service.path("degraded").asText() : "ready";
+        service.has("damage") ? "degraded: " + service.path("damage").asText() : "ready";
     StringBuilder text =
         new StringBuilder(
             service.path("ready").asBoolean() ? serves : service.path("problem").asText());
@@ -61,7 +61,7 @@ public final class StatusTable {
         .fields()
         .forEachRemaining(
             it -> {
-              boolean shown = List.of("ready", "problem", "degraded").contains(it.getKey());
+              boolean shown = List.of("ready", "problem", "damage").contains(it.getKey());
               if (!shown && it.getValue().isTextual()) {
                 text.append(", ").append(it.getKey()).append(' ').append(it.getValue().asText());
               }

@@ -98,9 +98,15 @@ class MembersRequestTest {
         .execute(words.toArray(String[]::new));
   }
 
+  private static String progress(String state, int chunks) {
+    return """
+        200 {"mayLeave": false, "begun": true, "progress": "gfs: %2$d chunks",
+          "services": {"gfs": {"state": "%1$s", "progress": "%2$d chunks"}}}"""
+        .formatted(state, chunks);
+  }
+
   private static String moving(int chunks) {
-    return "200 {\"mayLeave\": false, \"begun\": true, \"progress\": \"gfs: %d chunks\"}"
-        .formatted(chunks);
+    return progress("moving", chunks);
   }
 
   @Test
@@ -147,6 +153,27 @@ class MembersRequestTest {
     assertThat(members("remove n2 --timeout=1", moving(5))).isEqualTo(ExitCode.FAILED);
     assertThat(asked).containsOnly("retire");
     assertThat(err.toString()).contains("n2 is not removed", "gfs: 5 chunks", "--cancel");
+  }
+
+  @Test
+  void changingWordsAreNoProgress() {
+    List<String> waits = new ArrayList<>();
+    List<String> circles = new ArrayList<>();
+    for (int i = 0; i < 50; i++) {
+      waits.add(progress("waiting", i));
+      circles.add(moving(5 + i % 2));
+    }
+    for (List<String> steps : List.of(waits, circles)) {
+      assertThat(members("remove n2 --timeout=1", steps.toArray(String[]::new)))
+          .isEqualTo(ExitCode.FAILED);
+      assertThat(asked).hasSizeLessThan(10);
+    }
+  }
+
+  @Test
+  void aRemovalThatHasBegunNeverEndsWithStatusThree() {
+    assertThat(members("remove n2 --timeout=1", moving(5), NO_LEADER)).isEqualTo(ExitCode.FAILED);
+    assertThat(err.toString()).contains("nobody leads", "--cancel");
   }
 
   @Test

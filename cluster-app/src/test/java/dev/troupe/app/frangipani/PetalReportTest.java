@@ -51,6 +51,9 @@ class PetalReportTest {
   @Test
   void aDegradedDiskIsReadyWhileAllOfItServes() {
     assertThat(withReplicas(1L, 2L).problem()).isEmpty();
+    assertThat(withReplicas(1L, 2L).details().has("damage"))
+        .as("fails status and health")
+        .isFalse();
     assertThat(withReplicas(1L, 2L).details().path("degradedPartitions").asInt()).isOne();
     assertThat(withReplicas(1L, 3L).problem().orElseThrow())
         .contains("too few live copies", "[n3]");

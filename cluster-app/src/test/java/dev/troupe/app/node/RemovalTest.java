@@ -154,6 +154,7 @@ class RemovalTest {
     assertThat(troupe(0, "members remove n3")).contains("may be switched off");
     nodes.stop(2);
     assertAllFilesAreWhole();
+    assertThat(troupe(0, "members remove n9")).contains("no node n9").doesNotContain("switched");
   }
 
   @Test

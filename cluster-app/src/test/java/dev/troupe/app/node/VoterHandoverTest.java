@@ -8,6 +8,7 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,30 +35,55 @@ class VoterHandoverTest {
 
   @Test
   void theVotersThatStayMustBeAbleToCommit() {
-    assertThat(VoterHandover.of("n2", cluster(3, 3, "leader"))).isEqualTo(Handover.DONE);
-    assertThat(VoterHandover.of("n3", cluster(3, 2, "leader"))).isEqualTo(Handover.DONE);
-    assertThat(VoterHandover.of("n2", cluster(4, 3, "leader"))).isEqualTo(Handover.DONE);
-    assertThat(VoterHandover.of("n2", cluster(3, 2, "leader")))
+    assertThat(VoterHandover.of("n2", true, cluster(3, 3, "leader"))).isEqualTo(Handover.DONE);
+    assertThat(VoterHandover.of("n3", true, cluster(3, 2, "leader"))).isEqualTo(Handover.DONE);
+    assertThat(VoterHandover.of("n2", true, cluster(4, 3, "leader"))).isEqualTo(Handover.DONE);
+    assertThat(VoterHandover.of("n2", true, cluster(3, 2, "leader")))
         .isEqualTo(Handover.waiting("the voters that stay are no majority while n3 is away"));
   }
 
   @Test
   void nothingBeginsWithoutALeaderOrForTheLastVoter() {
-    assertThat(VoterHandover.of("n2", cluster(3, 3, "candidate")))
+    assertThat(VoterHandover.of("n2", true, cluster(3, 3, "candidate")))
         .isEqualTo(Handover.waiting("nobody leads"));
-    assertThat(VoterHandover.of("n1", cluster(1, 1, "leader")).state())
+    assertThat(VoterHandover.of("n1", true, cluster(1, 1, "leader")).state())
         .isEqualTo(Handover.State.REFUSED);
+  }
+
+  /** The named nodes answer with their member of a group that has these voters. */
+  private static ClusterView with(
+      ClusterView cluster, String group, List<String> answering, String... voters) {
+    for (NodeView node : cluster.nodes()) {
+      if (answering.contains(node.place().name())) {
+        ObjectNode status = (ObjectNode) node.status().orElseThrow();
+        ObjectNode names =
+            status.putObject("services").putObject(group).put("term", 1).putObject("voters");
+        List.of(voters).forEach(voter -> names.put(voter, ""));
+      }
+    }
+    return cluster;
   }
 
   @Test
   void aNodeWithoutTheStoreMustNotBeNeededForTheMastersMajority() {
-    ClusterView cluster = cluster(1, 1, "leader");
-    ObjectNode status = (ObjectNode) cluster.nodes().get(0).status().orElseThrow();
-    ObjectNode voters = status.putObject("services").putObject("masters").putObject("voters");
-    voters.put("n1", "").put("w1", "");
-    assertThat(VoterHandover.of("w1", cluster))
-        .isEqualTo(Handover.waiting("the group masters has no majority without w1"));
-    voters.put("w2", "");
-    assertThat(VoterHandover.of("w1", cluster)).isEqualTo(Handover.DONE);
+    ClusterView two = with(cluster(1, 1, "leader"), "masters", List.of("n1"), "n1", "w1");
+    assertThat(VoterHandover.of("w1", false, two).words()).contains("no majority without w1");
+    ClusterView three =
+        with(cluster(2, 2, "leader"), "masters", List.of("n1", "n2"), "n1", "n2", "w1");
+    assertThat(VoterHandover.of("w1", false, three)).isEqualTo(Handover.DONE);
+  }
+
+  @Test
+  void aGroupOnFewerNodesThanTheStoreCountsItsOwnVoters() {
+    ClusterView only = with(cluster(3, 3, "leader"), "zookeeper", List.of("n3"), "n3");
+    assertThat(VoterHandover.of("n3", true, only).state()).isEqualTo(Handover.State.REFUSED);
+    assertThat(VoterHandover.of("n2", true, only)).isEqualTo(Handover.DONE);
+
+    ClusterView oneIsDead =
+        with(cluster(5, 4, "leader"), "zookeeper", List.of("n3", "n4"), "n3", "n4", "n5");
+    assertThat(VoterHandover.of("n3", true, oneIsDead).words())
+        .contains("in the group zookeeper are no majority while n5");
+    assertThat(VoterHandover.of("n5", true, oneIsDead)).isEqualTo(Handover.DONE);
+    assertThat(VoterHandover.votesInARoleGroup("n5", oneIsDead)).isTrue();
   }
 }
