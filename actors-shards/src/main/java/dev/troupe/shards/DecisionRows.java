@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * <p>A script may use a key that it has not declared. If the coordinator has that key and nobody
  * holds it, it needs no lock, as one entry reads it and commits. Any other is missing. The run then
- * only serves to find the keys for the next attempt, as Calvin's reconnaissance does (§3.2.1).
+ * only serves to find the keys for the next attempt.
  */
 final class DecisionRows {
   private final GroupState state;
