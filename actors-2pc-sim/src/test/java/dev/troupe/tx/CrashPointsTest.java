@@ -163,11 +163,12 @@ class CrashPointsTest extends TxScene {
   void anOperatorCommitsAtAResourceWhatWasNeverDecided_thatIsAHeuristicOutcome() {
     begin("");
     lose(to(world.coordinator, Yes.class));
-    run(tx -> tx.enlist(world.outside));
+    var result = run(tx -> tx.enlist(world.outside));
     TxId id = ((Yes) runUntil(to(world.coordinator, Yes.class)).message()).id();
     world.sim.node("n1").crash();
     world.await(world.client("c1", client -> client.resolve(world.outside, id, Resolution.COMMIT)));
     restart("n1");
+    world.await(result);
     pass(1_000);
     assertThat(heuristics(world.coordinator))
         .singleElement()
