@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -27,12 +29,12 @@ class SftpHostKeysTest {
   @TempDir Path data;
 
   @Test
-  void nodesAgreeAtOnceAndAfterTheMastersHaveMoved() throws Exception {
+  void nodesAgreeAtOnceWhenAddedLaterAndAfterTheMastersHaveMoved() throws Exception {
     NodesInThisJvm.configure(data, "troupe.node.roles = [store, gfs, frangipani]");
     NodesInThisJvm nodes = new NodesInThisJvm(data, 3, AllServices::start);
     try {
       List<Place> places = nodes.places();
-      String active = status(places.get(0)).at("/services/masters/active").asText();
+      String active = masters(places.get(0));
       int masters = Math.max(0, places.stream().map(Place::name).toList().indexOf(active));
       Place home = places.get(masters);
       Place other = places.get((masters + 1) % 3);
@@ -42,8 +44,20 @@ class SftpHostKeysTest {
         keys = publicKeys(home, one);
         assertThat(publicKeys(other, two)).hasSize(3).isEqualTo(keys);
       }
+      nodes.remember();
+      Place added = nodes.join();
+      String address = "127.0.0.1:" + added.cluster();
+      assertThat(
+              TroupeCommand.commandLine()
+                  .execute(
+                      "members", "add", added.name(), address, "--timeout=60", "--data=" + data))
+          .isZero();
+      try (Socket four = connect(added)) {
+        assertThat(publicKeys(added, four)).isEqualTo(keys);
+      }
       nodes.stop(masters);
       Place last = places.get((masters + 2) % 3);
+      NodesInThisJvm.await(() -> !List.of("", home.name()).contains(masters(last)));
       try (Socket three = connect(last)) {
         assertThat(publicKeys(last, three)).isEqualTo(keys);
       }
@@ -54,6 +68,15 @@ class SftpHostKeysTest {
       }
     } finally {
       nodes.stop();
+    }
+  }
+
+  /** Empty while the node knows of none. */
+  private static String masters(Place node) {
+    try {
+      return status(node).at("/services/masters/active").asText("");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
