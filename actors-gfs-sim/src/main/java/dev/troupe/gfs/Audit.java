@@ -85,6 +85,13 @@ final class Audit {
     }
   }
 
+  /** The paths of the files of all chunks, by handle. */
+  Map<Long, String> paths() {
+    Map<Long, String> paths = new TreeMap<>();
+    below("/").forEach(file -> places(file).forEach(at -> paths.put(at.handle(), file.path())));
+    return paths;
+  }
+
   private List<String> wrong() {
     Map<Long, ChunkPlace> chunks = new TreeMap<>();
     List<String> wrong = new ArrayList<>();
@@ -92,7 +99,8 @@ final class Audit {
       for (ChunkPlace place : places(file)) {
         chunks.put(place.handle(), place);
         // One that nobody has written to yet gets its replicas when somebody does.
-        if (place.version() > 0 && place.replicas().size() != file.replication()) {
+        if (place.version() > 0
+            && place.replicas().size() != Math.min(file.replication(), world.running())) {
           wrong.add(file.path() + " has " + place);
         }
       }

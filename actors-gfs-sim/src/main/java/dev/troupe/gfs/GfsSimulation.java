@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import dev.troupe.testkit.sim.CountedReport;
+import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
@@ -65,30 +66,37 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       }
       SharedRecords records = new SharedRecords(sim);
       Claims claims = new Claims(sim);
+      // Not in each run: no disk is lost that has a chunk's only replica.
+      int leastReplicas = seed % 3 == 0 ? 1 : 2;
       List<SimUser> users = new ArrayList<>();
       for (String name : names.subList(0, USERS)) {
-        users.add(new SimUser(world, sim.node(name), PACE, records, claims));
+        users.add(new SimUser(world, sim.node(name), PACE, records, claims, leastReplicas));
       }
       ReplicaDamage damage = new ReplicaDamage(world);
-      trouble(sim, damage);
+      SimOperator operator = new SimOperator(world, sim.node("auditor"));
+      trouble(sim, damage, operator);
       sim.schedule(QUIET.dividedBy(2), damage::shortenLogs);
       quiet(sim, users);
       Audit audit = new Audit(world, sim.node("auditor"));
       audit.startAllAgain();
+      operator.finish(audit);
       audit.awaitReplicas();
       users.forEach(user -> audit.read(user.files()));
       audit.read(claims);
       audit.read(records);
-      return report(world, users, damage);
+      return report(world, users, damage.exercised().plus(operator.exercised()));
     }
   }
 
-  private static void trouble(Sim sim, ReplicaDamage damage) {
+  private static void trouble(Sim sim, ReplicaDamage damage, SimOperator operator) {
     UsualFaults faults = UsualFaults.begin(sim);
     Cancellable files = sim.events("files", Duration.ofMillis(700), damage::strike);
+    Cancellable retirements = sim.events("retirements", Duration.ofSeconds(3), operator::strike);
     sim.runFor(FAULTS);
+    retirements.cancel();
     files.cancel();
     faults.stop();
+    operator.heal();
   }
 
   /** The users go on, and each must be served; then all their calls come to an end. */
@@ -103,12 +111,12 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     users.forEach(user -> user.mustHaveBeenServed(healed));
   }
 
-  private static CountedReport report(GfsWorld world, List<SimUser> users, ReplicaDamage damage) {
+  private static CountedReport report(GfsWorld world, List<SimUser> users, Counts troubles) {
     return CountedReport.of(
         world.sim,
         users.stream().mapToInt(SimUser::calls).sum(),
         users.stream().mapToInt(SimUser::answered).sum(),
         group -> group.startsWith("user"),
-        world.watch.exercised().plus(damage.exercised()));
+        world.watch.exercised().plus(troubles));
   }
 }

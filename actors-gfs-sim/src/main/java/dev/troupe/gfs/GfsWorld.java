@@ -13,7 +13,9 @@ import dev.troupe.testkit.sim.SimSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -75,6 +77,7 @@ final class GfsWorld implements AutoCloseable {
   final ProtocolWatch watch;
   private final List<String> servers = new ArrayList<>();
   private final Map<String, FailingFolder> folders = new TreeMap<>();
+  private final Set<String> switchedOff = new TreeSet<>();
 
   /**
    * @param chunkServers how many, in racks of two
@@ -96,6 +99,24 @@ final class GfsWorld implements AutoCloseable {
     return servers;
   }
 
+  /** How many chunkservers are not switched off. */
+  int running() {
+    return servers.size() - switchedOff.size();
+  }
+
+  /** Ends a chunkserver until it is switched on, whoever starts its node meanwhile. */
+  void switchOff(String server) {
+    switchedOff.add(server);
+    sim.node(server).crash();
+  }
+
+  void switchOn(String server) {
+    if (switchedOff.remove(server)) {
+      sim.node(server).crash();
+      sim.node(server).restart();
+    }
+  }
+
   /** That of a chunkserver. */
   FailingFolder folder(String server) {
     return folders.computeIfAbsent(
@@ -115,6 +136,9 @@ final class GfsWorld implements AutoCloseable {
   }
 
   private Behavior<Void> chunkServer(SimNodeContext world, String rack) {
+    if (switchedOff.contains(world.nodeName())) {
+      return Behaviors.ignore();
+    }
     return Behaviors.setup(
         context -> {
           SimulatedNetwork network = new SimulatedNetwork(world);

@@ -10,6 +10,7 @@ final class Rule {
   static final String READ_AS_WRITTEN = "a file is read as it was written";
   static final String RECORDS_ONCE = "each acknowledged record is read once (§3.3)";
   static final String ONCE = "a request takes effect once, and in its turn";
+  static final String MAY_LEAVE = "a chunkserver that may leave takes nothing acknowledged with it";
 
   private Rule() {}
 }

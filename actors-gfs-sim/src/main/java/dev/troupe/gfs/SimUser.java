@@ -50,6 +50,7 @@ final class SimUser {
   private final SimNode node;
   private final SharedRecords records;
   private final Claims claims;
+  private final int leastReplicas;
   private final OwnFiles own;
   private final List<Call> open = new ArrayList<>();
   private final Cancellable asking;
@@ -57,11 +58,18 @@ final class SimUser {
   private int answered;
   private Duration lastServed = Duration.ZERO;
 
-  SimUser(GfsWorld world, SimNode node, Duration pace, SharedRecords records, Claims claims) {
+  SimUser(
+      GfsWorld world,
+      SimNode node,
+      Duration pace,
+      SharedRecords records,
+      Claims claims,
+      int leastReplicas) {
     this.world = world;
     this.node = node;
     this.records = records;
     this.claims = claims;
+    this.leastReplicas = leastReplicas;
     this.own = new OwnFiles("/" + node.name());
     this.asking = world.sim.events(node.name(), pace, this::ask);
   }
@@ -196,7 +204,7 @@ final class SimUser {
     long chunk = random.nextInt(12) == 0 ? 160 << 10 : 1L << random.nextInt(10, 13);
     byte[] content = content(chunk, random);
     boolean overwrite = random.nextInt(4) > 0;
-    int replicas = random.nextInt(4) == 0 ? 2 : 0;
+    int replicas = random.nextInt(4) == 0 ? leastReplicas : 0;
     WriteOptions options = new WriteOptions(overwrite, replicas, chunk);
     Refusal expected = file.content != null && !overwrite ? Refusal.ALREADY_EXISTS : null;
     String what =

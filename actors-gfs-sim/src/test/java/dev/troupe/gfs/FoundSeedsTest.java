@@ -4,7 +4,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs that have found something once; those of 1 and 5 are played by {@link GfsSimulationTest}.
+ * Runs that have found something once; those of 1, 5 and 6 are played by {@link GfsSimulationTest}.
  */
 class FoundSeedsTest {
 

@@ -13,7 +13,8 @@ final class MutantProbe {
    * @param args how many seeds to play
    */
   public static void main(String[] args) {
-    Probe.tests("dev.troupe.gfs", "(?!.*(RareCases|BadSector|DamagedReplica)Test).*");
+    Probe.tests(
+        "dev.troupe.gfs", "(?!.*(RareCases|BadSector|DamagedReplica|LeavingServers)Test).*");
     GfsSimulation simulation = new GfsSimulation("./troupe sim gfs --seed {seed}");
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim gfs", seed, simulation::run);
