@@ -67,11 +67,6 @@ final class MasterLeases {
       answer(turn, ask, chunk, lease);
       return false;
     }
-    if (locations.isLost(turn, chunk)) {
-      String text = GfsClientRules.lost(chunk.index(), turn.state().holders().of(chunk));
-      turn.send(ask.replyTo(), new Refused(ask.id(), Refusal.FAILED, text));
-      return false;
-    }
     if (waiting.add(chunk.handle(), ask, turn.nanos())) {
       return true;
     }
@@ -174,6 +169,11 @@ final class MasterLeases {
       return new Refused(ask.id(), Refusal.NOT_YET, "no chunkserver answers");
     }
     MasterChunk chunk = turn.state().chunk(file.chunks().get(ask.chunk()));
+    if (locations.isLost(turn, chunk)) {
+      // A writer goes on asking until its time limit: it has records that a holder may yet take.
+      String text = GfsClientRules.lost(chunk.index(), turn.state().holders().of(chunk));
+      return new Refused(ask.id(), Refusal.NOT_YET, text);
+    }
     if (chunk.isNew() && locations.staying(turn).isEmpty()) {
       return new Refused(ask.id(), Refusal.NO_ROOM, "all chunkservers retire");
     }
