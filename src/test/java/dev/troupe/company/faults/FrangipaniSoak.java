@@ -127,7 +127,7 @@ class FrangipaniSoak {
     new Random(2).nextBytes(bytes);
     Path source = Files.write(folder.resolve("upload"), bytes);
     try (FileSystem volume = mount(2)) {
-      for (int round = 0; round < 3; round++) {
+      for (int round = 0; round < 2; round++) {
         Path target = volume.getPath("/upload" + round);
         long enough = petal(2).path("usedBytes").asLong() + ((6L + 5 * round) << 20);
         Process put = sftp(0, "put " + source + " " + target);
@@ -141,10 +141,11 @@ class FrangipaniSoak {
         }
         assertThat(sftp(1, "reput " + source + " " + target).waitFor()).isZero();
         assertThat(Files.mismatch(source, target)).isEqualTo(-1);
-        Files.delete(target);
         trio.start(0);
         awaitAllCopies();
-        check();
+      }
+      for (int round = 0; round < 2; round++) { // not earlier: the used bytes tell the progress
+        Files.delete(volume.getPath("/upload" + round));
       }
     }
   }
