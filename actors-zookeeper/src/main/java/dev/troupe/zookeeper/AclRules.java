@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.AbstractList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -107,11 +108,25 @@ public final class AclRules {
     };
   }
 
-  /** The list for a reader who may not change it: a digest can be guessed from, so it is hidden. */
-  static List<Acl> withoutDigests(List<Acl> acl) {
-    return acl.stream()
-        .map(entry -> new Acl(entry.perms(), withoutDigest(entry.id(), ":x")))
-        .toList();
+  /**
+   * The list as a client sees it. It is a view, because thousands of replies may wait with it.
+   *
+   * @param admin whether the reader may change it; a digest can be guessed from, so others see none
+   */
+  static List<Acl> shown(List<Acl> acl, boolean admin) {
+    return new AbstractList<>() {
+      @Override
+      public Acl get(int index) {
+        Acl entry = acl.get(index);
+        Id id = SaslIds.shown(entry.id());
+        return new Acl(entry.perms(), admin ? id : withoutDigest(id, ":x"));
+      }
+
+      @Override
+      public int size() {
+        return acl.size();
+      }
+    };
   }
 
   static Id withoutDigest(Id id, String instead) {

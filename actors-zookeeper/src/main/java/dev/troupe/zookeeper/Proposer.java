@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -22,7 +23,7 @@ final class Proposer {
   private record Touch(long proposed, List<Connection> connections) {}
 
   /** A call whose reply may be of no interest, as the member's own machine tells the outcome. */
-  private static final class Asking extends Call {
+  private static class Asking extends Call {
     private final Object source;
     private final Consumer<byte[]> replied;
     private final Consumer<CallFailure> failed;
@@ -85,14 +86,15 @@ final class Proposer {
     propose(
         connection,
         0,
-        new ZooKeeperEvent.Connected(
-            new Origin(server, connection.number),
-            connection.handshake.session(),
-            password,
-            connection.timeoutMillis,
-            settings.maxSessions(),
-            member,
-            connection.peer.address()));
+        ZooKeeperKryo.CODEC.toBytes(
+            new ZooKeeperEvent.Connected(
+                new Origin(server, connection.number),
+                connection.handshake.session(),
+                password,
+                connection.timeoutMillis,
+                settings.maxSessions(),
+                member,
+                connection.peer.address())));
   }
 
   void write(Connection connection, Request.Write write) {
@@ -115,13 +117,26 @@ final class Proposer {
       boolean last = to == whole.length;
       propose(
           connection,
-          sequence,
           new ZooKeeperEvent.Piece(origin, session, sequence, from / length, bytes, last));
     }
   }
 
-  private void propose(Connection connection, long sequence, ZooKeeperEvent event) {
-    propose(connection, sequence, ZooKeeperKryo.CODEC.toBytes(event));
+  /** The group's usual limit is meant for one entry, and all pieces begin to wait together. */
+  private void propose(Connection connection, ZooKeeperEvent.Piece piece) {
+    long sequence = piece.sequence();
+    long sessionNanos = TimeUnit.MILLISECONDS.toNanos(connection.timeoutMillis);
+    calls.add(
+        new Asking(
+            Call.Kind.WRITE,
+            ZooKeeperKryo.CODEC.toBytes(piece),
+            connection,
+            reply -> {},
+            why -> self.accept(new ZooKeeperServer.Failed(connection, sequence, why))) {
+          @Override
+          public long timeLeft(long usual) {
+            return Math.max(usual, sessionNanos);
+          }
+        });
   }
 
   private void propose(Connection connection, long sequence, byte[] event) {

@@ -39,8 +39,7 @@ record ReadRules(DataTree tree, long session, List<Id> ids, int maxReplyBytes, W
     } else if (read instanceof Request.GetAcl get) {
       Znode node = readable(get.path(), Acl.READ | Acl.ADMIN);
       boolean admin = AclRules.allows(node.acl(), Acl.ADMIN, ids);
-      return new Response.Acls(
-          SaslIds.shown(admin ? node.acl() : AclRules.withoutDigests(node.acl())), node.stat());
+      return new Response.Acls(AclRules.shown(node.acl(), admin), node.stat());
     } else if (read instanceof Request.GetAllChildrenNumber get) {
       return new Response.Count((int) readable(get.path(), Acl.READ).totals().count() - 1);
     } else if (read instanceof Request.GetEphemerals get) {

@@ -46,8 +46,4 @@ final class SaslIds {
         ? new Id(Id.SASL, id.id().substring(PREFIX.length()))
         : id;
   }
-
-  static List<Acl> shown(List<Acl> acl) {
-    return acl.stream().map(entry -> new Acl(entry.perms(), shown(entry.id()))).toList();
-  }
 }

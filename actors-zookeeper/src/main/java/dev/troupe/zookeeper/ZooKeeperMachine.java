@@ -110,7 +110,11 @@ final class ZooKeeperMachine implements StateMachine {
     return true;
   }
 
-  /** The pieces of a write that stays incomplete go when their session moves or ends. */
+  /**
+   * The pieces of a write that stays incomplete go when their session moves or ends, or when their
+   * server begins its next long write. It proposes the pieces of a write in a row, so the missing
+   * ones will not come. Thus the machine holds at most one write of each server.
+   */
   private void join(ZooKeeperEvent.Piece piece) {
     Session session = sessions.get(piece.session());
     if (!isNext(session, piece.origin(), piece.sequence())) {
@@ -120,6 +124,9 @@ final class ZooKeeperMachine implements StateMachine {
       tell(new Applied.Rejected(piece.origin(), "a piece of its write was lost"));
       return;
     }
+    if (piece.number() == 0) {
+      forgetPiecesOf(piece.origin().server());
+    }
     List<byte[]> pieces = new ArrayList<>(session.pieces());
     pieces.add(piece.bytes());
     sessions.put(session.id(), session.holding(piece.last() ? List.of() : pieces));
@@ -128,6 +135,14 @@ final class ZooKeeperMachine implements StateMachine {
       pieces.forEach(whole::put);
       write((ZooKeeperEvent.Written) ZooKeeperKryo.CODEC.fromBytes(whole.array()));
     }
+  }
+
+  private void forgetPiecesOf(long proposer) {
+    sessions.replaceAll(
+        (id, one) ->
+            one.origin().server() == proposer && !one.pieces().isEmpty()
+                ? one.holding(List.of())
+                : one);
   }
 
   private void write(ZooKeeperEvent.Written event) {

@@ -281,6 +281,41 @@ class ZooKeeperMachineTest {
     assertThat(saved(machine)).startsWith(0, 0, 0, 2);
   }
 
+  /** Clients that give up their long writes need not come back, and their sessions stay a while. */
+  @Test
+  void onlyTheLastUnfinishedWriteOfEachServerIsHeld() throws IOException {
+    Request.Write write = create("/long", CreateMode.PERSISTENT);
+    apply(piece(write, 0));
+    int length = 100_000;
+    for (int number = 1; number <= 10; number++) {
+      Origin from = new Origin(2, number);
+      Applied.Cause cause =
+          apply(new ZooKeeperEvent.Connected(from, 0, new byte[16], TIMEOUT, 99, "n2", "there"));
+      long id = ((Applied.Attached) cause).session().id();
+      apply(new ZooKeeperEvent.Piece(from, id, 1, 0, new byte[length], false));
+    }
+    assertThat(saved(machine).length).isBetween(length, 2 * length);
+    apply(piece(write, 1));
+    apply(piece(write, 2));
+    assertThat(has("/long")).isTrue();
+  }
+
+  /** A client may ask for it thousands of times before it takes the first reply. */
+  @Test
+  void aReplyHoldsNoCopyOfAnAcl() {
+    Id user = new Id(Id.SASL, "kafka");
+    Acl anyone = new Acl(Acl.READ, Id.ANYONE);
+    Acl digest = new Acl(Acl.ALL, new Id(Id.DIGEST, "app:hash"));
+    write(SaslIds.stored(new Request.SetAcl("/", List.of(new Acl(1, user), anyone, digest), -1)));
+    ReadRules rules = new ReadRules(machine.tree(), session, List.of(), 1024, (kind, path) -> {});
+    List<Acl> shown = ((Response.Acls) rules.answer(new Request.GetAcl("/"))).acl();
+    assertThat(shown)
+        .containsExactly(new Acl(1, user), anyone, new Acl(Acl.ALL, new Id(Id.DIGEST, "app:x")));
+    assertThat(shown.get(0).id().id())
+        .as("a name is made when it is needed")
+        .isNotSameAs(shown.get(0).id().id());
+  }
+
   /** A log may have such an entry from a member without SASL, whose client was told so. */
   @Test
   void theSchemeSaslStaysInvalidInTheLog() {
