@@ -123,9 +123,10 @@ class LeavingServersTest {
 
   @Test
   void aChunkThatWasOrderedBeforeTheRetirementGoesElsewhere() {
+    audit.ask(user -> user.gfs().list("/")); // so that the client knows where the master is
     world.sim.node("s1").pause();
     CompletableFuture<?> appended = begin(user -> user.gfs().append("/log", WORDS));
-    world.sim.runFor(Duration.ofMillis(100));
+    world.sim.runUntil(() -> !FoundReplica.handles(world.sim.node("s2").files()).isEmpty(), LIMIT);
     assertThat(audit.ask(user -> user.gfs().retire("s1")).mayLeave()).isTrue();
 
     world.sim.node("s1").resume();
