@@ -2,11 +2,16 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.disk.ChunkStore;
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.testkit.sim.SimFiles;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
@@ -22,9 +27,11 @@ class BadSectorTest {
   /** Longer than the master waits for a chunkserver, and for garbage. */
   private static final Duration LONG = Duration.ofSeconds(6);
 
+  private static final int BLOCK = GfsLimits.BLOCK;
+
   private final GfsWorld world = new GfsWorld(1, 3, List.of("user"), "BadSectorTest");
   private final Audit audit = new Audit(world, world.sim.node("user"));
-  private final byte[] content = new byte[3_000];
+  private byte[] content = new byte[3_000];
   private String victim = "s1";
 
   @BeforeEach
@@ -40,7 +47,10 @@ class BadSectorTest {
 
   /** Gives the handle of the file's one chunk; the victim has a replica. */
   private long put(String path, int replication) {
-    WriteOptions options = WriteOptions.create().withReplication(replication);
+    return put(path, WriteOptions.create().withReplication(replication));
+  }
+
+  private long put(String path, WriteOptions options) {
     audit.ask(
         user ->
             Source.single(ByteString.fromArray(content))
@@ -163,6 +173,105 @@ class BadSectorTest {
 
     assertThat(holders("/a")).containsExactly(victim);
     assertRead("/a");
+  }
+
+  /** Writes /a with three blocks, at a time when the master awaits no more reports. */
+  private long putBlocks(int replication) {
+    world.sim.runFor(LONG);
+    content = new byte[3 * BLOCK];
+    new Random(2).nextBytes(content);
+    return put("/a", WriteOptions.create().withReplication(replication).withChunkSize(4 * BLOCK));
+  }
+
+  private static CompletionStage<ByteString> block(GfsWorld.User user, int block) {
+    return user.gfs()
+        .read("/a", (long) block * BLOCK, BLOCK)
+        .runFold(ByteString.emptyByteString(), ByteString::concat, user.system());
+  }
+
+  private void assertBlock(int block) {
+    assertThat(audit.ask(user -> block(user, block)).toArray())
+        .isEqualTo(Arrays.copyOfRange(content, block * BLOCK, (block + 1) * BLOCK));
+  }
+
+  /** Gives the failure of a read, once the master has heard of the damage that it has met. */
+  private GfsException failsSoon(Function<GfsWorld.User, CompletionStage<?>> read) {
+    Duration began = world.sim.now();
+    Throwable failure = audit.ask(user -> read.apply(user).handle((value, failed) -> failed));
+    assertThat(world.sim.now().minus(began)).isLessThan(A_WHILE);
+    assertThat(failure).isNotNull();
+    world.sim.runFor(A_WHILE);
+    return (GfsException) (failure instanceof GfsException ? failure : failure.getCause());
+  }
+
+  @Test
+  void aBadSectorInTheLastReplicaCostsOneBlock() {
+    long handle = putBlocks(1);
+    folder().spoil(file(handle, true), BLOCK + 1_000);
+    assertThat(failsSoon(user -> block(user, 1))).hasMessageContainingAll("/a", victim);
+
+    assertBlock(0);
+    assertBlock(2);
+    GfsException failure = failsSoon(user -> block(user, 1));
+    assertThat(failure).hasMessageContainingAll("/a", "last on " + victim, FailingFolder.EIO);
+    assertThat(failure.isChunkLost()).isTrue();
+    assertThat(holders("/a")).isEmpty();
+  }
+
+  @Test
+  void replicasThatAreDamagedInDifferentBlocksGiveEachBlock() {
+    long handle = putBlocks(2);
+    for (String server : holders("/a")) {
+      world.folder(server).spoil(file(handle, true), server.equals(victim) ? 0 : 2 * BLOCK);
+    }
+    failsSoon(user -> SimUser.whole(user, "/a"));
+    assertThat(holders("/a")).isEmpty();
+
+    for (int block = 0; block < 3; block++) {
+      assertBlock(block);
+    }
+  }
+
+  @Test
+  void aReplicaWhoseChecksumsCannotBeReadServesNothing() {
+    long handle = putBlocks(1);
+    folder().block(file(handle, false), 40);
+    restart();
+    world.sim.runFor(A_WHILE);
+
+    assertThat(failsSoon(user -> block(user, 0))).hasMessageEndingWith("last on " + victim);
+  }
+
+  @Test
+  void aDamagedReplicaThatIsStaleServesNothing() {
+    audit.ask(user -> user.gfs().append("/log", ByteString.fromString("a")));
+    long handle = FoundReplica.handles(files()).get(0);
+    world.sim.node(victim).crash();
+    audit.ask(user -> user.gfs().append("/log", ByteString.fromString("b")));
+    world.servers().forEach(server -> world.sim.node(server).crash());
+    files().lose(file(handle, true));
+    world.sim.node(victim).restart();
+    world.sim.runFor(LONG);
+
+    assertThat(failsSoon(user -> SimUser.all(user, "/log")))
+        .hasMessageContaining("chunk 0 is lost")
+        .as("no replica was asked")
+        .hasMessageEndingWith("s2, s3");
+  }
+
+  @Test
+  void aDamagedReplicaThatIsTornDoesNotTellWhereTheRecordsEnd() throws IOException {
+    audit.ask(user -> user.gfs().append("/log", ByteString.fromString("a")));
+    audit.ask(user -> user.gfs().append("/log", ByteString.fromString("b")));
+    long handle = FoundReplica.handles(files()).get(0);
+    world.servers().forEach(server -> world.sim.node(server).crash());
+    FoundReplica.shortenLog(files(), handle, 1);
+    // More than a crash leaves behind, so the replica is damaged although its blocks pass.
+    files().append(file(handle, true), new byte[ChunkStore.BATCH]);
+    world.sim.node(victim).restart();
+    world.sim.runFor(LONG);
+
+    assertThat(failsSoon(user -> SimUser.all(user, "/log")).isChunkLost()).isTrue();
   }
 
   @Test

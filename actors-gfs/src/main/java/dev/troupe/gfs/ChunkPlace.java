@@ -12,9 +12,10 @@ import java.util.List;
  * @param handle the chunk's number for life (§2.3)
  * @param version a replica of a lower one is stale (§4.5)
  * @param replicas the chunkservers that are known to have it, in no order; none while the master
- *     has not heard from them
- * @param lost whether the master has given up waiting for a replica
- * @param lastOn the nodes that last had it, where there are no replicas and the master knows them
+ *     has not heard from them. Of a lost chunk, those with a damaged replica
+ * @param lost whether the master has given up waiting for a good replica
+ * @param lastOn the nodes that last had it, where there are no good replicas and the master knows
+ *     them
  */
 @Growing
 public record ChunkPlace(

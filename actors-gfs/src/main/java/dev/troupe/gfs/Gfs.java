@@ -21,7 +21,7 @@ import org.apache.pekko.util.ByteString;
  * <p>Whatever fails does so with a {@link GfsException}: in the {@code CompletionStage}, or as the
  * failure of the stream. Until its time is over a request is repeated by itself, so that neither a
  * chunkserver nor the master is missed while it starts again. A read of a chunk that the master
- * takes for lost fails at once.
+ * takes for lost fails soon, unless a damaged replica still has the blocks that are asked for.
  *
  * <p>Safe for all threads; never blocks.
  */

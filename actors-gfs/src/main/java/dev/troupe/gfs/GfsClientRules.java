@@ -49,7 +49,8 @@ final class GfsClientRules {
    */
   static GfsException unreadable(String path, ChunkPlace place, Refused last) {
     if (place.lost()) {
-      return GfsException.ofLostChunk(path, lost(place.index(), place.lastOn()));
+      String cause = last == null ? "" : " (" + last.text() + ")";
+      return GfsException.ofLostChunk(path, lost(place.index(), place.lastOn()) + cause);
     }
     if (place.replicas().isEmpty()) {
       return new GfsException(

@@ -152,7 +152,8 @@ final class GfsClientStreams implements Gfs {
 
   private CompletionStage<FileChunk> chunk(String path, FileStatus file, ChunkPlace place) {
     long offset = place.index() * file.chunkSize();
-    List<String> nodes = place.replicas().stream().map(Address::node).sorted().toList();
+    List<Address> good = place.lost() ? List.of() : place.replicas();
+    List<String> nodes = good.stream().map(Address::node).sorted().toList();
     return end(path, file, place.index())
         .thenApply(
             end ->

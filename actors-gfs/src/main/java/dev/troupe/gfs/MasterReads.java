@@ -90,10 +90,12 @@ final class MasterReads {
     List<ChunkPlace> places = new ArrayList<>();
     for (int index = ask.firstChunk(); index < end && places.size() < MOST_AT_ONCE; index++) {
       MasterChunk chunk = state.chunk(file.chunks().get(index));
-      List<Address> replicas =
-          servers.readable(chunk, turn.nanos()).stream().map(server -> server.address).toList();
-      List<String> lastOn = replicas.isEmpty() ? state.holders().of(chunk) : List.of();
       boolean lost = locations.isLost(turn, chunk);
+      // Damaged replicas end a read, so nobody gets them while a good one may still be reported.
+      List<MasterServer> sources =
+          lost ? servers.salvageable(chunk, file.kind()) : servers.readable(chunk, turn.nanos());
+      List<Address> replicas = sources.stream().map(server -> server.address).toList();
+      List<String> lastOn = lost || replicas.isEmpty() ? state.holders().of(chunk) : List.of();
       places.add(new ChunkPlace(index, chunk.handle(), chunk.settled(), replicas, lost, lastOn));
     }
     return new Places(ask.id(), file.status(), places);

@@ -101,6 +101,14 @@ final class MasterServer {
         && !damaged.contains(chunk.handle());
   }
 
+  /** Whether its replica is damaged, but not stale. */
+  boolean hasDamaged(MasterChunk chunk) {
+    ReplicaReport replica = replicas.get(chunk.handle());
+    return replica != null
+        && damaged.contains(chunk.handle())
+        && chunk.settled() <= replica.version();
+  }
+
   /** Has it told to delete this replica; forgets it at once. */
   void discard(long handle) {
     ReplicaReport replica = replicas.remove(handle);

@@ -148,4 +148,15 @@ final class MasterServers {
     List<MasterServer> heard = good.stream().filter(server -> !isSuspected(server, nanos)).toList();
     return heard.isEmpty() ? good : heard;
   }
+
+  /**
+   * Those that can still serve the good blocks of a lost chunk (§5.2). A torn replica does not know
+   * where its records end, and no good one is left to tell.
+   */
+  List<MasterServer> salvageable(MasterChunk chunk, FileKind kind) {
+    return servers.values().stream()
+        .filter(server -> server.hasDamaged(chunk))
+        .filter(server -> kind == FileKind.PLAIN || !server.replicas.get(chunk.handle()).torn())
+        .toList();
+  }
 }

@@ -137,7 +137,7 @@ final class ReadPieces {
                 Refusal.NOT_FOUND,
                 piece.path(),
                 "the file has no chunk " + chunk.index() + " any more"));
-      } else if (place.lost()) {
+      } else if (place.lost() && place.replicas().isEmpty()) {
         fail(GfsClientRules.unreadable(piece.path(), place, null));
       } else {
         tryAll();
