@@ -6,6 +6,7 @@ import dev.troupe.journal.Disk;
 import dev.troupe.journal.NativeLibrary;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -50,10 +51,10 @@ public final class FolderStore implements BlockStore {
   }
 
   static FolderStore open(Path folder, SlotFile.Reader reader) throws IOException {
-    Disk.real().createFolders(folder);
-    NativeLibrary.load(folder);
     FolderStore store = new FolderStore(folder);
     try {
+      Disk.real().createFolders(folder);
+      NativeLibrary.load(folder);
       store.load(new Inspection(folder, reader), reader);
       return store;
     } catch (RocksDBException | IOException e) {
@@ -262,8 +263,10 @@ public final class FolderStore implements BlockStore {
     return failure(cause);
   }
 
+  /** The JDK says "permission denied" and the like by the exception's class alone. */
   private IOException failure(Exception cause) {
-    return new IOException(folder + ": " + cause.getMessage(), cause);
+    String why = cause instanceof FileSystemException ? cause.toString() : cause.getMessage();
+    return new IOException(folder + ": " + why, cause);
   }
 
   @Override

@@ -61,7 +61,7 @@ final class Inspection {
     }
     readMap(manifest());
     if (header.isPresent()) {
-      judge(header.get());
+      judge(header.get(), reader);
     } else if (!unused) {
       throw refusal(map + " has lost all writes: its *.log or MANIFEST file is gone or cut");
     }
@@ -121,12 +121,16 @@ final class Inspection {
     return true;
   }
 
-  private void judge(Header found) throws IOException {
+  private void judge(Header found, SlotFile.Reader reader) throws IOException {
+    Optional<IOException> unreadable =
+        taken.isEmpty() ? Optional.empty() : SlotFile.failure(folder, reader);
     Optional<String> loss;
     if (files(".log").isEmpty()) {
       loss = Optional.of("map has no *.log file");
     } else if (blocks.toFile().length() < SlotFile.offset(taken.length())) {
       loss = Optional.of("the file blocks is gone, or shorter than the map says");
+    } else if (unreadable.isPresent()) {
+      loss = Optional.of("the file blocks cannot be read: " + unreadable.get());
     } else {
       // A user's block may look like a label.
       loss = FolderRules.loss(found, digest, inFile, inSlots.filter(any -> inLabelSlot.isEmpty()));

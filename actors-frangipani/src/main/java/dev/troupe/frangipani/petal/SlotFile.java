@@ -57,6 +57,20 @@ final class SlotFile implements AutoCloseable {
     }
   }
 
+  /** Why the file as a whole cannot be read: a bad sector at one of its ends is not enough. */
+  static Optional<IOException> failure(Path folder, Reader reader) {
+    try (FileChannel file = FileChannel.open(folder.resolve(NAME))) {
+      try {
+        read(file, reader, 0, 1);
+      } catch (IOException atStart) {
+        read(file, reader, Math.max(0, file.size() - 1), 1);
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(e);
+    }
+  }
+
   void free(int slot) {
     taken.clear(slot);
     count--;

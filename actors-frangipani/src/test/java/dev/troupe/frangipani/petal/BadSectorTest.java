@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
@@ -111,6 +112,20 @@ class BadSectorTest {
     }
     try (FolderStore store = open()) {
       assertThat(damaged(store)).isEmpty();
+    }
+  }
+
+  /** Else the server would join, fail at its first read, and do so again every few seconds. */
+  @Test
+  void aFileOfSlotsThatFailsAsAWholeIsRefusedAtTheStart() throws IOException {
+    Map<Path, ByteBuffer> found = Folders.content(folder);
+    failsInSlot = slot -> true;
+    assertThatThrownBy(() -> open().close())
+        .hasMessageContainingAll("blocks cannot be read", "Eingabe-/Ausgabefehler");
+    assertThat(Folders.content(folder).equals(found)).as("the folder is untouched").isTrue();
+    failsInSlot = slot -> slot == 4;
+    try (FolderStore store = open()) {
+      assertThat(damaged(store)).containsExactly(4L);
     }
   }
 

@@ -194,6 +194,14 @@ class LostWritesTest {
     assertHas(List.of());
   }
 
+  @Test
+  void aFolderThatCannotBeMadeFailsWithTheReason() throws IOException {
+    Files.createDirectories(folder.getParent());
+    Files.createFile(folder);
+    assertThatThrownBy(() -> FolderStore.open(folder).close())
+        .hasMessageContainingAll(folder.toString(), "FileAlreadyExists");
+  }
+
   /** Commit fd3f04f6 has written blocks 1 to 8, and after a restart 5 to 12, and was killed. */
   private List<Version> unpackFormatOne() throws IOException {
     Files.createDirectories(folder.resolve("map"));
