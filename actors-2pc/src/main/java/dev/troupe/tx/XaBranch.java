@@ -125,7 +125,8 @@ final class XaBranch {
     connect();
     // H2 also needs this scan: without it a new session's rollback succeeds and does nothing.
     Optional<BranchXid> listed = session.find(xid);
-    if (listed.isEmpty() && !commit) {
+    // A branch that was never listed may be prepared all the same, so it gets its rollback.
+    if (listed.isEmpty() && !commit && state == State.PREPARED) {
       return gone(false);
     }
     xid = listed.orElse(xid);

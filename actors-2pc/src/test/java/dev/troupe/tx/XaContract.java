@@ -21,6 +21,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -181,7 +182,15 @@ abstract class XaContract {
   @Test
   void aCommitWhoseAnswerIsLostIsNoAlarm() throws SQLException {
     AtomicBoolean lost = new AtomicBoolean();
-    Shop shop = start(losingOneAnswer(XADataSource.class, source(), lost));
+    Driver losingOneAnswer =
+        (method, arguments, real, asUsual) -> {
+          Object result = asUsual.call();
+          if (method.equals("commit") && !lost.getAndSet(true)) {
+            throw new XAException(XAException.XAER_RMFAIL);
+          }
+          return result;
+        };
+    Shop shop = start(sourceWith(losingOneAnswer));
     shop.run(SALE).join();
     assertQuietWithSales(shop, 1);
     assertThat(lost).isTrue();
@@ -364,21 +373,31 @@ abstract class XaContract {
     written.join();
   }
 
-  private static <T> T losingOneAnswer(Class<T> type, Object real, AtomicBoolean lost) {
+  /** Stands for one call of a driver's {@link XAResource}. */
+  interface Driver {
+    Object call(String method, Object[] arguments, XAResource real, Callable<Object> asUsual)
+        throws Exception;
+  }
+
+  /** The real database, behind a driver that behaves otherwise. */
+  XADataSource sourceWith(Driver driver) {
+    return wrap(XADataSource.class, source(), driver);
+  }
+
+  private static <T> T wrap(Class<T> type, Object real, Driver driver) {
     InvocationHandler calls =
         (proxy, method, arguments) -> {
-          Object result;
+          Callable<Object> asUsual = () -> method.invoke(real, arguments);
           try {
-            result = method.invoke(real, arguments);
+            if (type == XAResource.class) {
+              return driver.call(method.getName(), arguments, (XAResource) real, asUsual);
+            }
+            return method.getName().startsWith("getXA")
+                ? wrap(method.getReturnType(), asUsual.call(), driver)
+                : asUsual.call();
           } catch (InvocationTargetException e) {
             throw e.getCause();
           }
-          if (method.getName().equals("commit") && !lost.getAndSet(true)) {
-            throw new XAException(XAException.XAER_RMFAIL);
-          }
-          return method.getName().startsWith("getXA")
-              ? losingOneAnswer(method.getReturnType(), result, lost)
-              : result;
         };
     return type.cast(
         Proxy.newProxyInstance(XaContract.class.getClassLoader(), new Class<?>[] {type}, calls));

@@ -3,9 +3,16 @@ package dev.troupe.tx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.Xid;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class XaH2Test extends XaContract {
 
@@ -64,6 +71,49 @@ class XaH2Test extends XaContract {
     assertThatThrownBy(shop.run(SALE)::join).hasMessageContainingAll("voted No", "admin rights");
     until(() -> uncheckedSql("select count(*) from information_schema.in_doubt") == 0);
     assertQuietWithSales(shop, 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    XAException.XA_HEURMIX + ", only a part, 1",
+    XAException.XA_HEURHAZ + ", does not know, 1",
+    XAException.XA_HEURRB + ", rolled back, 1",
+    XAException.XA_RBROLLBACK + ", rolled back, 0",
+    XAException.XA_RBTRANSIENT + ", rolled back, 0"
+  })
+  void anErrorCodeAtCommitIsAHeuristicOutcome(int code, String what, int forgets) {
+    AtomicInteger forgotten = new AtomicInteger();
+    Driver failing =
+        (method, arguments, real, asUsual) -> {
+          if (method.equals("commit")) {
+            real.rollback((Xid) arguments[0]);
+            throw new XAException(code);
+          } else if (method.equals("forget")) {
+            forgotten.incrementAndGet();
+          }
+          return asUsual.call();
+        };
+    Shop shop = start(sourceWith(failing));
+    shop.run(SALE).join();
+
+    awaitSettled(shop);
+    assertThat(shop.heuristics()).singleElement().asString().contains("was to commit", what);
+    assertThat(forgotten).hasValue(forgets);
+  }
+
+  /** A branch that H2 did not list would be taken for one without changes. */
+  @Test
+  void aDatabaseInMemoryKeepsItsCommit() throws Exception {
+    JdbcDataSource memory = new JdbcDataSource();
+    memory.setURL("jdbc:h2:mem:ledger");
+    try (Connection keeper = memory.getConnection();
+        Statement statement = keeper.createStatement()) {
+      statement.execute("create table sales (n int)");
+      Shop shop = start(memory);
+      shop.run(SALE).join();
+      awaitSettled(shop);
+      assertThat(statement.executeUpdate("delete from sales")).isOne();
+    }
   }
 
   private int uncheckedSql(String text) {

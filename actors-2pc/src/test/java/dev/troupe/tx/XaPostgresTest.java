@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
+import javax.sql.XADataSource;
+import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,40 @@ class XaPostgresTest extends XaContract {
     Shop shop = start(readOnly);
     shop.run("select * from sales").join();
     assertQuietWithSales(shop, 0);
+  }
+
+  @Test
+  void aUserWithoutPrivilegesCommitsAndLearnsOfARollbackByHand() throws SQLException {
+    sql("create user clerk password 'clerk'; grant insert on sales to clerk");
+    PGXADataSource clerk = source();
+    clerk.setUser("clerk");
+    clerk.setPassword("clerk");
+    Shop shop = start(clerk);
+    shop.run(SALE).join();
+    assertQuietWithSales(shop, 1);
+
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    shop.aroundCommit = commit -> gate.thenCompose(open -> commit.get());
+    shop.run(SALE).join();
+    assertThat(endByHand(false)).isOne();
+    gate.complete(null);
+    awaitSettled(shop);
+    assertThat(shop.heuristics()).singleElement().asString().contains("rolled back");
+  }
+
+  @Test
+  void aBranchThatTheDatabaseDoesNotListIsRefusedAndRolledBack() throws Exception {
+    XADataSource hiding =
+        sourceWith(
+            (method, arguments, real, asUsual) ->
+                method.equals("recover") ? new Xid[0] : asUsual.call());
+    BranchXid xid = new BranchXid(1, new TxId(1, 1, 1), "ledger");
+    XaBranch branch = new XaBranch(hiding, xid, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
+    branch.run(connection -> connection.createStatement().execute(SALE));
+    assertThatThrownBy(branch::prepare).hasMessageContaining("does not list a branch");
+
+    branch.end(false);
+    assertThat(sql("select count(*) from pg_prepared_xacts")).isZero();
   }
 
   @Test
