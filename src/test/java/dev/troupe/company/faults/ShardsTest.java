@@ -155,8 +155,9 @@ class ShardsTest {
                   folder, seed, "", RedisTools.CLI, "--cluster", "check", "127.0.0.1:" + seed))
           .contains("300 keys in 3 masters", "All nodes agree", "All 16384 slots covered");
     }
-    assertThat(plain.dbSize()).isEqualTo(300);
+    plain.clusterNodes();
     assertThat(plain.keys("*")).hasSize(300);
+    assertThat(plain.dbSize()).isEqualTo(300);
   }
 
   @Test

@@ -20,6 +20,8 @@ final class ClientState {
   int protocol = RESP2;
   boolean authenticated;
   boolean askedForMap;
+  boolean askedForNodes; // by the command that is being executed
+  boolean behindNodes; // the command before it was CLUSTER NODES
   boolean asking;
   String name = "";
   String libraryName = "";

@@ -47,6 +47,7 @@ final class ClusterCommands {
         throw new CommandException("CLUSTERDOWN this node does not know yet who has which slots");
       }
       connection.client().askedForMap = true;
+      connection.client().askedForNodes = what.equals("nodes");
     }
     Predicate<Node> failed = node -> front.divided().filter(it -> it.hasFailed(node)).isPresent();
     return switch (what) {

@@ -17,14 +17,14 @@ final class OwnSlots {
   private OwnSlots() {}
 
   /**
-   * The map that narrows this connection's commands; empty if they are about the whole store.
+   * The map that narrows this connection's command; empty if that is about the whole store.
    *
    * @throws CommandException while a sum over the masters could count a slot twice, or miss it
    */
-  static Optional<SlotMap> map(RedisConnection connection) throws CommandException {
+  static Optional<SlotMap> map(RedisConnection connection, KvOp op) throws CommandException {
     Front front = connection.front();
     Optional<SlotMap.Divided> source =
-        connection.client().isOfCluster() ? front.divided() : Optional.empty();
+        isNarrowed(connection.client(), op) ? front.divided() : Optional.empty();
     Optional<SlotMap> map = source.flatMap(SlotMap.Source::slotMap);
     if (map.isPresent() && !source.get().isAgreed(map.get())) {
       throw CommandException.refusal(
@@ -33,10 +33,23 @@ final class OwnSlots {
     return map;
   }
 
+  /**
+   * The Redis port serves the whole store, also to a connection that has looked at the map. Only
+   * {@code redis-cli --cluster} takes its seed for a master: it sends DBSIZE right behind CLUSTER
+   * NODES, and counts the keys of a slot to find its owners.
+   */
+  private static boolean isNarrowed(ClientState client, KvOp op) {
+    return switch (op) {
+      case DBSIZE -> client.atSlotsPort || client.behindNodes;
+      case COUNT_IN_SLOT, KEYS_IN_SLOT -> client.isOfCluster();
+      default -> client.atSlotsPort;
+    };
+  }
+
   /** The request for any command on keys, which {@code typed} has become. */
   static Request request(RedisConnection connection, KvOp op, byte[] payload, RespCommand typed)
       throws CommandException {
-    SlotMap map = OF_ONE_MASTER.contains(op) ? map(connection).orElse(null) : null;
+    SlotMap map = OF_ONE_MASTER.contains(op) ? map(connection, op).orElse(null) : null;
     if (map == null) {
       return Request.of(op, payload);
     }

@@ -100,6 +100,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
   /** Counts the command that is about to be executed. */
   void begin(CommandSpec spec) {
     client.lastCommand = spec.name();
+    client.behindNodes = client.askedForNodes;
+    client.askedForNodes = false;
     executing = front.stats.of(spec);
     executing.calls.increment();
   }

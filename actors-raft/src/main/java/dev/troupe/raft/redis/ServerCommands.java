@@ -56,10 +56,13 @@ final class ServerCommands {
     connection.request(Request.of(KvOp.DBSIZE, dbsize, info).within(slots.get()));
   }
 
+  /** Those that KEYS would cover. */
   private static Optional<IntPredicate> slotsOfKeyspace(RedisConnection connection) {
     try {
       return Optional.of(
-          OwnSlots.map(connection).<IntPredicate>map(map -> map::isOwn).orElse(slot -> true));
+          OwnSlots.map(connection, KvOp.KEYS)
+              .<IntPredicate>map(map -> map::isOwn)
+              .orElse(slot -> true));
     } catch (CommandException notAgreed) {
       return Optional.empty();
     }

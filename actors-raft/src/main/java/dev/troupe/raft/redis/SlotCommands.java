@@ -31,12 +31,12 @@ final class SlotCommands {
       throw new CommandException(
           counts ? "ERR Invalid slot" : "ERR Invalid slot or number of keys");
     }
-    if (!OwnSlots.map(connection).map(map -> map.isOwn((int) slot)).orElse(true)) {
+    KvOp op = counts ? KvOp.COUNT_IN_SLOT : KvOp.KEYS_IN_SLOT;
+    if (!OwnSlots.map(connection, op).map(map -> map.isOwn((int) slot)).orElse(true)) {
       connection.reply(counts ? Resp.integer(0) : Resp.array(List.of()));
       return;
     }
     Front front = connection.front();
-    KvOp op = counts ? KvOp.COUNT_IN_SLOT : KvOp.KEYS_IN_SLOT;
     front.requireRevision(op, name);
     byte[] room = ByteBuffer.allocate(Integer.BYTES).putInt(front.limits.maxReplyBytes()).array();
     byte[] payload =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.OfSlots;
 import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.raft.redis.SlotMap.Range;
 import java.util.ArrayList;
@@ -100,6 +101,34 @@ class SlotsPortTest {
     assertThat(cluster.clusterInfo()).contains("state:fail");
     assertThat(cluster.get("b")).isEqualTo("1");
     assertThat(plain.dbSize()).isEqualTo(1);
+  }
+
+  @Test
+  void aLookAtTheMapLeavesTheRedisPortTheWholeStore_butForTheCountOfRedisCli() {
+    start();
+    List<Boolean> whole = new ArrayList<>();
+    redis.group.fail(
+        call -> {
+          whole.add(((OfSlots) call).slots().test(15495));
+          return null;
+        });
+    for (Runnable command :
+        List.<Runnable>of(
+            plain::flushAll,
+            plain::randomKey,
+            () -> plain.keys("*"),
+            () -> plain.scan("0"),
+            () -> plain.info("keyspace"))) {
+      plain.clusterNodes();
+      command.run();
+    }
+    plain.clusterShards();
+    plain.dbSize();
+    plain.clusterNodes();
+    plain.dbSize();
+    plain.dbSize();
+    redis.group.fail(call -> null); // waits for the group's thread
+    assertThat(whole).containsExactly(true, true, true, true, true, true, false, true);
   }
 
   @Test

@@ -105,7 +105,9 @@ final class StoreSlots {
     status.ifPresent(
         json -> {
           JsonNode store = json.path("services").path(StoreService.NAME);
-          if (store.has(VIEW)) {
+          if (store.path(VIEW).isNull() && hasStopped(json)) {
+            told.remove(name);
+          } else if (store.has(VIEW)) {
             int port = json.path("ports").path(NodePort.SLOTS.key()).asInt();
             Node node = new Node(name, json.path("host").asText(), port);
             told.put(name, new Told(question.incarnation(), node, store.get(VIEW)));
@@ -115,6 +117,16 @@ final class StoreSlots {
           }
         });
     divide();
+  }
+
+  /** A member that stopped at its start knows no voters: its node would never agree to a map. */
+  private static boolean hasStopped(JsonNode status) {
+    for (JsonNode member : status.path("groups")) {
+      if (member.path("group").asText().equals(Shards.FIRST_GROUP)) {
+        return member.path("role").asText().equals("stopped");
+      }
+    }
+    return false;
   }
 
   /** Adds what the others need to this node's status. */

@@ -9,6 +9,7 @@ import dev.troupe.raft.redis.SlotMap.Node;
 import dev.troupe.shards.Shards;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ class StoreSlotsTest {
   private final SortedMap<String, String> voters = new TreeMap<>();
   private final Map<String, Long> alive = new HashMap<>();
   private final SortedMap<String, StoreSlots> nodes = new TreeMap<>();
+  private final Set<String> stopped = new HashSet<>();
   private long incarnations;
 
   StoreSlotsTest() {
@@ -49,6 +51,10 @@ class StoreSlotsTest {
     if (nodes.containsKey(name)) {
       status.putObject("ports").put("slots", nodes.get(name).self().port());
       nodes.get(name).tell(store);
+    }
+    if (stopped.contains(name)) {
+      new StoreSlots(new Node(name, "host", 0)).tell(store);
+      status.putArray("groups").addObject().put("group", "kv").put("role", "stopped");
     }
     return status;
   }
@@ -90,6 +96,19 @@ class StoreSlotsTest {
     start("n2", 22);
     assertThat(settle()).containsExactly("21 at 1", "42 at 22", "63 at 3");
     assertThat(nodes.get("n1").division().failed()).isEmpty();
+  }
+
+  @Test
+  void aNodeWhoseMemberStopsAtItsStartHasNoSlots() {
+    IntStream.rangeClosed(1, 3).forEach(i -> start("n" + i, i));
+    settle();
+    kill("n2");
+    startOld("n2");
+    stopped.add("n2");
+    IntStream.range(0, 2).forEach(round -> nodes.keySet().forEach(this::look));
+    assertThat(nodes.values()).allMatch(node -> node.division().agreed());
+    assertThat(map("n1")).containsExactly("21 at 1", "31 at 3", "42 at 1", "63 at 3");
+    assertThat(nodes.get("n1").division().failed()).extracting(Node::name).containsExactly("n2");
   }
 
   @Test
