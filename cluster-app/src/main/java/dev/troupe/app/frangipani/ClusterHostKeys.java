@@ -6,6 +6,7 @@ import dev.troupe.app.frangipani.HostKeyKeeper.Told;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.ops.Disk;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.lock.LockSettings;
 import dev.troupe.frangipani.sftp.SharedHostKeys;
@@ -60,8 +61,7 @@ final class ClusterHostKeys implements SharedHostKeys {
   private void hideFromOtherAccounts(String setting) {
     Path folder = Path.of(system.settings().config().getString(setting));
     try {
-      Set<PosixFilePermission> mode =
-          Files.getPosixFilePermissions(Files.createDirectories(folder));
+      Set<PosixFilePermission> mode = Files.getPosixFilePermissions(Disk.createFolders(folder));
       if (mode.removeIf(permission -> permission.name().startsWith("OTHERS"))) {
         Files.setPosixFilePermissions(folder, mode);
       }

@@ -1,24 +1,15 @@
 package dev.troupe.app.frangipani;
 
-import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
 /** The numbers of the {@link HostKeyKeeper}'s messages and its event, for life. */
-public final class HostKeyKryo implements KryoModule {
-  @Override
-  public int firstId() {
-    return 930;
-  }
+public final class HostKeyKryo {
+  private HostKeyKryo() {}
 
-  @Override
-  public int lastId() {
-    return 934;
-  }
-
-  @Override
-  public void register(KryoTable table) {
-    table.add(930, HostKeyKeeper.Keys.class);
-    table.add(931, HostKeyKeeper.Ask.class);
-    table.add(932, HostKeyKeeper.Told.class);
+  /** Part of the node's module. */
+  public static void register(KryoTable table) {
+    table.add(965, HostKeyKeeper.Keys.class);
+    table.add(966, HostKeyKeeper.Ask.class);
+    table.add(967, HostKeyKeeper.Told.class);
   }
 }

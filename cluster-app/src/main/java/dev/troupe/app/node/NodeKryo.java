@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.frangipani.HostKeyKryo;
 import dev.troupe.app.gfs.LostChunks;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
@@ -21,6 +22,7 @@ public final class NodeKryo implements KryoModule {
   public void register(KryoTable table) {
     table.add(960, Incarnation.class);
     table.add(961, Beacon.class);
+    HostKeyKryo.register(table); // 965 to 967
     table.add(970, StatusExchange.Ask.class);
     table.add(971, StatusExchange.Told.class);
     table.add(975, LostChunks.class);

@@ -71,6 +71,21 @@ class SftpHostKeysTest {
     }
   }
 
+  @Test
+  void pinnedMastersKeepThemToo() throws Exception {
+    NodesInThisJvm.configure(
+        data, "troupe.node.roles = [store, gfs, frangipani], troupe.gfs.master-node = n1");
+    NodesInThisJvm nodes = new NodesInThisJvm(data, 2, AllServices::start);
+    Place home = nodes.places().get(0);
+    Place other = nodes.places().get(1);
+    try (Socket one = connect(home);
+        Socket two = connect(other)) {
+      assertThat(publicKeys(other, two)).hasSize(3).isEqualTo(publicKeys(home, one));
+    } finally {
+      nodes.stop();
+    }
+  }
+
   /** Empty while the node knows of none. */
   private static String masters(Place node) {
     try {
