@@ -68,7 +68,12 @@ final class HostKeys implements KeyPairProvider {
     boolean canUseNone =
         OLD_JSCH.matcher(session.getClientVersion()).matches()
             && shown.stream().map(KeyUtils::getKeyType).allMatch(SSH_ED25519::equals);
-    return canUseNone ? ofCluster() : shown;
+    try {
+      return canUseNone ? ofCluster() : shown;
+    } catch (IOException e) { // the connection would take it for a client that has left
+      LOG.error("The SFTP port has no host key for {}: {}", session, e.getMessage());
+      throw e;
+    }
   }
 
   /** Clients must have the cluster's public keys before the server gives up its own. */

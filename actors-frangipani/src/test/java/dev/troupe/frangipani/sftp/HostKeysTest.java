@@ -2,7 +2,12 @@ package dev.troupe.frangipani.sftp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.jcraft.jsch.JSch;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Session;
@@ -18,6 +23,7 @@ import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.signature.BuiltinSignatures;
@@ -26,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Which keys a server shows to which client. */
 @Timeout(120)
@@ -91,6 +98,30 @@ class HostKeysTest {
     try (TestPort port = port(UNREACHABLE)) {
       assertThat(List.of(seen(port), seenByJsch(port.server))).containsOnly(own);
     }
+  }
+
+  @Test
+  void theLogSaysWhyOldJschGetsNoKey() throws Exception {
+    ownKey("ssh-ed25519", 256);
+    List<String> errors = new CopyOnWriteArrayList<>();
+    AppenderBase<ILoggingEvent> listener =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            if (event.getLevel().equals(Level.ERROR)) {
+              errors.add(event.getFormattedMessage());
+            }
+          }
+        };
+    Logger log = (Logger) LoggerFactory.getLogger(HostKeys.class);
+    listener.start();
+    log.addAppender(listener);
+    try (TestPort port = port(UNREACHABLE)) {
+      assertThatThrownBy(() -> seenByJsch(port.server)).isInstanceOf(JSchException.class);
+    } finally {
+      log.detachAppender(listener);
+    }
+    assertThat(errors).anyMatch(error -> error.contains("nobody answers"));
   }
 
   @Test
