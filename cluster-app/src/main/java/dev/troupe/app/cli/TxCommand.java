@@ -34,7 +34,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "tx",
     description = {
-      "Lists and resolves transactions that are in doubt, or have a heuristic outcome.",
+      "Lists and resolves transactions that are in doubt.",
+      "It also lists and dismisses heuristic outcomes.",
       "A SITE is a group of the store, such as kv2. An application's coordinator or "
           + "participant is NAME@HOST:PORT of its data lane. For a replicated site, add each "
           + "further HOST:PORT after a comma."

@@ -82,8 +82,10 @@ class LostChunksTest {
               .at("/files/0/chunks/0");
       String holder = chunk.at("/nodes/0").asText();
 
-      Files.delete(
-          data.resolve(holder).resolve("gfs").resolve(chunk.path("handle").asText() + ".chunk"));
+      Path replica =
+          data.resolve(holder).resolve("gfs").resolve(chunk.path("handle").asText() + ".chunk");
+      // Emptied first: the chunkserver has the file open, and could still read it.
+      Files.delete(Files.write(replica, new byte[0]));
 
       await(() -> nodes.places().stream().allMatch(place -> health(place, "/health/gfs") == 503));
       await(() -> run("status").text().contains("degraded: 1 chunk is lost (/gone)"));
