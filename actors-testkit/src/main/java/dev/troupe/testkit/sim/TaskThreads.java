@@ -163,6 +163,9 @@ final class TaskThreads {
         back.release();
         turn.acquireUninterruptibly();
       }
+      // The JVM holds a thread for a moment after its end, and anybody may hold it for longer.
+      task = null;
+      thrown = null;
       ended.release();
     }
 

@@ -10,6 +10,7 @@ import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.sim.TestWorld.Note;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -322,9 +323,9 @@ class KilledMidwayTest {
       thread.join(30_000);
       assertThat(thread.isAlive()).isFalse();
     }
-    threads.clear();
     System.gc();
     assertThat(held).allMatch(reference -> reference.refersTo(null));
+    Reference.reachabilityFence(threads); // a thread that has ended keeps nothing alive
   }
 
   /** Two tasks are killed, and a third one ends by itself. */
