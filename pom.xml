@@ -29,15 +29,20 @@
     <module>actors-raft-sim</module>
     <module>actors-raft-journal</module>
     <module>actors-raft-journal-sim</module>
+    <module>actors-cluster</module>
+    <module>actors-cluster-testkit</module>
     <module>actors-gfs</module>
     <module>actors-gfs-sim</module>
+    <module>actors-gfs-cluster</module>
     <module>actors-mapreduce</module>
     <module>actors-mapreduce-sim</module>
+    <module>actors-mapreduce-cluster</module>
     <module>actors-2pc</module>
     <module>actors-shards</module>
     <module>actors-2pc-sim</module>
     <module>actors-frangipani</module>
     <module>actors-frangipani-sim</module>
+    <module>actors-frangipani-cluster</module>
     <module>actors-zookeeper</module>
     <module>actors-zookeeper-sim</module>
     <module>cluster-app</module>
@@ -224,6 +229,11 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-frangipani-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-zookeeper</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -239,6 +249,16 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-cluster-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-gfs</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -249,12 +269,22 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-gfs-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-mapreduce</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-mapreduce-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-mapreduce-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

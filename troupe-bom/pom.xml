@@ -62,6 +62,16 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-cluster-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-gfs</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -72,12 +82,22 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-gfs-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-mapreduce</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-mapreduce-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-mapreduce-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -103,6 +123,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-frangipani-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-frangipani-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
