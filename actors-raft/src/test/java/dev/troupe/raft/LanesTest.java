@@ -49,6 +49,7 @@ class LanesTest {
                 more
                     + """
 
+                    troupe.raft.lane.enabled = on
                     pekko.loglevel = WARNING
                     pekko.actor.provider = remote
                     pekko.remote.artery {
@@ -215,6 +216,7 @@ class LanesTest {
             .withFallback(
                 ConfigFactory.parseString(
                     """
+                    troupe.raft.lane.enabled = on
                     pekko.actor.provider = remote
                     pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                     """))

@@ -43,6 +43,7 @@ class PekkoHubTest {
     Config config =
         ConfigFactory.parseString(
                 """
+                troupe.raft.lane.enabled = on
                 pekko.loglevel = WARNING
                 pekko.actor.provider = remote
                 pekko.remote.artery {

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The leader loses its links to the others for a minute, both ways; its clients still reach it. The
@@ -36,9 +37,10 @@ class CutOffMinuteTest {
   private int writes;
   private int refusals;
 
-  @Test
-  void aLeaderCutOffForAMinuteServesAgain() throws Exception {
-    try (Trio trio = new Trio(folder).linked().startAll()) {
+  @ParameterizedTest(name = "lanes: {0}")
+  @ValueSource(booleans = {false, true})
+  void aLeaderCutOffForAMinuteServesAgain(boolean lanes) throws Exception {
+    try (Trio trio = new Trio(folder).withLanes(lanes).linked().startAll()) {
       int cut = trio.awaitLeader();
       int other = (cut + 1) % Trio.NODES;
       List<Long> pids = Trio.ALL.stream().map(i -> trio.process(i).pid()).toList();

@@ -21,14 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Minutes of kills, freezes and cut links, one or two at a time, while clients of all nodes work on
  * few keys; then what all of them saw together is judged. {@code mvn -Psoak verify} runs it, {@code
- * -Dsoak.minutes=20} says for how long, {@code -Dsoak.seed=S} draws other faults. The report is
- * printed, and left in {@code target/soak}.
+ * -Dsoak.minutes=20} says for how long, {@code -Dsoak.seed=S} draws other faults, {@code
+ * -Dsoak.lanes} puts Raft on its lanes. The report is printed, and left in {@code target/soak}.
  */
 @Tag("soak")
 class FaultSoak {
   private static final Duration MINUTES =
       Duration.ofMinutes(Integer.getInteger("soak.minutes", 20));
   private static final long SEED = Long.getLong("soak.seed", 11);
+  private static final boolean LANES = Boolean.getBoolean("soak.lanes");
   private static final int CLIENTS = 8;
 
   /** After the last fault of a strike is over: elections, and the start of JVMs. */
@@ -54,7 +55,8 @@ class FaultSoak {
 
   @Test
   void whatClientsSeeThroughKillsFreezesAndCutsIsLinearizable() throws Exception {
-    try (Trio trio = new Trio(folder).withAllSystems().linked().atFullSpeed().startAll()) {
+    try (Trio trio =
+        new Trio(folder).withAllSystems().withLanes(LANES).linked().atFullSpeed().startAll()) {
       SocketHistory clients = new SocketHistory(trio, CLIENTS);
       long end = System.nanoTime() + MINUTES.toNanos();
       while (System.nanoTime() < end) {

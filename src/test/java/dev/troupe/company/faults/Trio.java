@@ -45,6 +45,7 @@ final class Trio implements AutoCloseable {
   private String roles = "roles = [store]";
   private String[] heapAndCollector = NodeLauncher.DEFAULT_JAVA_OPTIONS.split(" ");
   private boolean fullSpeed;
+  private boolean lanes;
   private Links links;
 
   Trio(Path folder) {
@@ -82,6 +83,12 @@ final class Trio implements AutoCloseable {
     return this;
   }
 
+  /** Raft on its lanes, if so; else on Pekko's remoting, as delivered. */
+  Trio withLanes(boolean wanted) {
+    lanes = wanted;
+    return with("troupe.raft.lane.enabled = " + wanted);
+  }
+
   /** With {@link #links} between the nodes that can be cut. */
   Trio linked() {
     links =
@@ -100,7 +107,7 @@ final class Trio implements AutoCloseable {
     try {
       ALL.forEach(this::start);
       awaitWhole();
-      if (links != null) { // else what is cut would not be what members speak over
+      if (lanes) { // else a test of the lanes would be one of Artery
         ALL.forEach(i -> Await.until("a lane from node " + i, LIMIT, () -> hasLane(i)));
       }
       return this;

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * Relays on loopback for Artery's connections and Raft's lanes. In each node's hosts file, another
- * node's name stands for the relay to it. Artery's test mode would not do: it has no lanes, and its
- * blackholes drop both directions.
+ * node's name stands for the relay to it. Artery's test mode would not do: its blackholes drop both
+ * directions.
  */
 final class Network implements AutoCloseable {
   static final List<Integer> NODES = List.of(1, 2, 3);

@@ -80,7 +80,7 @@ final class Nodes implements AutoCloseable {
         test { process = "%s", port = %s }
         pekko.remote.artery.canonical { hostname = "%s", port = %s }
         pekko.cluster { roles = [${test.process}], seed-nodes = ["pekko://%s@%s"] }
-        troupe.raft.lane.port = %s
+        troupe.raft.lane { enabled = on, port = %s }
         troupe.replicated.members { %s }
         troupe.journal.dir = %s
         """

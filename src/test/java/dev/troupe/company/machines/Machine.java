@@ -40,17 +40,20 @@ final class Machine {
 
   private final String name;
   private final String address;
+  private final String settings;
   private final Path root;
   private final Path troupe;
   private Process node;
 
   /**
+   * @param settings for its file, beside {@code troupe.node}
    * @param root what stands for the machine's {@code /}
    * @param troupe the command line
    */
-  Machine(String name, String address, Path root, Path troupe) {
+  Machine(String name, String address, String settings, Path root, Path troupe) {
     this.name = name;
     this.address = address;
+    this.settings = settings;
     this.root = root;
     this.troupe = troupe;
   }
@@ -88,8 +91,9 @@ final class Machine {
           redis-password-file = "%s/password"
           %s
         }
+        %s
         """
-            .formatted(name, root.resolve("var/lib/troupe"), hosts, tls(), etc(), more));
+            .formatted(name, root.resolve("var/lib/troupe"), hosts, tls(), etc(), more, settings));
   }
 
   private String tls() {

@@ -29,7 +29,9 @@ final class Stage {
     Path run = Files.createTempDirectory(folder, "run-");
     Authority authority = new Authority(run.resolve("authority"), Path.of("../../README.md"));
     for (int i = 1; i <= MACHINES; i++) {
-      Machine machine = new Machine("n" + i, transport.address(i), run.resolve("n" + i), troupe);
+      Machine machine =
+          new Machine(
+              "n" + i, transport.address(i), transport.settings(), run.resolve("n" + i), troupe);
       network.connect(machine.name(), machine.address(), Machine.HTTP_PORT);
       Files.createDirectories(machine.etc());
       Files.writeString(machine.etc().resolve("password"), PASSWORD + "\n");

@@ -15,6 +15,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -88,6 +89,8 @@ final class LaneDoor {
       return;
     }
     open.add(channel);
+    int port = ((InetSocketAddress) channel.localAddress()).getPort();
+    settings.tls().ifPresent(tls -> tls.answer(channel, settings.bindHost(), port));
     channel.pipeline().addLast(frames(settings.maxFrameBytes())).addLast(new Incoming());
   }
 
@@ -99,6 +102,7 @@ final class LaneDoor {
 
     private LaneSigns signs; // null until it has said who it is
     private ScheduledFuture<?> limit;
+    private boolean refused;
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
@@ -118,6 +122,9 @@ final class LaneDoor {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+      if (refused) {
+        return; // it was read together with what was refused
+      }
       if (signs == null) {
         greet(context, frame);
       } else {
@@ -127,6 +134,12 @@ final class LaneDoor {
 
     private void greet(ChannelHandlerContext context, ByteBuf frame) {
       limit.cancel(false);
+      Optional<Throwable> objection =
+          settings.tls().flatMap(tls -> tls.objection(context.channel(), settings.bindHost()));
+      if (objection.isPresent()) {
+        refuse(context, objection.get().toString());
+        return;
+      }
       LaneHello hello = LaneHello.decode(frame).orElse(null);
       if (hello == null || !hello.to().equals(self)) {
         refuse(
@@ -152,7 +165,10 @@ final class LaneDoor {
     }
 
     private void refuse(ChannelHandlerContext context, String why) {
-      LOG.warn("{} closes a lane from {}: {}", self, context.channel().remoteAddress(), why);
+      if (!refused) {
+        LOG.warn("{} closes a lane from {}: {}", self, context.channel().remoteAddress(), why);
+      }
+      refused = true;
       context.close();
     }
 

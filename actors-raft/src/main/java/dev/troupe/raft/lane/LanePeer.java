@@ -12,6 +12,7 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -108,6 +109,7 @@ final class LanePeer {
       return;
     }
     connecting = true;
+    InetSocketAddress to = place;
     new Bootstrap()
         .group(node.loop())
         .channel(node.channel())
@@ -121,14 +123,17 @@ final class LanePeer {
             new ChannelInitializer<Channel>() {
               @Override
               protected void initChannel(Channel channel) {
+                settings
+                    .tls()
+                    .ifPresent(tls -> tls.call(channel, to.getHostString(), to.getPort()));
                 channel
                     .pipeline()
                     .addLast(new FlushConsolidationHandler(FLUSH_AFTER, true))
                     .addLast(LaneDoor.frames(settings.maxFrameBytes()))
-                    .addLast(new Calling());
+                    .addLast(new Calling(to.getHostString()));
               }
             })
-        .connect(place)
+        .connect(to)
         .addListener(
             done -> {
               if (!done.isSuccess()) {
@@ -142,7 +147,12 @@ final class LanePeer {
   private final class Calling extends SimpleChannelInboundHandler<ByteBuf> {
 
     private final LaneSigns signs = new LaneSigns(settings.own().deadAfter());
+    private final String host;
     private ScheduledFuture<?> limit;
+
+    Calling(String host) {
+      this.host = host;
+    }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
@@ -159,6 +169,13 @@ final class LanePeer {
         return;
       }
       limit.cancel(false);
+      Optional<Throwable> objection =
+          settings.tls().flatMap(tls -> tls.objection(context.channel(), host));
+      if (objection.isPresent()) {
+        LOG.warn("{} refuses the lane to {}: {}", self, peer, objection.get().toString());
+        context.close();
+        return;
+      }
       boolean expected =
           up == null
               && LaneHello.decode(frame).filter(new LaneHello(peer, self)::equals).isPresent();

@@ -2,6 +2,9 @@ package dev.troupe.raft.lane;
 
 import com.typesafe.config.Config;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /**
  * What a node's {@link Lanes} go by: {@code troupe.raft.lane}, and what of Pekko's own settings
@@ -10,33 +13,35 @@ import java.util.Optional;
  * @param host by which others find this node
  * @param bindHost where it listens
  * @param maxFrameBytes of one message
+ * @param tls present whenever Artery has TLS
  */
-record LaneSettings(LaneLimits own, String host, String bindHost, int maxFrameBytes) {
+record LaneSettings(
+    LaneLimits own, String host, String bindHost, int maxFrameBytes, Optional<LaneTls> tls) {
 
   private static final String ARTERY = "pekko.remote.artery.";
 
-  /**
-   * Empty if there are to be no lanes. With TLS all goes over Artery, which has it; and tests that
-   * cut Artery's links are to cut them all.
-   *
-   * @param host of this node, as others know it; none if it does not talk to others
-   */
-  static Optional<LaneSettings> of(LaneLimits own, Config config, Optional<String> host) {
+  /** Empty if there are to be no lanes. Tests that cut Artery's links are to cut them all. */
+  static Optional<LaneSettings> of(LaneLimits own, ActorSystem<?> system) {
+    Config config = system.settings().config();
+    Optional<String> host = system.address().getHost();
     boolean wanted =
         own.enabled()
             && host.isPresent()
-            && config.getString(ARTERY + "transport").equals("tcp")
+            && Set.of("tcp", "tls-tcp").contains(config.getString(ARTERY + "transport"))
             && !config.getBoolean(ARTERY + "advanced.test-mode");
-    return wanted ? Optional.of(with(own, config, host.get())) : Optional.empty();
+    return wanted ? Optional.of(with(own, system, host.get())) : Optional.empty();
   }
 
-  private static LaneSettings with(LaneLimits own, Config config, String host) {
+  private static LaneSettings with(LaneLimits own, ActorSystem<?> system, String host) {
+    Config config = system.settings().config();
     String bindHost = config.getString(ARTERY + "bind.hostname");
     long maxFrame = config.getBytes(ARTERY + "advanced.maximum-frame-size");
     return new LaneSettings(
         own,
         host,
         bindHost.isEmpty() ? host : bindHost,
-        (int) Math.min(Integer.MAX_VALUE, maxFrame));
+        (int) Math.min(Integer.MAX_VALUE, maxFrame),
+        LaneTls.of(
+            system.classicSystem(), system.dispatchers().lookup(DispatcherSelector.blocking())));
   }
 }

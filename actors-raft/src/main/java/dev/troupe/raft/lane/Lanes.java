@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * in any network.
  *
  * <p>Members and lanes share the thread of the {@link NodeLoop}: a message is handled where it was
- * read, and what comes of it is written there. Over Artery each message changes threads about ten
- * times on its way.
+ * read, and what comes of it is written there. Where Artery has TLS, so has each lane ({@link
+ * LaneTls}).
  */
 public final class Lanes {
 
@@ -73,8 +73,7 @@ public final class Lanes {
 
   /** Those of a system that talks to others and may have them. */
   public static Optional<Lanes> of(ActorSystem<?> system, LaneLimits settings) {
-    return LaneSettings.of(settings, system.settings().config(), system.address().getHost())
-        .map(all -> new Lanes(system, all));
+    return LaneSettings.of(settings, system).map(all -> new Lanes(system, all));
   }
 
   /** To be called once for an actor system with members: ends its thread with the system. */

@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,11 @@ class LanePeerTest {
 
   private static final LaneSettings SETTINGS =
       new LaneSettings(
-          new LaneLimits(true, 0, Duration.ofSeconds(2), 1 << 20), "127.0.0.1", "127.0.0.1", 1024);
+          new LaneLimits(true, 0, Duration.ofSeconds(2), 1 << 20),
+          "127.0.0.1",
+          "127.0.0.1",
+          1024,
+          Optional.empty());
 
   /** They share the thread of the lanes. */
   @Test
