@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-kryo</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-typed_${scala.binary.version}</artifactId>
     </dependency>

@@ -65,6 +65,9 @@ class FloorsTest {
           .or(inModule("actors-zookeeper-sim"))
           .or(inModule("actors-mapreduce-sim"));
 
+  private static final DescribedPredicate<JavaClass> IN_THE_CLUSTER_KIT =
+      resideInAPackage("dev.troupe.cluster.testkit..");
+
   /** The edges at which time comes in. */
   private static final Class<?>[] CLOCKS = {RaftClock.class, NodeClock.class};
 
@@ -92,7 +95,8 @@ class FloorsTest {
 
     static Floor of(String name, String... users) {
       DescribedPredicate<JavaClass> inPackage = resideInAPackage("dev.troupe." + name + "..");
-      return new Floor(name, inPackage.and(not(IN_A_SIMULATION)).as(name), users);
+      return new Floor(
+          name, inPackage.and(not(IN_A_SIMULATION)).and(not(IN_THE_CLUSTER_KIT)).as(name), users);
     }
 
     static Floor simulation(String name, String... users) {
@@ -108,6 +112,17 @@ class FloorsTest {
   private static final List<Floor> FLOORS =
       List.of(
           Floor.of("app"),
+          new Floor("cluster-testkit", IN_THE_CLUSTER_KIT),
+          Floor.of(
+              "cluster",
+              "app",
+              "cluster-testkit",
+              "tx",
+              "shards",
+              "zookeeper",
+              "gfs",
+              "mapreduce",
+              "frangipani"),
           Floor.simulation("zookeeper", "app"),
           Floor.of("zookeeper", "app", "zookeeper-sim"),
           Floor.simulation("frangipani", "app"),
@@ -119,7 +134,7 @@ class FloorsTest {
           Floor.of("shards", "app", "2pc-sim"),
           Floor.simulation("raft-journal", "app", "frangipani-sim", "2pc-sim"),
           Floor.simulation("raft", "app", "2pc-sim", "raft-journal-sim", "zookeeper-sim"),
-          Floor.of("replicated", "app", "frangipani-sim", "tx", "raft-journal-sim"),
+          Floor.of("replicated", "app", "cluster", "frangipani-sim", "tx", "raft-journal-sim"),
           Floor.of("mapreduce", "app", "mapreduce-sim"),
           Floor.of("gfs", "app", "gfs-sim", "mapreduce", "mapreduce-sim"),
           Floor.of(
@@ -136,6 +151,7 @@ class FloorsTest {
           Floor.of(
               "net",
               "app",
+              "cluster",
               "zookeeper",
               "zookeeper-sim",
               "frangipani",
@@ -150,6 +166,7 @@ class FloorsTest {
           Floor.of(
               "testkit",
               "app",
+              "cluster-testkit",
               "zookeeper-sim",
               "frangipani-sim",
               "2pc-sim",
@@ -162,6 +179,7 @@ class FloorsTest {
           Floor.of(
               "kryo",
               "app",
+              "cluster",
               "zookeeper",
               "zookeeper-sim",
               "frangipani",

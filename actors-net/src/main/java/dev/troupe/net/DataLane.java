@@ -3,6 +3,7 @@ package dev.troupe.net;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoFormatException;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.kryo.LinkConditions;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class DataLane implements Network, AutoCloseable {
   private final LaneHello hello;
   private final Map<LanePeer, LaneLink> links = new ConcurrentHashMap<>();
   private final Cancellable sweep;
+  private final Optional<LinkConditions> conditions;
   private volatile boolean closed;
 
   private DataLane(ActorSystem<?> system, LaneSettings settings) {
@@ -53,6 +55,8 @@ public final class DataLane implements Network, AutoCloseable {
             .tls()
             .map(files -> new LaneTls(system.classicSystem(), files, limits.connectWithin()));
     messages = new LaneMessages(KryoCodec.of(system), limits.maxMessageBytes());
+    conditions = LinkConditions.of(system);
+    conditions.ifPresent(test -> test.speaksAs(settings.name()));
     scheduler = system.scheduler();
     blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     sockets = new LaneSockets(limits, tls, calling -> new LaneConnection(this, calling));
@@ -137,11 +141,16 @@ public final class DataLane implements Network, AutoCloseable {
   }
 
   /** A message from another process; a frame without its length. */
-  void receive(ByteBuf frame) {
+  void receive(String sender, ByteBuf frame) {
     meter.in(Integer.BYTES + frame.readableBytes());
     String actor = LaneText.read(frame);
     try {
-      deliver(actor, messages.decode(frame));
+      Object message = messages.decode(frame);
+      if (conditions.isEmpty()) {
+        deliver(actor, message);
+      } else {
+        conditions.get().receive(sender, () -> deliver(actor, message));
+      }
     } catch (KryoFormatException e) { // of another version, perhaps; the next one may be readable
       meter.dropped();
       LOG.warn("{} cannot read a message to {}: {}", name(), actor, e.getMessage());

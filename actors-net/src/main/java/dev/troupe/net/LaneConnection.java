@@ -25,6 +25,7 @@ final class LaneConnection extends FrameReader {
   private final DataLane lane;
   private final LaneLink called; // null if the other side has called
   private LaneLink link; // null until the other side has said who it is
+  private String sender; // as it has said
   private ScheduledFuture<?> limit;
   private String end = "the other side has closed it before a word";
 
@@ -82,7 +83,7 @@ final class LaneConnection extends FrameReader {
     if (link == null) {
       greet(context, frame);
     } else {
-      lane.receive(frame);
+      lane.receive(sender, frame);
     }
   }
 
@@ -90,7 +91,10 @@ final class LaneConnection extends FrameReader {
     LaneHello hello = LaneHello.decode(frame).orElse(null);
     if (hello == null) {
       refuse(context, "it speaks another language");
-    } else if (called == null) {
+      return;
+    }
+    sender = hello.peer().node();
+    if (called == null) {
       welcome(context, hello);
     } else if (called.expects(hello.peer())) {
       called.up(context.channel(), hello.run());

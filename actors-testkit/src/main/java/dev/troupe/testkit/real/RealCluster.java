@@ -26,27 +26,31 @@ import org.apache.pekko.cluster.MemberStatus;
 /**
  * A few real nodes in one JVM: ActorSystems with Artery TCP and Pekko Cluster on free ports of the
  * loopback interface, each with a folder of its own. Gossip is tuned for tests ({@code
- * troupe.testkit.real.node}). For 3 to 5 nodes; for more, simulate.
+ * troupe.testkit.real.node}). Cuts, delays and losses also reach the data lanes and Raft's lanes
+ * that the nodes' ActorSystems open.
  */
 public final class RealCluster implements AutoCloseable {
   private final Map<String, RealNode> nodes = new TreeMap<>();
   private final Optional<Relays> relays;
+  private final LaneFaults lanes = new LaneFaults();
+  private final List<Integer> all;
 
   private RealCluster(Builder builder) {
     int count = builder.names.size();
-    List<Integer> all = FreePorts.find(builder.relayed ? 2 * count : count);
+    all = FreePorts.find(builder.relayed ? 2 * count : count);
     List<Integer> ports = all.subList(0, count);
     relays =
         builder.relayed
             ? Optional.of(new Relays(builder.names, ports, all.subList(count, 2 * count)))
             : Optional.empty();
-    Config base = ConfigFactory.load();
     Config config =
         builder
             .config
-            .withFallback(base.getConfig("troupe.testkit.real.node"))
-            .withFallback(base)
-            .resolve();
+            .withFallback(ConfigFactory.parseResources("troupe-testkit-folders.conf"))
+            .withFallback(ConfigFactory.load().getConfig("troupe.testkit.real.node"))
+            .withFallback(ConfigFactory.defaultOverrides())
+            .withFallback(ConfigFactory.defaultApplication())
+            .withFallback(ConfigFactory.defaultReferenceUnresolved());
     for (int i = 0; i < builder.names.size(); i++) {
       String name = builder.names.get(i);
       Path folder = createFolder(builder.folder.resolve(name));
@@ -92,9 +96,17 @@ public final class RealCluster implements AutoCloseable {
     return List.copyOf(nodes.values());
   }
 
+  /** The ports that are kept for the nodes' remoting and their relays. */
+  public List<Integer> ports() {
+    return all;
+  }
+
   /** Starts a node, for the first time or again, with its folder and port, and lets it join. */
   public void start(String name) {
-    node(name).start(seeds(name));
+    RealNode node = node(name);
+    if (!node.isUp()) {
+      node.start(seeds(name), lanes.begin(node));
+    }
   }
 
   /** A node joins through one that runs; the first of all joins itself. */
@@ -134,6 +146,7 @@ public final class RealCluster implements AutoCloseable {
    */
   public void cutOneWay(String from, String to) {
     Links.cutSending(node(from).system(), node(to).address());
+    lanes.cut(from, to);
   }
 
   /** Nothing passes between the two. Both must be up; a cut ends with the life of its sender. */
@@ -149,8 +162,13 @@ public final class RealCluster implements AutoCloseable {
 
   /** Undoes the cuts between the two, both ways. */
   public void join(String a, String b) {
-    Links.joinSending(node(a).system(), node(b).address());
-    Links.joinSending(node(b).system(), node(a).address());
+    joinOneWay(a, b);
+    joinOneWay(b, a);
+  }
+
+  private void joinOneWay(String from, String to) {
+    Links.joinSending(node(from).system(), node(to).address());
+    lanes.join(from, to);
   }
 
   /**
@@ -181,15 +199,17 @@ public final class RealCluster implements AutoCloseable {
     Relays some =
         relays.orElseThrow(
             () -> new IllegalStateException("links have no relays: build the cluster relayed()"));
-    return some.link(node(from).name(), node(to).name());
+    LinkFaults faults = some.link(node(from).name(), node(to).name());
+    lanes.follow(from, to, faults);
+    return faults;
   }
 
-  /** Undoes all cuts between nodes that are up, all delays and all losses. */
+  /** Undoes all cuts, all delays and all losses. */
   public void heal() {
     relays.ifPresent(Relays::heal);
     for (RealNode node : nodes.values()) {
       if (node.isUp()) {
-        others(node.name()).forEach(other -> join(node.name(), other));
+        nodes.keySet().forEach(other -> joinOneWay(node.name(), other));
       }
     }
   }
@@ -211,6 +231,7 @@ public final class RealCluster implements AutoCloseable {
       }
     } finally {
       relays.ifPresent(Relays::close);
+      lanes.close();
     }
   }
 

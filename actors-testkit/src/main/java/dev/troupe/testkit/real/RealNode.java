@@ -3,6 +3,7 @@ package dev.troupe.testkit.real;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.kryo.LinkConditions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -89,10 +91,7 @@ public final class RealNode {
     return system;
   }
 
-  void start(Iterable<Address> seeds) {
-    if (isUp()) {
-      return;
-    }
+  void start(Iterable<Address> seeds, LinkConditions lanes) {
     lives++;
     RealNodeContext context = new RealNodeContext(name, lives, dataFolder);
     Config own =
@@ -102,9 +101,10 @@ public final class RealNode {
                 "troupe.testkit.real.data-folder",
                 ConfigValueFactory.fromAnyRef(dataFolder.toString()))
             .withFallback(configOfNode.apply(context))
-            .withFallback(config);
+            .withFallback(config)
+            .resolve(); // only now, as settings may follow from the node's folder
     Behavior<Object> behavior = root.apply(context).unsafeCast();
-    system = ActorSystem.create(behavior, systemName, own);
+    system = ActorSystem.create(behavior, systemName, BootstrapSetup.create(own).and(lanes));
     java.util.List<Address> nodes = new java.util.ArrayList<>();
     seeds.forEach(nodes::add);
     Cluster.get(system).manager().tell(new org.apache.pekko.cluster.typed.JoinSeedNodes(nodes));

@@ -1,10 +1,8 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.net.Network;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.replicated.GroupSetup;
-import dev.troupe.replicated.RaftSingleton;
 import dev.troupe.replicated.ReplicatedGroup;
 import dev.troupe.replicated.ReplicatedSettings;
 import io.micrometer.core.instrument.Gauge;
@@ -15,30 +13,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * This node's member of the group with the journal of the {@link Masters}. Every node that plays
  * GFS is a voter.
  */
-final class MasterGroup implements Masters, NodeService.Running {
+final class MasterGroup implements NodeService.Running {
   /** Of the group, and of its entry among a node's services. */
   static final String NAME = "masters";
 
   private final ActorSystem<?> system;
   private final NodeSettings settings;
-  private final Network lane;
   private final ClusterDirectory cluster;
   private RoleGroup voting;
   private ReplicatedGroup group;
 
-  MasterGroup(
-      ActorSystem<?> system, NodeSettings settings, Network lane, ClusterDirectory cluster) {
+  MasterGroup(ActorSystem<?> system, NodeSettings settings, ClusterDirectory cluster) {
     this.system = system;
     this.settings = settings;
-    this.lane = lane;
     this.cluster = cluster;
   }
 
@@ -61,21 +54,9 @@ final class MasterGroup implements Masters, NodeService.Running {
     return this;
   }
 
-  @Override
-  public List<String> host(String role, String actor, Function<Run, Behavior<?>> behavior) {
-    RaftSingleton.start(
-        system, actor, activation -> FencedRun.create(lane, actor, activation, behavior));
-    return List.of(RaftSingleton.hostName(actor));
-  }
-
-  @Override
-  public Optional<String> node(String role) {
-    return group.leadership().leader();
-  }
-
-  @Override
-  public void onChange(Runnable listener) {
-    group.subscribe(now -> listener.run());
+  /** The member, once it is started. */
+  ReplicatedGroup member() {
+    return group;
   }
 
   @Override

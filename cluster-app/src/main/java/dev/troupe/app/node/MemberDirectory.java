@@ -1,120 +1,61 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.cluster.Directory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
-import org.apache.pekko.cluster.ClusterEvent.ReachabilityEvent;
-import org.apache.pekko.cluster.typed.Cluster;
-import org.apache.pekko.cluster.typed.Subscribe;
 
 /**
- * The members of Pekko's cluster. What a node plays and where its data lane is, it tells in its
- * cluster roles: so it is known as soon as the node is, and no message of it can be lost.
+ * The cluster's {@link Directory} with the services' roles alone. A node tells its roles and its
+ * data lane in its cluster roles, so they are known as soon as the node is.
  */
-final class MemberDirectory implements ClusterDirectory {
-
-  private final ActorRef<Command> actor;
-  private volatile SortedMap<String, Node> nodes = Collections.emptySortedMap();
-
-  private MemberDirectory(ActorSystem<?> system) {
-    Behavior<Command> behavior = Behaviors.setup(context -> new Watcher(context, this::show));
-    this.actor = system.systemActorOf(behavior, "cluster-directory", Props.empty());
-  }
-
-  /** Starts the one of an ActorSystem. */
-  static ClusterDirectory start(ActorSystem<?> system) {
-    return new MemberDirectory(system);
-  }
+record MemberDirectory(Directory all) implements ClusterDirectory {
+  private static final String LANE = "lane ";
 
   /** The cluster roles by which a node tells the others of itself. */
   static List<String> clusterRoles(NodeSettings settings) {
     List<String> roles = new ArrayList<>(settings.roles());
     Integer port = settings.ports().get(NodePort.DATA);
     if (port != null) {
-      roles.add(KnownMembers.lane(settings.name(), settings.self().host(), port));
+      roles.add(Directory.laneRole(settings.name(), settings.self().host(), port));
+      roles.add(Directory.CLUSTER_NODE);
     }
     return roles;
   }
 
-  private void show(SortedMap<String, Node> now) {
-    nodes = now;
+  /** The name of the node that a member is, if it tells it. */
+  static Optional<String> name(org.apache.pekko.cluster.Member member) {
+    return member.getRoles().stream()
+        .filter(role -> role.startsWith(LANE))
+        .map(role -> role.substring(LANE.length()).split(" ", 2)[0])
+        .findFirst();
   }
 
   @Override
   public SortedMap<String, Node> nodes() {
-    return nodes;
+    return withServices(all.nodes());
   }
 
   @Override
   public void subscribe(Consumer<SortedMap<String, Node>> listener) {
-    actor.tell(new Listen(listener));
+    all.subscribe(nodes -> listener.accept(withServices(nodes)));
   }
 
-  private sealed interface Command {}
-
-  private record Listen(Consumer<SortedMap<String, Node>> listener) implements Command {}
-
-  private record MemberChanged(MemberEvent event) implements Command {}
-
-  private record ReachabilityChanged(ReachabilityEvent event) implements Command {}
-
-  /** Hears how the cluster changes, and tells the listeners, all on its own thread. */
-  private static final class Watcher extends AbstractBehavior<Command> {
-
-    private final List<Consumer<SortedMap<String, Node>>> listeners = new ArrayList<>();
-    private final KnownMembers members = new KnownMembers();
-    private SortedMap<String, Node> nodes = new TreeMap<>();
-
-    Watcher(ActorContext<Command> context, Consumer<SortedMap<String, Node>> first) {
-      super(context);
-      listeners.add(first);
-      var cluster = Cluster.get(context.getSystem()).subscriptions();
-      cluster.tell(
-          Subscribe.create(
-              context.messageAdapter(MemberEvent.class, MemberChanged::new), MemberEvent.class));
-      cluster.tell(
-          Subscribe.create(
-              context.messageAdapter(ReachabilityEvent.class, ReachabilityChanged::new),
-              ReachabilityEvent.class));
+  private static SortedMap<String, Node> withServices(SortedMap<String, Directory.Node> nodes) {
+    SortedMap<String, Node> shown = new TreeMap<>();
+    for (Directory.Node node : nodes.values()) {
+      SortedSet<String> roles = new TreeSet<>(node.roles());
+      roles.retainAll(AllServices.names());
+      shown.put(
+          node.name(), new Node(node.name(), roles, node.host(), node.port(), node.reachable()));
     }
-
-    @Override
-    public Receive<Command> createReceive() {
-      return newReceiveBuilder()
-          .onMessage(Listen.class, this::onListen)
-          .onMessage(MemberChanged.class, message -> changed(() -> members.on(message.event())))
-          .onMessage(
-              ReachabilityChanged.class, message -> changed(() -> members.on(message.event())))
-          .build();
-    }
-
-    private Behavior<Command> onListen(Listen message) {
-      listeners.add(message.listener());
-      message.listener().accept(nodes);
-      return this;
-    }
-
-    private Behavior<Command> changed(Runnable change) {
-      change.run();
-      SortedMap<String, Node> now = members.nodes();
-      if (!now.equals(nodes)) {
-        nodes = now;
-        listeners.forEach(listener -> listener.accept(now));
-      }
-      return this;
-    }
+    return Collections.unmodifiableSortedMap(shown);
   }
 }

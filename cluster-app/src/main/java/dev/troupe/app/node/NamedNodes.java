@@ -52,7 +52,7 @@ final class NamedNodes {
     Set<Member> lost = cluster.getUnreachable();
     for (Member member : cluster.getMembers()) {
       String address = member.address().toString();
-      KnownMembers.name(member)
+      MemberDirectory.name(member)
           .filter(name -> !named.containsKey(name) || named.get(name).address().equals(address))
           .ifPresent(
               name ->

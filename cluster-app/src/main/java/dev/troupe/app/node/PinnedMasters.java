@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.cluster.Masters;
 import dev.troupe.mapreduce.task.sort.Run;
 import dev.troupe.net.Network;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ final class PinnedMasters implements Masters, Masters.Run {
     this.system = system;
     this.self = settings.name();
     this.network = network;
-    SETTINGS.forEach(
+    dev.troupe.app.node.Masters.SETTINGS.forEach(
         (role, key) -> {
           if (settings.roles().contains(role)) {
             homes.put(role, settings.keepHome(role, system.settings().config(), key));
@@ -42,6 +43,15 @@ final class PinnedMasters implements Masters, Masters.Run {
   @Override
   public Optional<String> node(String role) {
     return Optional.ofNullable(homes.get(role));
+  }
+
+  @Override
+  public void onChange(Runnable listener) {}
+
+  /** A run that never moves needs no confirmation. */
+  @Override
+  public void whenConfirmed(Runnable action) {
+    action.run();
   }
 
   @Override

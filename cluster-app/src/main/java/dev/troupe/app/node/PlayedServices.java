@@ -4,6 +4,8 @@ import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
@@ -28,14 +30,19 @@ import org.apache.pekko.actor.typed.ActorSystem;
 final class PlayedServices implements NodeServices {
 
   private final ActorSystem<?> system;
+  private final ClusterNode member;
   private final DataLane lane;
   private final PartWatch parts;
   private final Map<String, NodeService.Running> running = new LinkedHashMap<>();
   private Retirement retirement;
+  private Optional<MasterGroup> masterGroup = Optional.empty();
 
-  private PlayedServices(ActorSystem<?> system, DataLane lane) {
+  private PlayedServices(ActorSystem<?> system, NodeSettings settings) throws BindException {
     this.system = system;
-    this.lane = lane;
+    // The store's log names the voters, and each service starts its own member.
+    var own = new ClusterSettings(settings.name(), settings.data(), new TreeMap<>(), false);
+    this.member = ClusterNode.start(system, own, lane(settings), node -> masters(node, settings));
+    this.lane = openLane(settings);
     this.parts = new PartWatch(system);
   }
 
@@ -46,7 +53,7 @@ final class PlayedServices implements NodeServices {
     NodeSettings settings =
         ChosenPort.in(given, system.settings().config().getInt("troupe.raft.lane.port"));
     TroupeJournal.get(system); // a damaged one is said before anything is served
-    PlayedServices played = new PlayedServices(system, openLane(system, settings));
+    PlayedServices played = new PlayedServices(system, settings);
     try {
       OwnCertificate.of(system.settings().config())
           .forEach(
@@ -63,16 +70,18 @@ final class PlayedServices implements NodeServices {
   }
 
   private void startAll(NodeSettings settings, List<NodeService> services) throws Exception {
-    ClusterDirectory cluster = MemberDirectory.start(system);
-    Masters masters =
-        MasterGroup.isOn(system.settings().config())
-            ? new MasterGroup(system, settings, lane, cluster)
-            : new PinnedMasters(system, settings, lane);
-    NodeContext node = new NodeContext(system, settings, lane, cluster, masters);
+    ClusterDirectory cluster = new MemberDirectory(member.directory());
+    if (MasterGroup.isOn(system.settings().config())) {
+      masterGroup = Optional.of(new MasterGroup(system, settings, cluster));
+    } else {
+      member.masters(); // notes the homes of pinned ones
+    }
+    NodeContext node =
+        new NodeContext(system, settings, member.network(), cluster, new NodeMasters(member));
     retirement = new Retirement(node, services);
     for (NodeService service : services) {
-      if (masters instanceof MasterGroup group && service.name().equals(GfsService.NAME)) {
-        running.put(MasterGroup.NAME, group.start());
+      if (masterGroup.isPresent() && service.name().equals(GfsService.NAME)) {
+        running.put(MasterGroup.NAME, masterGroup.get().start());
       }
       if (settings.roles().contains(service.name())) {
         running.put(service.name(), service.start(node));
@@ -93,7 +102,14 @@ final class PlayedServices implements NodeServices {
             && !Masters.SETTINGS.containsKey(service.name()));
   }
 
-  private static DataLane openLane(ActorSystem<?> system, NodeSettings settings) throws Exception {
+  /** At their first use, which comes after the start of their group. */
+  private dev.troupe.cluster.Masters masters(ClusterNode node, NodeSettings settings) {
+    return masterGroup.isPresent()
+        ? dev.troupe.cluster.Masters.replicated(node, masterGroup.map(MasterGroup::member))
+        : new PinnedMasters(system, settings, node.network());
+  }
+
+  private static LaneSettings lane(NodeSettings settings) {
     int port = settings.ports().get(NodePort.DATA);
     LaneSettings.Listen listen =
         new LaneSettings.Listen(settings.bindHost(), settings.self().host(), port);
@@ -101,8 +117,13 @@ final class PlayedServices implements NodeServices {
         settings
             .tls()
             .map(files -> new LaneSettings.Tls(files.certificate(), files.key(), files.ca()));
+    return new LaneSettings(settings.name(), Optional.of(listen), tls);
+  }
+
+  private DataLane openLane(NodeSettings settings) throws BindException {
+    int port = settings.ports().get(NodePort.DATA);
     try {
-      return DataLane.open(system, new LaneSettings(settings.name(), Optional.of(listen), tls));
+      return member.lane();
     } catch (IllegalStateException e) {
       BindException failure =
           new BindException("cannot listen at port %s (troupe.node.ports.data)".formatted(port));

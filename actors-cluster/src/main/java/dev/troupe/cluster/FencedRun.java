@@ -1,4 +1,4 @@
-package dev.troupe.app.node;
+package dev.troupe.cluster;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
@@ -15,19 +15,19 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * One run of a singleton that speaks over the data lane. What it sends bears its token, and what it
- * is sent waits until the group has confirmed the run.
+ * One run of a singleton that speaks over a {@link Network}. What it sends bears its token, and
+ * what it is sent waits until the group has confirmed the run.
  */
 final class FencedRun implements Masters.Run, Network {
-  private final Network lane;
+  private final Network network;
   private final String name;
   private final Activation activation;
   private final ActorRef<Object> gate;
   private final List<Runnable> atEnd = new CopyOnWriteArrayList<>();
   private volatile ActorRef<Object> participant;
 
-  private FencedRun(Network lane, String name, Activation activation, ActorRef<Object> gate) {
-    this.lane = lane;
+  private FencedRun(Network network, String name, Activation activation, ActorRef<Object> gate) {
+    this.network = network;
     this.name = name;
     this.activation = activation;
     this.gate = gate;
@@ -35,13 +35,13 @@ final class FencedRun implements Masters.Run, Network {
 
   /** The participant's parent, which ends with it. */
   static Behavior<Object> create(
-      Network lane,
+      Network network,
       String name,
       Activation activation,
       Function<Masters.Run, Behavior<?>> behavior) {
     return Behaviors.setup(
         context -> {
-          FencedRun run = new FencedRun(lane, name, activation, context.getSelf());
+          FencedRun run = new FencedRun(network, name, activation, context.getSelf());
           context.watch(context.spawn(behavior.apply(run), name));
           return Behaviors.receive(Object.class)
               .onAnyMessage(run::onRequest)
@@ -57,7 +57,7 @@ final class FencedRun implements Masters.Run, Network {
   }
 
   private Behavior<Object> end() {
-    lane.unregister(name);
+    network.unregister(name);
     atEnd.forEach(Runnable::run);
     return Behaviors.same();
   }
@@ -81,19 +81,19 @@ final class FencedRun implements Masters.Run, Network {
   @Override
   public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
     if (!actor.equals(name)) {
-      return lane.register(actor, type, receiver);
+      return network.register(actor, type, receiver);
     }
     participant = receiver.unsafeUpcast();
-    return lane.register(actor, type, gate);
+    return network.register(actor, type, gate);
   }
 
   @Override
   public void unregister(String actor) {
-    lane.unregister(actor);
+    network.unregister(actor);
   }
 
   @Override
   public void send(Address to, KryoMessage message) {
-    lane.send(to, new Fenced(name, activation.token(), message));
+    network.send(to, new Fenced(name, activation.token(), message));
   }
 }

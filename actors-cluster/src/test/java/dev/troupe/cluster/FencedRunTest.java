@@ -1,4 +1,4 @@
-package dev.troupe.app.node;
+package dev.troupe.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,6 @@
-package dev.troupe.app.node;
+package dev.troupe.cluster;
 
-import dev.troupe.app.node.ClusterDirectory.Node;
+import dev.troupe.cluster.Directory.Node;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.ClusterEvent.ReachabilityEvent;
 import org.apache.pekko.cluster.ClusterEvent.UnreachableMember;
@@ -20,27 +22,11 @@ import org.apache.pekko.cluster.UniqueAddress;
 
 /** The cluster's members as its events tell, and the nodes that they are. */
 final class KnownMembers {
-
-  /** Begins the cluster role that tells a node's name and where its data lane is. */
-  private static final String LANE = "lane ";
-
   private static final Set<MemberStatus> GONE = Set.of(MemberStatus.down(), MemberStatus.removed());
 
   private final Map<UniqueAddress, Member> members = new TreeMap<>();
   private final Set<UniqueAddress> unreachable = new HashSet<>();
-
-  /** The cluster role of a node that can be found. */
-  static String lane(String name, String host, int port) {
-    return LANE + name + " " + host + " " + port;
-  }
-
-  /** The name of the node that a member is, if it tells it. */
-  static Optional<String> name(Member member) {
-    return member.getRoles().stream()
-        .filter(role -> role.startsWith(LANE))
-        .map(role -> role.split(" ")[1])
-        .findFirst();
-  }
+  private Map<Address, List<Announcement>> listed = Map.of();
 
   void on(MemberEvent event) {
     Member member = event.member();
@@ -58,6 +44,11 @@ final class KnownMembers {
     } else {
       unreachable.remove(event.member().uniqueAddress());
     }
+  }
+
+  /** What the receptionist lists, by the address of each ActorSystem. */
+  void onListing(Map<Address, List<Announcement>> all) {
+    listed = all;
   }
 
   /**
@@ -78,18 +69,22 @@ final class KnownMembers {
     return !unreachable.contains(member.uniqueAddress());
   }
 
-  /** Nothing of a node that tells nothing, as those of older versions. */
+  /** Nothing of a member that announces nothing. */
   private Optional<Node> node(Member member) {
-    TreeSet<String> roles = new TreeSet<>(member.getRoles());
-    return roles.stream()
-        .filter(role -> role.startsWith(LANE))
+    List<Announcement> inRoles = Announcement.inRolesOf(member);
+    List<Announcement> all =
+        inRoles.isEmpty() ? listed.getOrDefault(member.address(), List.of()) : inRoles;
+    SortedSet<String> roles = new TreeSet<>(all.stream().map(Announcement::role).toList());
+    return all.stream()
         .findFirst()
-        .map(role -> role.split(" "))
         .map(
-            words -> {
-              roles.retainAll(AllServices.names());
-              int port = Integer.parseInt(words[3]);
-              return new Node(words[1], roles, words[2], port, isReachable(member));
-            });
+            one ->
+                new Node(
+                    one.name(),
+                    Collections.unmodifiableSortedSet(roles),
+                    one.host(),
+                    one.port(),
+                    isReachable(member),
+                    member.address()));
   }
 }

@@ -1,0 +1,239 @@
+package dev.troupe.cluster.testkit;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.testkit.real.RealCluster;
+import dev.troupe.testkit.real.RealNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Down;
+
+/** The nodes of one run of a {@link TroupeCluster}, and the cuts between them. */
+final class RunningNodes {
+  /** A relay takes three threads for each connection. */
+  private static final int MOST_RELAYED = 7;
+
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+
+  private record Cut(String from, String to) {}
+
+  @FunctionalInterface
+  private interface Wait {
+    void run() throws TimeoutException;
+  }
+
+  private final List<String> voters;
+  private final List<String> names;
+  private final List<Consumer<ActorSystem<?>>> systems;
+  private final Duration limit;
+  private final boolean relayed;
+  private final Path folder;
+  private final RealCluster cluster;
+  private final NodeConfigs configs;
+  private final Set<Cut> cuts = new HashSet<>();
+
+  RunningNodes(
+      List<String> voters,
+      List<String> names,
+      List<Consumer<ActorSystem<?>>> systems,
+      Config config,
+      Function<String, Config> configOfNode) {
+    this.voters = voters;
+    this.names = names;
+    this.systems = List.copyOf(systems);
+    Config kit = ConfigFactory.load().getConfig("troupe.testkit.cluster");
+    limit = kit.getDuration("limit");
+    relayed = names.size() <= MOST_RELAYED && hasSecondLoopbackAddress();
+    folder = temporaryFolder();
+    RealCluster.Builder builder =
+        RealCluster.of(folder, names.toArray(String[]::new))
+            .config(
+                config
+                    .withFallback(kit.getConfig("node"))
+                    .withFallback(ConfigFactory.parseResources("troupe-cluster.conf")))
+            .configOfNode(
+                node -> configOfNode.apply(node.nodeName()).withFallback(own(node.nodeName())));
+    cluster = (relayed ? builder.relayed() : builder).prepare();
+    configs = new NodeConfigs(cluster, voters, kit.getStringList("ports"));
+  }
+
+  private Config own(String name) {
+    return configs.of(name);
+  }
+
+  private static boolean hasSecondLoopbackAddress() {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getAllByName("127.0.0.2")[0])) {
+      return socket.isBound();
+    } catch (IOException none) {
+      return false;
+    }
+  }
+
+  private static Path temporaryFolder() {
+    try {
+      return Files.createTempDirectory("troupe-cluster-");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  RealCluster real() {
+    return cluster;
+  }
+
+  RealCluster relayed() {
+    if (!relayed) {
+      throw new IllegalStateException(
+          "slow and lossy links need at most %s nodes, and the loopback addresses from 127.0.0.2 on"
+              .formatted(MOST_RELAYED));
+    }
+    return cluster;
+  }
+
+  void startAll() {
+    names.forEach(this::start);
+    awaitMeeting();
+  }
+
+  private void start(String name) {
+    cluster.start(name);
+    applyCuts(name);
+    systems.forEach(system -> system.accept(cluster.node(name).system()));
+  }
+
+  private void awaitMeeting() {
+    within(() -> cluster.awaitAllUp(limit));
+  }
+
+  void stop(String name) {
+    // Pekko lets nobody leave while a member is unreachable.
+    downThoseThatEnded();
+    within(cluster.node(name)::stop);
+  }
+
+  /** Its actors stop in order, so what they and Artery still send must not arrive. */
+  void crash(String name) {
+    if (cluster.node(name).isUp()) {
+      others(name).forEach(other -> cluster.cutOneWay(name, other));
+      within(cluster.node(name)::crash);
+    }
+  }
+
+  void restart(String name) {
+    crash(name);
+    downThoseThatEnded();
+    start(name);
+    if (cuts.isEmpty()) {
+      awaitMeeting();
+    }
+  }
+
+  private void downThoseThatEnded() {
+    List<RealNode> ended = cluster.nodes().stream().filter(node -> !node.isUp()).toList();
+    for (RealNode node : up().toList()) {
+      Cluster view = Cluster.get(node.system());
+      for (var member : view.state().getMembers()) {
+        if (ended.stream().anyMatch(gone -> gone.address().equals(member.address()))) {
+          view.manager().tell(new Down(member.address()));
+        }
+      }
+    }
+  }
+
+  void cut(String from, String to) {
+    cuts.add(new Cut(cluster.node(from).name(), cluster.node(to).name()));
+    applyCuts(from);
+  }
+
+  private void applyCuts(String from) {
+    if (cluster.node(from).isUp()) {
+      cuts.stream()
+          .filter(cut -> cut.from().equals(from))
+          .forEach(cut -> cluster.cutOneWay(from, cut.to()));
+    }
+  }
+
+  void heal() {
+    cuts.clear();
+    cluster.heal();
+  }
+
+  String mastersNode() {
+    return await(
+        "no voter has the masters", () -> voters.stream().filter(this::isFollowed).findFirst());
+  }
+
+  private boolean isFollowed(String leader) {
+    List<String> following =
+        voters.stream()
+            .filter(name -> cluster.node(name).isUp())
+            .filter(name -> !cuts.contains(new Cut(name, leader)))
+            .filter(name -> !cuts.contains(new Cut(leader, name)))
+            .filter(name -> mastersSeenBy(name).equals(Optional.of(leader)))
+            .toList();
+    return following.contains(leader) && following.size() > voters.size() / 2;
+  }
+
+  private Optional<String> mastersSeenBy(String name) {
+    return ClusterNode.get(cluster.node(name).system()).masters().node("");
+  }
+
+  private <T> T await(String failure, Supplier<Optional<T>> look) {
+    long start = System.nanoTime();
+    for (Optional<T> found = look.get(); ; found = look.get()) {
+      if (found.isPresent()) {
+        return found.get();
+      }
+      if (System.nanoTime() - start > limit.toNanos() || Thread.currentThread().isInterrupted()) {
+        throw new AssertionError(failure + " after " + limit.toSeconds() + " s");
+      }
+      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+    }
+  }
+
+  private Stream<RealNode> up() {
+    return cluster.nodes().stream().filter(RealNode::isUp);
+  }
+
+  private Stream<String> others(String name) {
+    return names.stream().filter(other -> !other.equals(name));
+  }
+
+  private static void within(Wait wait) {
+    try {
+      wait.run();
+    } catch (TimeoutException e) {
+      throw new AssertionError(e.getMessage(), e);
+    }
+  }
+
+  void close() {
+    within(cluster::close);
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package dev.troupe.cluster;
+
+import dev.troupe.net.Address;
+import dev.troupe.net.DataLane;
+import dev.troupe.net.LaneSettings;
+import dev.troupe.net.Network;
+import dev.troupe.replicated.GroupSetup;
+import dev.troupe.replicated.ReplicatedGroup;
+import dev.troupe.replicated.ReplicatedSettings;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+
+/**
+ * What Troupe's systems share on one member of a Pekko cluster. Each part starts at its first use.
+ * The application forms the cluster, and decides on downing.
+ */
+public final class ClusterNode implements Extension {
+  private static final NodeExtensionId<ClusterNode> ID =
+      new NodeExtensionId<>(
+          system ->
+              new ClusterNode(
+                  system,
+                  ClusterSettings.of(system),
+                  node -> LaneOfMember.settings(system, node.name()),
+                  ClusterNode::mastersOnVoters));
+
+  private final ActorSystem<?> system;
+  private final ClusterSettings settings;
+  private final OrderlyStop stop;
+  private final Supplier<DataLane> lane;
+  private final Supplier<MemberDirectory> directory;
+  private final Supplier<Masters> masters;
+
+  private ClusterNode(
+      ActorSystem<?> system,
+      ClusterSettings settings,
+      Function<ClusterNode, LaneSettings> lane,
+      Function<ClusterNode, Masters> masters) {
+    this.system = system;
+    this.settings = settings;
+    this.stop = new OrderlyStop(system);
+    this.lane = new Once<>(() -> openLane(lane.apply(this)));
+    this.directory = new Once<>(() -> new MemberDirectory(system, address("")));
+    this.masters = new Once<>(() -> masters.apply(this));
+  }
+
+  /**
+   * The one of this ActorSystem; the first call reads {@code troupe.cluster}.
+   *
+   * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
+   */
+  public static ClusterNode get(ClassicActorSystemProvider system) {
+    return ID.of(system);
+  }
+
+  /**
+   * Starts it for a program that has settings of its own, before anything calls {@link #get}.
+   *
+   * @param masters called at their first use
+   */
+  public static ClusterNode start(
+      ActorSystem<?> system,
+      ClusterSettings settings,
+      LaneSettings lane,
+      Function<ClusterNode, Masters> masters) {
+    return ID.start(system, typed -> new ClusterNode(typed, settings, node -> lane, masters));
+  }
+
+  /** The ActorSystem. */
+  public ActorSystem<?> system() {
+    return system;
+  }
+
+  /** Its name, its folder and the voters. */
+  public ClusterSettings settings() {
+    return settings;
+  }
+
+  /** By which the other nodes know it, for as long as its folder lasts. */
+  public String name() {
+    return settings.name();
+  }
+
+  /** The folder of a system below the node's own; it is for the system to make it. */
+  public Path folder(String role) {
+    return settings.data().resolve(role);
+  }
+
+  /** All systems share it: begin the names that you register with your system's. */
+  public Network network() {
+    return lane();
+  }
+
+  /** The connections for bulk data, and for clients outside the cluster. */
+  public DataLane lane() {
+    return lane.get();
+  }
+
+  /** The address of an actor of this node, registered or not. */
+  public Address address(String actor) {
+    return lane().address(actor);
+  }
+
+  /** Which nodes there are, what they run, and which seem to have failed. */
+  public Directory directory() {
+    return directory.get();
+  }
+
+  /** Adds a role to this node in every {@link Directory}. */
+  public void announce(String role) {
+    directory.get().announce(role);
+  }
+
+  /** Runs what a cluster has only once, and knows where that is. */
+  public Masters masters() {
+    return masters.get();
+  }
+
+  /**
+   * Closes a part when the node stops, before those that were added earlier. The part may block for
+   * two seconds, and may find the ActorSystem ended.
+   */
+  public void atStop(AutoCloseable part) {
+    stop.add(part);
+  }
+
+  /** The actors use the lane until they end, so it outlasts the orderly stop. */
+  private DataLane openLane(LaneSettings where) {
+    DataLane opened = DataLane.open(system, where);
+    system.classicSystem().registerOnTermination(opened::close);
+    return opened;
+  }
+
+  private Masters mastersOnVoters() {
+    return Masters.replicated(
+        this, settings.isVoter() ? Optional.of(startGroup()) : Optional.empty());
+  }
+
+  /** An application with a replicated journal of its own shares that group with the masters. */
+  private ReplicatedGroup startGroup() {
+    ReplicatedSettings configured = ReplicatedSettings.of(system);
+    if (!configured.members().isEmpty()) {
+      return ReplicatedGroup.get(system);
+    }
+    ReplicatedSettings onVoters =
+        configured.withMembers(Optional.of(name()), settings.voters(), settings.joins());
+    return ReplicatedGroup.start(system, GroupSetup.of(system, onVoters));
+  }
+}

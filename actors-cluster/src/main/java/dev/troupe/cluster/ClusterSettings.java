@@ -1,0 +1,161 @@
+package dev.troupe.cluster;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The section {@code troupe.cluster}; {@code reference.conf} explains each key.
+ *
+ * @param voters the first members of the systems' Raft groups: by name, their ActorSystems
+ * @param joins this node is among them, but waits to be added to groups that exist
+ */
+public record ClusterSettings(
+    String name, Path data, SortedMap<String, String> voters, boolean joins) {
+  static final String SECTION = "troupe.cluster.";
+
+  private static final String VOTERS = SECTION + "voters";
+  private static final String MEMBERS = "troupe.replicated.members";
+  private static final String SEEDS = "pekko.cluster.seed-nodes";
+  private static final int MOST_SEEDS = 5;
+
+  /** Keeps the voters as they are now. */
+  public ClusterSettings {
+    voters = Collections.unmodifiableSortedMap(new TreeMap<>(voters));
+  }
+
+  /** Whether this node has a member in the groups. */
+  public boolean isVoter() {
+    return voters.containsKey(name);
+  }
+
+  /** Reads and checks the settings, and notes in the folder what must not change. */
+  static ClusterSettings of(ActorSystem<?> system) throws IOException {
+    Config config = system.settings().config();
+    if (config.getString("troupe.masters.journal-plugin").isEmpty()) {
+      throw new ConfigException.Generic(
+          "the configuration lacks the line: include \"troupe-cluster\"");
+    }
+    if (!system.classicSystem().settings().HasCluster()) {
+      throw new ConfigException.BadValue("pekko.actor.provider", "must be cluster");
+    }
+    if (config.getString(SECTION + "data").isBlank()) {
+      throw new ConfigException.BadValue(SECTION + "data", "must name this node's folder");
+    }
+    Path data = Path.of(config.getString(SECTION + "data")).toAbsolutePath();
+    Optional<NodeIdentity> kept = NodeIdentity.read(data);
+    SortedMap<String, String> voters = named(system);
+    if (voters.isEmpty()) {
+      voters = kept.map(NodeIdentity::voters).orElseGet(() -> seeds(system));
+    }
+    NodeIdentity identity = new NodeIdentity(name(system, voters, kept), voters);
+    if (kept.isPresent() && !kept.get().name().equals(identity.name())) {
+      throw new ConfigException.BadValue(
+          SECTION + "data",
+          "%s is the folder of the node %s, but this is %s"
+              .formatted(data, kept.get().name(), identity.name()));
+    }
+    if (!kept.equals(Optional.of(identity))) {
+      identity.write(data);
+    }
+    return new ClusterSettings(
+        identity.name(), data, voters, config.getBoolean("troupe.replicated.joins"));
+  }
+
+  private static SortedMap<String, String> named(ActorSystem<?> system) {
+    SortedMap<String, String> voters = addresses(system, VOTERS);
+    SortedMap<String, String> members = addresses(system, MEMBERS);
+    if (!voters.isEmpty() && !members.isEmpty() && !voters.equals(members)) {
+      throw new ConfigException.BadValue(VOTERS, "must be left out, or equal " + MEMBERS);
+    }
+    return voters.isEmpty() ? members : voters;
+  }
+
+  private static SortedMap<String, String> addresses(ActorSystem<?> system, String key) {
+    SortedMap<String, String> all = new TreeMap<>();
+    Map<String, Object> given = system.settings().config().getObject(key).unwrapped();
+    given.forEach(
+        (name, text) ->
+            all.put(checked(key, name), address(system, key, String.valueOf(text)).toString()));
+    if (new HashSet<>(all.values()).size() < all.size()) {
+      throw new ConfigException.BadValue(key, "two nodes have the same address");
+    }
+    return all;
+  }
+
+  private static SortedMap<String, String> seeds(ActorSystem<?> system) {
+    List<String> seeds = system.settings().config().getStringList(SEEDS);
+    if (seeds.isEmpty() || seeds.size() > MOST_SEEDS) {
+      throw new ConfigException.BadValue(
+          VOTERS,
+          "must name the voters, such as { n1 = \"10.0.0.1:7355\" }, unless %s names 1 to %s nodes"
+              .formatted(SEEDS, MOST_SEEDS));
+    }
+    SortedMap<String, String> voters = new TreeMap<>();
+    for (String seed : seeds) {
+      Address address = address(system, SEEDS, seed);
+      voters.put(nameOf(address), address.toString());
+    }
+    return voters;
+  }
+
+  private static Address address(ActorSystem<?> system, String key, String given) {
+    String whole =
+        given.contains("://") ? given.strip() : "pekko://" + system.name() + "@" + given.strip();
+    var address = AddressFromURIString.unapply(whole);
+    if (address.isEmpty() || address.get().hasLocalScope()) {
+      throw new ConfigException.BadValue(
+          key, "'" + given + "' is neither HOST:PORT nor pekko://SYSTEM@HOST:PORT");
+    }
+    return address.get();
+  }
+
+  private static String name(
+      ActorSystem<?> system, SortedMap<String, String> voters, Optional<NodeIdentity> kept) {
+    String key = SECTION + "name";
+    String self = system.address().toString();
+    Optional<String> asVoter =
+        voters.keySet().stream().filter(name -> voters.get(name).equals(self)).findFirst();
+    String given = system.settings().config().getString(key);
+    String name =
+        given.equals("auto")
+            ? asVoter
+                .or(() -> kept.map(NodeIdentity::name))
+                .orElseGet(() -> nameOf(system.address()))
+            : checked(key, given);
+    if (asVoter.isPresent() && !asVoter.get().equals(name)) {
+      throw new ConfigException.BadValue(
+          key, "must be auto or %s, the voter at %s".formatted(asVoter.get(), self));
+    }
+    if (asVoter.isEmpty() && voters.containsKey(name)) {
+      throw new ConfigException.BadValue(
+          VOTERS, "has %s at %s, but it runs at %s".formatted(name, voters.get(name), self));
+    }
+    return name;
+  }
+
+  private static String nameOf(Address address) {
+    return address.getHost().orElseThrow().replaceAll("[^A-Za-z0-9.-]", "_")
+        + "-"
+        + address.getPort().orElseThrow();
+  }
+
+  private static String checked(String key, String name) {
+    if (!name.matches("[A-Za-z0-9._-]{1,200}")) {
+      throw new ConfigException.BadValue(
+          key, "'" + name + "' is no name of 1 to 200 letters, digits, '.', '-' and '_'");
+    }
+    return name;
+  }
+}
