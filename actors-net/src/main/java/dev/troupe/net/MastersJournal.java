@@ -8,10 +8,15 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * masters can be on the replicated journal while the application keeps its own default.
  */
 public record MastersJournal(String journalPluginId, String snapshotPluginId) {
-  /** Those of this system's configuration. */
+  private static final String SECTION = "troupe.masters";
+
+  /** Pekko's defaults in a program without actors-cluster, which has that section. */
   public static MastersJournal of(ActorSystem<?> system) {
-    Config section = system.settings().config().getConfig("troupe.masters");
-    return new MastersJournal(
-        section.getString("journal-plugin"), section.getString("snapshot-plugin"));
+    Config config = system.settings().config();
+    return new MastersJournal(plugin(config, "journal-plugin"), plugin(config, "snapshot-plugin"));
+  }
+
+  private static String plugin(Config config, String key) {
+    return config.hasPath(SECTION + "." + key) ? config.getString(SECTION + "." + key) : "";
   }
 }
