@@ -175,7 +175,8 @@ class FloorsTest {
               "raft-journal-sim",
               "gfs-sim",
               "mapreduce-sim"),
-          Floor.of("journal", "app", "frangipani", "raft", "replicated", "raft-journal-sim"),
+          Floor.of(
+              "journal", "app", "cluster", "frangipani", "raft", "replicated", "raft-journal-sim"),
           Floor.of(
               "kryo",
               "app",

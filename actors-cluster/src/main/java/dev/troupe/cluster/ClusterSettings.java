@@ -2,7 +2,9 @@ package dev.troupe.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.journal.FolderLock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
@@ -40,7 +42,7 @@ public record ClusterSettings(
     return voters.containsKey(name);
   }
 
-  /** Reads and checks the settings, and notes in the folder what must not change. */
+  /** Reads and checks the settings, locks the folder, and notes there what must not change. */
   static ClusterSettings of(ActorSystem<?> system) throws IOException {
     Config config = system.settings().config();
     if (config.getString("troupe.masters.journal-plugin").isEmpty()) {
@@ -54,7 +56,9 @@ public record ClusterSettings(
       throw new ConfigException.BadValue(SECTION + "data", "must name this node's folder");
     }
     Path data = Path.of(config.getString(SECTION + "data")).toAbsolutePath();
-    Optional<NodeIdentity> kept = NodeIdentity.read(data);
+    Path own = data.resolve("node");
+    lockUntilEnd(system, own);
+    Optional<NodeIdentity> kept = NodeIdentity.read(own);
     SortedMap<String, String> voters = named(system);
     if (voters.isEmpty()) {
       voters = kept.map(NodeIdentity::voters).orElseGet(() -> seeds(system));
@@ -67,10 +71,24 @@ public record ClusterSettings(
               .formatted(data, kept.get().name(), identity.name()));
     }
     if (!kept.equals(Optional.of(identity))) {
-      identity.write(data);
+      identity.write(own);
     }
     return new ClusterSettings(
         identity.name(), data, voters, config.getBoolean("troupe.replicated.joins"));
+  }
+
+  private static void lockUntilEnd(ActorSystem<?> system, Path folder) throws IOException {
+    FolderLock lock = FolderLock.hold(folder);
+    system
+        .classicSystem()
+        .registerOnTermination(
+            () -> {
+              try {
+                lock.close();
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
   }
 
   private static SortedMap<String, String> named(ActorSystem<?> system) {

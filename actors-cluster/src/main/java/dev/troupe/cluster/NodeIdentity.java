@@ -22,10 +22,10 @@ import java.util.TreeMap;
  * change of its address; and the voters outlast a change of the seed nodes.
  */
 record NodeIdentity(String name, SortedMap<String, String> voters) {
-  private static final String FILE = "node.json";
+  private static final String FILE = "identity.json";
 
-  static Optional<NodeIdentity> read(Path data) {
-    Path file = data.resolve(FILE);
+  static Optional<NodeIdentity> read(Path folder) {
+    Path file = folder.resolve(FILE);
     if (!Files.exists(file)) {
       return Optional.empty();
     }
@@ -35,18 +35,18 @@ record NodeIdentity(String name, SortedMap<String, String> voters) {
     return Optional.of(new NodeIdentity(noted.getString("name"), voters));
   }
 
-  void write(Path data) throws IOException {
+  void write(Path folder) throws IOException {
     String json =
         ConfigValueFactory.fromMap(Map.of("name", name, "voters", voters))
             .render(ConfigRenderOptions.concise());
-    Path draft = Files.createDirectories(data).resolve(FILE + ".new");
+    Path draft = folder.resolve(FILE + ".new");
     Files.writeString(draft, json + "\n", UTF_8);
     try (FileChannel written = FileChannel.open(draft, StandardOpenOption.WRITE)) {
       written.force(true);
     }
-    Files.move(draft, data.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel folder = FileChannel.open(data)) {
-      folder.force(true);
+    Files.move(draft, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    try (FileChannel entries = FileChannel.open(folder)) {
+      entries.force(true);
     }
   }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
  * <p>POSIX also drops it when the process closes any other descriptor of the file. So a second
  * opener in this JVM is refused before it opens one.
  */
-final class FolderLock implements AutoCloseable {
+public final class FolderLock implements AutoCloseable {
   /** The locked files of this class loader, whatever path leads to them. */
   private static final Set<Object> HELD = new HashSet<>();
 
@@ -72,6 +72,17 @@ final class FolderLock implements AutoCloseable {
       channel.close();
       throw e;
     }
+  }
+
+  /**
+   * Locks a folder for another module of Troupe, and makes it if need be.
+   *
+   * @throws JournalLockedException if somebody has it
+   */
+  public static FolderLock hold(Path folder) throws IOException {
+    FolderLock lock = take(Files.createDirectories(folder));
+    lock.sign();
+    return lock;
   }
 
   private static Object keyOf(Path file) throws IOException {
