@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A member's own snapshots (§7): when one is due, and what becomes of the log before it. */
@@ -12,6 +13,7 @@ final class Compaction {
   private boolean underWay;
   private boolean lastIsDamaged;
   private long nextAt; // after a failure, not at once
+  private long lastPart; // of the node's budget, when a snapshot could last have been taken
 
   /** Part of a full log at which the first snapshot is due; see {@link #threshold}. */
   private final double phase;
@@ -20,6 +22,7 @@ final class Compaction {
     this.me = me;
     this.applier = applier;
     this.nextAt = me.now();
+    this.lastPart = logBytes();
     int hash = (me.setup().group() + '/' + me.self()).hashCode() * 0x9E3779B9; // golden ratio
     this.phase = LEAST_PHASE + (1 - LEAST_PHASE) * Integer.toUnsignedLong(hash) / (1L << 32);
   }
@@ -35,6 +38,7 @@ final class Compaction {
 
   /** Takes a snapshot if the log has grown enough. */
   void startIfDue(Transfer transfer) {
+    me.setup().share().holdLog(me.log().bytes());
     long bytes =
         switch (transfer) {
           case NONE -> threshold();
@@ -49,6 +53,15 @@ final class Compaction {
     if (mayTry && due) {
       underWay = true;
       applier.tell(RaftApplier.TakeSnapshot.INSTANCE);
+    } else if (mayTry && transfer == Transfer.NONE) {
+      lastPart = logBytes();
+    }
+  }
+
+  /** Another group may have taken its part of the budget, while this one applies nothing. */
+  void onHeartbeat(Supplier<Transfer> transfer) {
+    if (logBytes() < lastPart) {
+      startIfDue(transfer.get());
     }
   }
 

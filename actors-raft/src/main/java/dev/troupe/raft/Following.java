@@ -129,6 +129,7 @@ abstract sealed class Following extends Role permits Follower, Learner {
     if (accepted.appended().isEmpty()) {
       // A heartbeat is answered at once, whatever the disk does: for what is on disk already.
       acknowledge(message, Math.min(accepted.matchIndex(), me.durableIndex()));
+      me.compaction().onHeartbeat(this::transfer);
     } else {
       me.whenDurable(() -> acknowledge(message, accepted.matchIndex()));
     }

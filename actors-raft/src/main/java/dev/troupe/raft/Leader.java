@@ -411,6 +411,7 @@ final class Leader extends Role {
           held.onRound(reads.round());
         });
     replicator.onHeartbeatDue();
+    me.compaction().onHeartbeat(this::transfer);
     deadlines.watchSkew();
     change.step();
     change.admitStorages();

@@ -12,10 +12,15 @@ final class NodeBudget {
   /** With less a group would write snapshots all the time. */
   private static final long LEAST_LOG_BYTES = 16 << 10;
 
+  /** A member is in use once its log has had this fraction of an equal part. */
+  private static final int IDLE_FRACTION = 8;
+
   private final RaftSettings.Node limits;
   private final AtomicInteger members = new AtomicInteger();
+  private final AtomicInteger inUse = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong commands = new AtomicLong();
+  private volatile long lent;
 
   NodeBudget(RaftSettings.Node limits) {
     this.limits = limits;
@@ -27,11 +32,26 @@ final class NodeBudget {
     return new Share();
   }
 
+  /** The logs may take so much beyond the setting, in place of what was lent before. */
+  void lendToLogs(long more) {
+    lent = more;
+  }
+
+  private long allLogBytes() {
+    return limits.logBytes() + Math.min(lent, Long.MAX_VALUE - limits.logBytes());
+  }
+
+  /** What a log may have while its member counts as idle. */
+  private long idleLogBytes() {
+    return limits.logBytes() / members.get() / IDLE_FRACTION;
+  }
+
   /** A member's part in it; what it holds, it says on its own thread. */
   final class Share {
 
     private long heldBytes;
     private long heldCommands;
+    private boolean used;
 
     private Share() {}
 
@@ -53,16 +73,27 @@ final class NodeBudget {
           || commands.get() > limits.maxUncommittedCommands();
     }
 
+    /** The member's log has this size. Its first use takes its part from those who had it. */
+    void holdLog(long logBytes) {
+      if (!used && logBytes > idleLogBytes()) {
+        used = true;
+        inUse.incrementAndGet();
+      }
+    }
+
     /**
-     * To how many bytes this member's log may grow.
+     * To how many bytes this member's log may grow: those in use share what the idle ones leave.
      *
      * @param alone if it were the only one
      */
     long logBytes(long alone) {
-      int sharers = members.get();
-      return sharers < 2
-          ? alone
-          : Math.min(alone, Math.max(LEAST_LOG_BYTES, limits.logBytes() / sharers));
+      int sharers = inUse.get() + (used ? 0 : 1);
+      int all = members.get();
+      if (all < 2) {
+        return alone;
+      }
+      long left = allLogBytes() - (all - sharers) * idleLogBytes();
+      return Math.min(alone, Math.max(LEAST_LOG_BYTES, left / sharers));
     }
   }
 }

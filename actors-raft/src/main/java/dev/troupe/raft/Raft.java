@@ -236,6 +236,14 @@ public final class Raft implements Extension {
         .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
   }
 
+  /**
+   * Lets the groups' logs take so much heap beyond {@code troupe.raft.node.log-bytes}, while
+   * something else does not need it. After a call with less, they give the rest back by snapshots.
+   */
+  public void lendToLogs(long bytes) {
+    budget.lendToLogs(Math.max(0, bytes));
+  }
+
   /** The actors below {@code /system} without which a started group serves nobody on this node. */
   public List<String> actorNames(String group) {
     return List.of(PekkoNetwork.memberName(group), PekkoNetwork.clientName(group), PekkoHub.NAME);

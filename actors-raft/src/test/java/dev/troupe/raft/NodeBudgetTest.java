@@ -60,14 +60,37 @@ class NodeBudgetTest {
   @Test
   void othersHaveEqualPartsOfTheLog() {
     NodeBudget.Share b = budget.join();
+    a.holdLog(ALONE);
+    b.holdLog(ALONE);
     assertThat(a.logBytes(ALONE)).isEqualTo(ALONE / 2);
     assertThat(b.logBytes(ALONE)).isEqualTo(ALONE / 2);
     assertThat(b.logBytes(1_000)).as("no more than alone").isEqualTo(1_000);
-    IntStream.range(0, 30).forEach(i -> budget.join());
+    IntStream.range(0, 30).forEach(i -> budget.join().holdLog(ALONE));
     assertThat(a.logBytes(ALONE)).isEqualTo(ALONE / 32);
-    IntStream.range(0, 1_000).forEach(i -> budget.join());
+    IntStream.range(0, 1_000).forEach(i -> budget.join().holdLog(ALONE));
     assertThat(a.logBytes(ALONE)).as("not nothing").isEqualTo(16 << 10);
     assertThat(a.logBytes(1_000)).isEqualTo(1_000);
+  }
+
+  @Test
+  void anIdleMemberTakesItsPartAtItsFirstUseAndKeepsIt() {
+    NodeBudget.Share b = budget.join();
+    a.holdLog(ALONE);
+    b.holdLog(ALONE / 16);
+    assertThat(a.logBytes(ALONE)).isEqualTo(ALONE - ALONE / 16);
+    b.holdLog(ALONE / 16 + 1);
+    assertThat(a.logBytes(ALONE)).isEqualTo(ALONE / 2);
+    b.holdLog(0);
+    assertThat(a.logBytes(ALONE)).isEqualTo(ALONE / 2);
+  }
+
+  @Test
+  void whatIsLentIsSharedUntilItIsTakenBack() {
+    budget.join().holdLog(ALONE);
+    budget.lendToLogs(ALONE / 2);
+    assertThat(a.logBytes(ALONE)).isEqualTo(3 * ALONE / 4);
+    budget.lendToLogs(0);
+    assertThat(a.logBytes(ALONE)).isEqualTo(ALONE / 2);
   }
 
   /** As delivered, a group that is alone on its node is bound by its own keys only. */

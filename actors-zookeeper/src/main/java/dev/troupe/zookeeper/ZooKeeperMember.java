@@ -125,6 +125,11 @@ public final class ZooKeeperMember {
         : settings().maxRequestBytes();
   }
 
+  /** Whether this member's tree has seen no transaction, not even a session's first one. */
+  public boolean isUnused() {
+    return setup.feed().newest().zxid() == DataTree.INITIAL.zxid();
+  }
+
   /** The actor that a port gives its connections to. */
   public ActorRef<ZooKeeperServer.Command> server() {
     return server;

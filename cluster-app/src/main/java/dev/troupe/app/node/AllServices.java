@@ -5,6 +5,7 @@ import dev.troupe.app.frangipani.FrangipaniService;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.mapreduce.MapReduceService;
 import dev.troupe.app.zookeeper.ZooKeeperService;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -50,20 +51,12 @@ public final class AllServices {
     ALL.forEach(service -> service.check(complete));
   }
 
-  /** What those that a node plays may take of its heap, beside the store. */
-  static long heapBytes(Config config, NodeSettings node) {
-    return ALL.stream()
-        .filter(service -> node.roles().contains(service.name()))
-        .mapToLong(service -> service.heapBytes(config, node))
-        .sum();
-  }
-
-  /** What they may take of the heap's spare part. */
-  static long spareHeapBytes(Config config, NodeSettings node) {
-    return ALL.stream()
-        .filter(service -> node.roles().contains(service.name()))
-        .mapToLong(service -> service.spareHeapBytes(config))
-        .sum();
+  /** How the services of these roles share a node's heap. */
+  static HeapBudget heap(Config config, NodeSettings node, Collection<String> roles, long heap) {
+    List<NodeService> played = ALL.stream().filter(it -> roles.contains(it.name())).toList();
+    return HeapBudget.of(
+            config, played.stream().mapToLong(it -> it.heapBytes(config, node)).sum(), heap)
+        .lend(played.stream().mapToLong(it -> it.spareHeapBytes(config)).sum());
   }
 
   /**

@@ -19,8 +19,10 @@ record HeapBudget(long heap, long services, long state, long waiting) {
 
   private static final String STATE = "troupe.kv.max-bytes";
   private static final String IN_FLIGHT = "troupe.redis.max-bytes-in-flight";
+  private static final String LOGS = "troupe.raft.node.log-bytes";
   private static final List<String> IN_RAFT =
-      List.of("troupe.raft.node.max-uncommitted-bytes", "troupe.raft.node.log-bytes");
+      List.of("troupe.raft.node.max-uncommitted-bytes", LOGS);
+  private static final String ORIGIN = "the node's heap budget";
 
   /** What waits, in three kinds, and as much again for what nobody counts. */
   private static final int PARTS = 4;
@@ -73,9 +75,20 @@ record HeapBudget(long heap, long services, long state, long waiting) {
     return sum - heap;
   }
 
+  /**
+   * What Raft's logs may take beyond their setting, with this budget of the services in use. They
+   * alone borrow, as they can give it back: by a snapshot.
+   *
+   * @param complete of {@link #in}, with the budget of all services
+   */
+  long moreForLogs(Config complete) {
+    boolean chosenHere = complete.getValue(LOGS).origin().description().equals(ORIGIN);
+    return chosenHere ? Math.max(0, waiting - complete.getBytes(LOGS)) : 0;
+  }
+
   private static Config set(Config config, String key, long bytes) {
     return isOpen(config, key)
-        ? config.withValue(key, ConfigValueFactory.fromAnyRef(bytes))
+        ? config.withValue(key, ConfigValueFactory.fromAnyRef(bytes, ORIGIN))
         : config;
   }
 

@@ -149,9 +149,7 @@ public final class NodeConfig {
 
   /** How this node's services share its heap. */
   static HeapBudget heap(Config config, NodeSettings settings) {
-    long services = AllServices.heapBytes(config, settings);
-    return HeapBudget.of(config, services, Runtime.getRuntime().maxMemory())
-        .lend(AllServices.spareHeapBytes(config, settings));
+    return AllServices.heap(config, settings, settings.roles(), Runtime.getRuntime().maxMemory());
   }
 
   /**

@@ -113,6 +113,14 @@ public interface NodeService {
      */
     CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit);
 
+    /**
+     * Whether it holds no data and serves no client on this node. Until its first use Raft's logs
+     * borrow its part of the {@link HeapBudget}. Asked a few times a second.
+     */
+    default boolean isUnused() {
+      return false;
+    }
+
     /** Its actors below {@code /system} that never end: the node is unhealthy if one does. */
     default List<String> actors() {
       return List.of();

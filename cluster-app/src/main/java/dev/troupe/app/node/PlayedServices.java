@@ -62,6 +62,7 @@ final class PlayedServices implements NodeServices {
       played.startAll(settings, services);
       played.parts.watch(
           played.running.values().stream().flatMap(it -> it.actors().stream()).toList());
+      HeapLoan.start(system, settings, played.running);
       return played;
     } catch (Exception e) {
       played.close();

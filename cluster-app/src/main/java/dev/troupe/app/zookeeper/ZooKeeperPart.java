@@ -112,6 +112,11 @@ final class ZooKeeperPart implements NodeService.Running {
   }
 
   @Override
+  public boolean isUnused() {
+    return member.isUnused();
+  }
+
+  @Override
   public List<String> actors() {
     return Stream.concat(Stream.of(ZooKeeperMember.SERVER), group.actors().stream()).toList();
   }

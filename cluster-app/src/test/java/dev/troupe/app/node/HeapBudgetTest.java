@@ -1,14 +1,24 @@
 package dev.troupe.app.node;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.raft.RaftStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class HeapBudgetTest {
 
   private static final long MIB = 1 << 20;
+  private static final long HEAP = 400 * MIB;
+  private static final String LOGS = "troupe.raft.node.log-bytes";
   private static final Config DEFAULTS = ConfigFactory.defaultReference();
 
   private static Config complete(HeapBudget budget, Config config) {
@@ -76,21 +86,80 @@ class HeapBudgetTest {
     assertThat(services("n1") - services("n2")).isEqualTo(1_000 * 1_024);
   }
 
-  private static long services(String node) {
-    Config config =
-        ConfigFactory.parseString(
-                """
-                troupe.gfs.master-node = n1
-                troupe.gfs.master.files = 1000
-                troupe.node {
-                  name = %s
-                  data = /tmp/some/where
-                  members { n1 { host = 127.0.0.1 }, n2 { host = 127.0.0.2 } }
-                }
-                """
-                    .formatted(node))
-            .withFallback(DEFAULTS)
-            .resolve();
-    return AllServices.heapBytes(config, NodeSettings.of(config));
+  @Test
+  void theLogsHaveTheHeapOfAServiceUntilItsFirstUse() {
+    NodeSettings node = NodeSettings.of(file("n1"));
+    Config complete = AllServices.heap(file("n1"), node, node.roles(), HEAP).in(file("n1"));
+    Service zooKeeper = new Service(true);
+    AtomicLong lent = new AtomicLong();
+    HeapLoan loan = new HeapLoan(complete, node, HEAP, services(node, zooKeeper), lent::set);
+    loan.run();
+    List<String> others = node.roles().stream().filter(role -> !role.equals("zookeeper")).toList();
+    assertThat(lent).hasPositiveValue();
+    assertThat(lent.get() + complete.getBytes(LOGS))
+        .isEqualTo(AllServices.heap(file("n1"), node, others, HEAP).in(file("n1")).getBytes(LOGS));
+    zooKeeper.unused = false;
+    loan.run();
+    assertThat(lent).hasValue(0);
+    zooKeeper.unused = true; // its member restarts, and reads its snapshot again
+    loan.run();
+    assertThat(lent).hasValue(0);
+  }
+
+  @Test
+  void anOperatorsBoundOfTheLogsBorrowsNothing() {
+    Config own = ConfigFactory.parseString(LOGS + " = 5 MiB").withFallback(file("n1"));
+    NodeSettings node = NodeSettings.of(own);
+    Config complete = AllServices.heap(own, node, node.roles(), HEAP).in(own);
+    AtomicLong lent = new AtomicLong(-1);
+    new HeapLoan(complete, node, HEAP, services(node, new Service(true)), lent::set).run();
+    assertThat(lent).hasValue(0);
+  }
+
+  private static Map<String, NodeService.Running> services(NodeSettings node, Service zooKeeper) {
+    return node.roles().stream()
+        .collect(toMap(r -> r, r -> r.equals("zookeeper") ? zooKeeper : new Service(false)));
+  }
+
+  private static final class Service implements NodeService.Running {
+    boolean unused;
+
+    Service(boolean unused) {
+      this.unused = unused;
+    }
+
+    @Override
+    public boolean isUnused() {
+      return unused;
+    }
+
+    @Override
+    public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
+      return CompletableFuture.completedFuture(ServiceStatus.ready());
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private static long services(String name) {
+    NodeSettings node = NodeSettings.of(file(name));
+    return AllServices.heap(file(name), node, node.roles(), HEAP).services();
+  }
+
+  private static Config file(String node) {
+    return ConfigFactory.parseString(
+            """
+            troupe.gfs.master-node = n1
+            troupe.gfs.master.files = 1000
+            troupe.node {
+              name = %s
+              data = /tmp/some/where
+              members { n1 { host = 127.0.0.1 }, n2 { host = 127.0.0.2 } }
+            }
+            """
+                .formatted(node))
+        .withFallback(DEFAULTS)
+        .resolve();
   }
 }
