@@ -207,6 +207,10 @@ public final class Raft implements Extension {
         budget.join());
   }
 
+  Optional<Lanes> lanes() {
+    return lanes;
+  }
+
   private SplittableRandom random() {
     return new SplittableRandom(seeds.nextLong());
   }

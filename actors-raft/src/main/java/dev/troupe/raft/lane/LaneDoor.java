@@ -1,6 +1,7 @@
 package dev.troupe.raft.lane;
 
 import dev.troupe.kryo.KryoCodec;
+import dev.troupe.kryo.LinkConditions;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -36,6 +37,7 @@ final class LaneDoor {
   private final String self;
   private final KryoCodec codec;
   private final LaneSettings settings;
+  private final Optional<LinkConditions> conditions;
   private final Map<String, ActorRef<Object>> receivers = new ConcurrentHashMap<>();
   private final ChannelGroup open;
   private final Channel listening;
@@ -44,8 +46,15 @@ final class LaneDoor {
    * Listens.
    *
    * @param self this node's address
+   * @param conditions of a test, which may lose or delay what comes in
    */
-  LaneDoor(NodeLoop node, KryoCodec codec, LaneSettings settings, String self) {
+  LaneDoor(
+      NodeLoop node,
+      KryoCodec codec,
+      LaneSettings settings,
+      String self,
+      Optional<LinkConditions> conditions) {
+    this.conditions = conditions;
     this.self = self;
     this.codec = codec;
     this.settings = settings;
@@ -102,6 +111,7 @@ final class LaneDoor {
 
     private LaneSigns signs; // null until it has said who it is
     private ScheduledFuture<?> limit;
+    private String caller;
     private boolean refused;
 
     @Override
@@ -146,6 +156,7 @@ final class LaneDoor {
             context, hello == null ? "it speaks another language" : "it looks for " + hello.to());
         return;
       }
+      caller = hello.from();
       signs = new LaneSigns(settings.own().deadAfter());
       context.pipeline().addFirst(signs);
       context.writeAndFlush(hello.answer().encode(context.alloc()));
@@ -159,8 +170,14 @@ final class LaneDoor {
       }
       String name = frame.readCharSequence(length, StandardCharsets.US_ASCII).toString();
       ActorRef<Object> receiver = receivers.get(name);
-      if (receiver != null) { // else it is not started yet, and whoever sent it tries again
-        receiver.tell(codec.read(frame.nioBuffer()));
+      if (receiver == null) {
+        return; // it is not started yet, and whoever sent it tries again
+      }
+      Object message = codec.read(frame.nioBuffer());
+      if (conditions.isPresent()) {
+        conditions.get().receive(caller, () -> receiver.tell(message));
+      } else {
+        receiver.tell(message);
       }
     }
 

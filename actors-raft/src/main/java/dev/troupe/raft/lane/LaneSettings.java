@@ -1,6 +1,7 @@
 package dev.troupe.raft.lane;
 
 import com.typesafe.config.Config;
+import dev.troupe.kryo.LinkConditions;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -20,7 +21,10 @@ record LaneSettings(
 
   private static final String ARTERY = "pekko.remote.artery.";
 
-  /** Empty if there are to be no lanes. Tests that cut Artery's links are to cut them all. */
+  /**
+   * Empty if there are to be no lanes. A test that cuts Artery's links means to cut them all, and
+   * only Troupe's test kit can cut lanes too.
+   */
   static Optional<LaneSettings> of(LaneLimits own, ActorSystem<?> system) {
     Config config = system.settings().config();
     Optional<String> host = system.address().getHost();
@@ -28,7 +32,8 @@ record LaneSettings(
         own.enabled()
             && host.isPresent()
             && Set.of("tcp", "tls-tcp").contains(config.getString(ARTERY + "transport"))
-            && !config.getBoolean(ARTERY + "advanced.test-mode");
+            && (!config.getBoolean(ARTERY + "advanced.test-mode")
+                || LinkConditions.of(system).isPresent());
     return wanted ? Optional.of(with(own, system, host.get())) : Optional.empty();
   }
 

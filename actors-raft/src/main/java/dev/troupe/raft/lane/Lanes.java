@@ -2,6 +2,7 @@ package dev.troupe.raft.lane;
 
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.kryo.LinkConditions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -65,7 +66,7 @@ public final class Lanes {
     this.resolver = ActorRefResolver.get(system);
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
     this.self = system.address().toString();
-    this.door = new LaneDoor(node, codec, settings, self);
+    this.door = new LaneDoor(node, codec, settings, self, LinkConditions.of(system));
     system.systemActorOf(directory(), NAME, Props.empty());
     org.apache.pekko.actor.ActorSystem classic = system.classicSystem();
     classic.registerOnTermination(door::close);
