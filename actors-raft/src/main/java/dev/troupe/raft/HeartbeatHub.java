@@ -38,6 +38,9 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
     /** Takes all that waits to be sent, where it is not told one by one; see {@link Gather}. */
     default void takeSends(Consumer<Send> taker) {}
 
+    /** Sends what waits and is in a hurry. */
+    default void sendEnvelopes() {}
+
     /** That of this node's members, where they share one. */
     default Optional<TimerWheel> wheel() {
       return Optional.empty();
@@ -62,7 +65,11 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
   }
 
   /** What another node's hub has gathered. */
-  record Bundle(List<Beat> beats) implements Command, KryoMessage {}
+  record Bundle(List<Beat> beats) implements Command, KryoMessage {
+
+    /** Stands first in {@link Envelopes}. No group has its name, so it reaches no member. */
+    static final Beat URGENT = new Beat("", null);
+  }
 
   private enum Flush implements Command {
     INSTANCE
@@ -140,6 +147,7 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
 
   private Behavior<Command> onGather() {
     links.takeSends(this::onSend);
+    links.sendEnvelopes();
     return this;
   }
 
@@ -170,7 +178,10 @@ final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
   }
 
   private Behavior<Command> onBundle(Bundle bundle) {
-    bundle.beats().forEach(beat -> links.toMember(beat.group(), new Bundled(beat.message())));
+    boolean urgent = bundle.beats().indexOf(Bundle.URGENT) == 0;
+    for (Beat beat : bundle.beats()) {
+      links.toMember(beat.group(), urgent ? beat.message() : new Bundled(beat.message()));
+    }
     return this;
   }
 }

@@ -38,6 +38,7 @@ final class PekkoHub implements HeartbeatHub.Links {
   /** What members have handed over; the hub is told once, and takes all there is then. */
   private final Queue<HeartbeatHub.Send> sends = new ConcurrentLinkedQueue<>();
 
+  private final Queue<HeartbeatHub.Send> urgent = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean told = new AtomicBoolean();
 
   PekkoHub(
@@ -84,6 +85,16 @@ final class PekkoHub implements HeartbeatHub.Links {
 
   void send(String address, String group, RaftMessage message) {
     sends.add(new HeartbeatHub.Send(address, group, message));
+    gather();
+  }
+
+  /** The same without a window: it leaves when the members that are due have had their turns. */
+  void sendUrgent(String address, String group, RaftMessage message) {
+    urgent.add(new HeartbeatHub.Send(address, group, message));
+    gather();
+  }
+
+  private void gather() {
     if (!told.getAndSet(true)) {
       hub.tell(HeartbeatHub.Gather.INSTANCE);
     }
@@ -106,6 +117,15 @@ final class PekkoHub implements HeartbeatHub.Links {
     for (HeartbeatHub.Send send = sends.poll(); send != null; send = sends.poll()) {
       taker.accept(send);
     }
+  }
+
+  @Override
+  public void sendEnvelopes() {
+    Envelopes envelopes = new Envelopes(this::toPeer);
+    for (HeartbeatHub.Send send = urgent.poll(); send != null; send = urgent.poll()) {
+      envelopes.add(send);
+    }
+    envelopes.flush();
   }
 
   @Override

@@ -113,9 +113,25 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public void toMember(String node, Object message) {
     // A leader of an older version cannot read this request, and would close the lane for it.
-    if (message instanceof RaftMessage.TimeRequest || !byLane(node, memberName(), message)) {
+    boolean sent =
+        !(message instanceof RaftMessage.TimeRequest)
+            && (byLane(node, memberName(), message) || inEnvelope(node, message));
+    if (!sent) {
       tell(members.get(node), message);
     }
+  }
+
+  /** With few groups there is nothing to share an envelope with. Snapshots are large anyway. */
+  private boolean inEnvelope(String node, Object message) {
+    String address = known.get(node);
+    if (hub.isOn()
+        && address != null
+        && message instanceof RaftMessage ofMember
+        && !(message instanceof RaftMessage.InstallSnapshot)) {
+      hub.sendUrgent(address, group, ofMember);
+      return true;
+    }
+    return false;
   }
 
   private boolean byLane(String node, String receiver, Object message) {

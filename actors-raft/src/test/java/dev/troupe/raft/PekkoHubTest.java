@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.RaftMessage.TimeoutNow;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.raft.lane.NodeLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,29 @@ class PekkoHubTest {
     Node b = start(false);
     a.hub().send(b.address(), GROUP, beat(1));
     b.member().expectMessage(LIMIT, new HeartbeatHub.Bundled(beat(1)));
+  }
+
+  /** Not as {@code Bundled}, whose answers would wait for a window. */
+  @Test
+  void whatIsUrgentReachesItsMemberAsIfItHadComeAlone() {
+    Node a = start(false);
+    Node b = start(false);
+    a.hub().sendUrgent(b.address(), GROUP, beat(0));
+    b.member().expectMessage(LIMIT, beat(0));
+
+    // Far more at once than Artery's queue holds.
+    int count = 20_000;
+    NodeLoop.of(a.system())
+        .loop()
+        .execute(
+            () -> {
+              for (int i = 1; i <= count; i++) {
+                a.hub().sendUrgent(b.address(), GROUP, beat(i));
+              }
+            });
+    for (int i = 1; i <= count; i++) {
+      assertThat(b.member().receiveMessage(LIMIT)).isEqualTo(beat(i));
+    }
   }
 
   /** Before there is a lane it is the remoting that brings it; it may overtake what goes there. */

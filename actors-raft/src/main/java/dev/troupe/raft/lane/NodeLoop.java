@@ -26,6 +26,7 @@ import org.apache.pekko.actor.ActorSystem;
 public final class NodeLoop {
 
   static final String OF_MEMBERS = "raft";
+  private static final String THREAD = "troupe-";
 
   /** By the settings of actor systems, which dispatchers know before there is a system. */
   private static final Map<ActorSystem.Settings, Map<String, NodeLoop>> LOOPS = new WeakHashMap<>();
@@ -37,7 +38,7 @@ public final class NodeLoop {
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(
             1,
-            new DefaultThreadFactory("troupe-" + name, true),
+            new DefaultThreadFactory(THREAD + name, true),
             epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     loop = group.next();
   }
@@ -67,6 +68,11 @@ public final class NodeLoop {
           .computeIfAbsent(settings, none -> new HashMap<>())
           .computeIfAbsent(name, NodeLoop::new);
     }
+  }
+
+  /** True if it is the thread of some node's members. Netty adds two numbers to its name. */
+  static boolean isOfMembers(Thread thread) {
+    return thread.getName().matches(THREAD + OF_MEMBERS + "-\\d+-\\d+");
   }
 
   /** The actor system has ended, and all its actors. */

@@ -35,6 +35,7 @@ class TemplateTest {
           "raft.snapshot-plugin",
           "raft.apply-dispatcher",
           "raft.dispatcher",
+          "raft.remoting-dispatcher",
           "journal.class",
           "journal.dir",
           "journal.plugin-dispatcher",

@@ -1,0 +1,39 @@
+package dev.troupe.raft.lane;
+
+import com.typesafe.config.Config;
+import java.util.concurrent.ThreadFactory;
+import org.apache.pekko.dispatch.DispatcherPrerequisites;
+import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
+import org.apache.pekko.dispatch.ExecutorServiceFactory;
+import org.apache.pekko.dispatch.ForkJoinExecutorConfigurator;
+
+/**
+ * Lets Artery's actors send on the members' thread, and receive on the thread that waits for the
+ * sockets. Otherwise a message changes threads about ten times between two members, which costs
+ * more than all else that Artery does. For all other callers this is a fork-join pool. Made by
+ * Pekko, by name.
+ */
+public final class CallerRunsConfigurator extends ExecutorServiceConfigurator {
+
+  private final ExecutorServiceConfigurator pool;
+
+  /** Pekko names a thread after its dispatcher. */
+  private final String selector;
+
+  /** Called by Pekko. */
+  public CallerRunsConfigurator(Config config, DispatcherPrerequisites prerequisites) {
+    super(config, prerequisites);
+    this.pool =
+        new ForkJoinExecutorConfigurator(config.getConfig("fork-join-executor"), prerequisites);
+    this.selector = prerequisites.settings().config().getString("pekko.io.tcp.selector-dispatcher");
+  }
+
+  @Override
+  public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
+    ExecutorServiceFactory pools = pool.createExecutorServiceFactory(id, threads);
+    return () ->
+        new CallerRuns(
+            pools.createExecutorService(),
+            thread -> NodeLoop.isOfMembers(thread) || thread.getName().contains(selector));
+  }
+}
