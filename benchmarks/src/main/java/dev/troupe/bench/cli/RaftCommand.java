@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -42,6 +43,8 @@ final class RaftCommand implements Callable<Integer> {
   private static final int COMMAND_BYTES = 256;
 
   @Spec private CommandSpec spec;
+
+  @Mixin private Transports transports;
 
   @Option(
       names = "--peer",
@@ -144,15 +147,25 @@ final class RaftCommand implements Callable<Integer> {
   }
 
   private List<Peer> peers() {
-    List<Peer> peers = new ArrayList<>(List.of(Peers.ours()));
-    if (!peer.equals(PeerNames.NONE)) {
-      peers.add(
-          Peers.others().stream()
-              .filter(other -> other.name().equals(peer))
-              .findFirst()
-              .orElseThrow(() -> bad("--peer is not one of " + PeerNames.all() + ": " + peer)));
+    List<Peer> peers = new ArrayList<>();
+    for (boolean tls : transports.tls()) {
+      transports.ours(tls).forEach(transport -> peers.add(Peers.ours(transport)));
+      if (!peer.equals(PeerNames.NONE)) {
+        peers.add(other(tls));
+      }
     }
     return peers;
+  }
+
+  private Peer other(boolean tls) {
+    Peer plain =
+        Peers.others().stream()
+            .filter(other -> other.name().equals(peer))
+            .findFirst()
+            .orElseThrow(() -> bad("--peer is not one of " + PeerNames.all() + ": " + peer));
+    return tls
+        ? plain.withTls().orElseThrow(() -> bad("--tls on: the adapter of " + peer + " has no TLS"))
+        : plain;
   }
 
   private List<Load> loads() {

@@ -12,6 +12,7 @@ import dev.troupe.bench.result.Machine;
 import dev.troupe.bench.result.Report;
 import dev.troupe.bench.result.Samples;
 import dev.troupe.bench.result.Table;
+import dev.troupe.bench.result.Transport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -39,6 +41,8 @@ final class RedisCommand implements Callable<Integer> {
   static final String NAME = "redis";
 
   @Spec private CommandSpec spec;
+
+  @Mixin private Transports transports;
 
   @Option(
       names = "--seconds",
@@ -95,12 +99,18 @@ final class RedisCommand implements Callable<Integer> {
   }
 
   private RedisPlan plan(RedisStore redis) throws IOException, InterruptedException {
-    TroupeStore ours = TroupeStore.asDelivered(Launcher.path(spec));
-    List<Store> stores = new ArrayList<>(List.of(ours));
-    if (lease) {
-      stores.add(ours.withLease());
+    TroupeStore delivered = TroupeStore.asDelivered(Launcher.path(spec));
+    List<Store> stores = new ArrayList<>();
+    for (boolean tls : transports.tls()) {
+      for (Transport transport : transports.ours(tls)) {
+        TroupeStore ours = delivered.over(transport);
+        stores.add(ours);
+        if (lease) {
+          stores.add(ours.withLease());
+        }
+      }
+      stores.add(tls ? redis.withTls() : redis);
     }
-    stores.add(redis);
     return new RedisPlan(
         stores,
         runs,

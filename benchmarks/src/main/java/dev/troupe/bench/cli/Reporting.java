@@ -4,6 +4,7 @@ import dev.troupe.bench.drive.DiskProbe;
 import dev.troupe.bench.result.Figures;
 import dev.troupe.bench.result.Machine;
 import dev.troupe.bench.result.Report;
+import dev.troupe.bench.result.Transport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -38,10 +39,11 @@ final class Reporting {
     return folder.toAbsolutePath().resolve("data").resolve(benchmark);
   }
 
-  /** Looks at the machine, and says what it is. */
+  /** Looks at the machine, and says what it is. These benchmarks have the default transport. */
   void begin() throws IOException {
     machine = Machine.here(DiskProbe.medianSync(folder));
     progress(machine.describe());
+    progress("transport between Troupe's nodes: " + Transport.DEFAULT.label() + ", without TLS");
   }
 
   /** A line on standard error. */

@@ -43,7 +43,6 @@ final class InProcessServers implements Servers {
   private InProcessServers() {}
 
   static InProcessServers start(Peer peer, Path folder) throws IOException {
-    Folders.empty(folder);
     List<Integer> ports = FreePorts.find(REPLICAS);
     InProcessServers all = new InProcessServers();
     try {

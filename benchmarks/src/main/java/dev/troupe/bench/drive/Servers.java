@@ -1,5 +1,6 @@
 package dev.troupe.bench.drive;
 
+import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.peer.Peer;
 import dev.troupe.bench.plan.Layout;
 import java.io.IOException;
@@ -15,6 +16,10 @@ public interface Servers extends AutoCloseable {
    * @param folder for what they write; made anew
    */
   static Servers start(Layout layout, Peer peer, Path folder) throws IOException {
+    Folders.empty(folder);
+    if (peer.transport().tls()) {
+      Certificate.of(folder).create();
+    }
     return switch (layout) {
       case SOCKETS -> SocketServers.start(peer, folder);
       case IN_PROCESS -> InProcessServers.start(peer, folder);

@@ -30,7 +30,6 @@ final class SocketServers implements Servers {
   }
 
   static SocketServers start(Peer peer, Path folder) throws IOException {
-    Folders.empty(folder);
     List<Integer> ports = FreePorts.find(REPLICAS);
     SocketServers all = new SocketServers(peer, folder);
     try {

@@ -3,6 +3,7 @@ package dev.troupe.bench.groups;
 import dev.troupe.bench.peer.Peers;
 import dev.troupe.bench.plan.Timing;
 import dev.troupe.bench.result.Measured;
+import dev.troupe.bench.result.Transport;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,6 +53,11 @@ public record Groups(int count, long heapBytes, Timing timing) implements Measur
     String options = String.join(" ", javaOptions());
     return "%s group%s, heap %s MiB, %s, otherwise as delivered"
         .formatted(count, count == 1 ? "" : "s", heapMegabytes(), options);
+  }
+
+  @Override
+  public Transport transport() {
+    return Transport.DEFAULT;
   }
 
   @Override

@@ -1,12 +1,14 @@
 package dev.troupe.bench.peer;
 
+import dev.troupe.bench.result.Transport;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.raft.RaftHandle;
 
 /** jgroups-raft: Raft as a protocol of a JGroups stack. */
-final class JGroupsPeer implements Peer {
+record JGroupsPeer(boolean tls) implements Peer {
 
   private static final String GROUP = "bench";
   private static final long COMPLETE_SECONDS = 50;
@@ -16,7 +18,17 @@ final class JGroupsPeer implements Peer {
 
   @Override
   public String name() {
-    return "jgroups-raft";
+    return "jgroups-raft" + transport().suffix();
+  }
+
+  @Override
+  public Transport transport() {
+    return Transport.tcp(tls);
+  }
+
+  @Override
+  public Optional<Peer> withTls() {
+    return Optional.of(new JGroupsPeer(true));
   }
 
   @Override
@@ -26,7 +38,9 @@ final class JGroupsPeer implements Peer {
 
   @Override
   public String setup() {
-    return "its own stack over TCP, FileBasedLog with fsync, snapshots at 32 MiB of log";
+    return "its own stack over "
+        + transport().label()
+        + ", FileBasedLog with fsync, snapshots at 32 MiB of log";
   }
 
   /** Its leader answers {@code getAsync} with both followers frozen. */
@@ -45,7 +59,7 @@ final class JGroupsPeer implements Peer {
             .logClass("org.jgroups.protocols.raft.FileBasedLog")
             .logUseFsync(true) // off, unless it is asked for
             .maxLogSize(MAX_LOG_BYTES);
-    JChannel channel = JGroupsStack.channel(place, raft);
+    JChannel channel = JGroupsStack.channel(place, raft, tls);
     CompleteView view = new CompleteView(place.names().size());
     channel.setReceiver(view);
     RaftHandle handle = new RaftHandle(channel, new TallyRsm());

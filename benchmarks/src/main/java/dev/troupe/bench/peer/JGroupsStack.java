@@ -1,8 +1,10 @@
 package dev.troupe.bench.peer;
 
+import dev.troupe.bench.launch.Certificate;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import javax.net.ssl.SSLServerSocket;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.FD_SOCK;
@@ -22,6 +24,8 @@ import org.jgroups.protocols.raft.NO_DUPES;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.protocols.raft.REDIRECT;
 import org.jgroups.stack.Protocol;
+import org.jgroups.util.DefaultSocketFactory;
+import org.jgroups.util.SocketFactory;
 
 /**
  * The protocols under and around RAFT: those of the configuration that jgroups-raft is delivered
@@ -41,10 +45,13 @@ final class JGroupsStack {
 
   private JGroupsStack() {}
 
-  static JChannel channel(ReplicaPlace place, RAFT raft) throws Exception {
+  static JChannel channel(ReplicaPlace place, RAFT raft, boolean tls) throws Exception {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     TCP tcp = new TCP();
     tcp.setBindAddress(loopback).setBindPort(place.port()).setPortRange(0);
+    if (tls) {
+      tcp.setSocketFactory(mutualTls(place.certificate()));
+    }
     List<InetSocketAddress> hosts =
         place.ports().stream().map(port -> new InetSocketAddress(loopback, port)).toList();
     TCPPING ping = new TCPPING();
@@ -77,5 +84,16 @@ final class JGroupsStack {
     JChannel channel = new JChannel(protocols);
     channel.setName(place.name());
     return channel;
+  }
+
+  private static SocketFactory mutualTls(Certificate certificate) throws Exception {
+    DefaultSocketFactory sockets = new DefaultSocketFactory(certificate.context());
+    sockets.setServerSocketConfigurator(
+        socket -> {
+          SSLServerSocket door = (SSLServerSocket) socket;
+          door.setNeedClientAuth(true);
+          door.setEnabledCipherSuites(new String[] {Certificate.CIPHER});
+        });
+    return sockets;
   }
 }

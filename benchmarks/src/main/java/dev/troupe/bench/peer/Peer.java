@@ -16,6 +16,11 @@ public interface Peer extends Measured {
    */
   Replica start(ReplicaPlace place) throws Exception;
 
+  /** The same with mutual TLS between its replicas; none if its adapter cannot do that. */
+  default Optional<Peer> withTls() {
+    return Optional.empty();
+  }
+
   /**
    * The system's own client, in this JVM, of a replica in another one; it takes requests when this
    * returns. None, which is usual, for a system whose replicas can be called where they are: it is

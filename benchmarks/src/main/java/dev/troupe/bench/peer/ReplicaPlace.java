@@ -1,5 +1,6 @@
 package dev.troupe.bench.peer;
 
+import dev.troupe.bench.launch.Certificate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,6 +35,11 @@ public record ReplicaPlace(int index, List<Integer> ports, Path folder) {
   /** The names of all replicas, in their order. */
   public List<String> names() {
     return IntStream.range(0, ports.size()).mapToObj(ReplicaPlace::name).toList();
+  }
+
+  /** For TLS; it lies beside the replicas' folders. */
+  Certificate certificate() {
+    return Certificate.of(folder.getParent());
   }
 
   /** This replica's port. */

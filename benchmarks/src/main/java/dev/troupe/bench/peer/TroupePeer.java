@@ -1,14 +1,15 @@
 package dev.troupe.bench.peer;
 
+import dev.troupe.bench.result.Transport;
 import dev.troupe.raft.GroupSpec;
 import java.util.Optional;
 
-/** Ours: actors-raft over its lanes, on the journal of the project, as an application embeds it. */
-final class TroupePeer implements Peer {
+/** Ours: actors-raft on the journal of the project, as an application embeds it. */
+record TroupePeer(Transport transport) implements Peer {
 
   @Override
   public String name() {
-    return "troupe";
+    return "troupe" + transport.suffix();
   }
 
   @Override
@@ -19,7 +20,12 @@ final class TroupePeer implements Peer {
 
   @Override
   public String setup() {
-    return "actors-raft over its lanes, own journal, settings as they are delivered";
+    return "actors-raft over " + transport.label() + ", own journal, other settings as delivered";
+  }
+
+  @Override
+  public Optional<Peer> withTls() {
+    return Optional.of(new TroupePeer(new Transport(transport.carrier(), true)));
   }
 
   @Override
@@ -35,6 +41,6 @@ final class TroupePeer implements Peer {
   @Override
   public Replica start(ReplicaPlace place) {
     GroupSpec spec = TroupeReplica.spec(place, TallyMachine::new).withQuickMachine();
-    return TroupeReplica.start(place, spec, notice -> {});
+    return TroupeReplica.start(place, transport, spec, notice -> {});
   }
 }

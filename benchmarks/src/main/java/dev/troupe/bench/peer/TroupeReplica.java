@@ -1,5 +1,6 @@
 package dev.troupe.bench.peer;
 
+import dev.troupe.bench.result.Transport;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
@@ -47,7 +48,12 @@ public final class TroupeReplica implements Replica {
    */
   public static TroupeReplica start(
       ReplicaPlace place, GroupSpec spec, Consumer<RaftNotice> notices) {
-    ActorSystem<Void> system = TroupeSystem.start(place);
+    return start(place, Transport.DEFAULT, spec, notices);
+  }
+
+  static TroupeReplica start(
+      ReplicaPlace place, Transport transport, GroupSpec spec, Consumer<RaftNotice> notices) {
+    ActorSystem<Void> system = TroupeSystem.start(place, transport);
     LeaderWatch watch = LeaderWatch.start(system, place.name(), notices);
     return new TroupeReplica(system, Raft.get(system).start(spec), watch);
   }

@@ -2,7 +2,10 @@ package dev.troupe.bench.peer;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.bench.launch.Certificate;
+import dev.troupe.bench.result.Transport;
 import dev.troupe.journal.TroupeJournal;
+import dev.troupe.net.tls.MutualTls;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -20,7 +23,15 @@ public final class TroupeSystem {
    * of this JVM counts.
    */
   public static ActorSystem<Void> start(ReplicaPlace place) {
-    ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), NAME, config(place));
+    return start(place, Transport.DEFAULT);
+  }
+
+  static ActorSystem<Void> start(ReplicaPlace place, Transport transport) {
+    Config config =
+        ConfigFactory.parseString(transport.laneSetting() + (transport.tls() ? tls(place) : ""))
+            .withFallback(config(place));
+    ActorSystem<Void> system =
+        ActorSystem.create(Behaviors.empty(), NAME, ConfigFactory.load(config));
     TroupeJournal.get(system);
     return system;
   }
@@ -35,28 +46,36 @@ public final class TroupeSystem {
     return members;
   }
 
-  /** What the README of actors-raft says that it needs, and nothing that makes it faster. */
+  /** As a node of cluster-app has it. */
+  private static String tls(ReplicaPlace place) {
+    Certificate certificate = place.certificate();
+    return """
+        pekko.remote.artery {
+          transport = tls-tcp
+          ssl.ssl-engine-provider = %s
+          ssl.rotating-keys-engine { key-file = "%s", cert-file = "%s", ca-cert-file = "%3$s" }
+        }
+        """
+        .formatted(MutualTls.class.getName(), certificate.key(), certificate.pem());
+  }
+
+  /** What the README of actors-raft offers to include; a node of cluster-app has the same. */
   private static Config config(ReplicaPlace place) {
     return ConfigFactory.parseString(
-            """
+        """
+            include "troupe-embedded"
+            include "troupe-raft-remoting"
             pekko.loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
             pekko.logging-filter = "org.apache.pekko.event.slf4j.Slf4jLoggingFilter"
             pekko.stdout-loglevel = "OFF"
             pekko.logger-startup-timeout = 30 s # three JVMs start at once
-            pekko.actor.provider = remote
-            pekko.remote.artery {
-              transport = tcp
-              canonical { hostname = "127.0.0.1", port = %s }
-              advanced.maximum-frame-size = 2 MiB
-              advanced.compression.actor-refs.max = off
-            }
+            pekko.remote.artery.canonical.port = %s
             troupe.journal.dir = "%s"
             troupe.raft.snapshot-dir = "%s"
             """
-                .formatted(
-                    place.port(),
-                    place.folder().resolve("journal"),
-                    place.folder().resolve("snapshots")))
-        .withFallback(ConfigFactory.load());
+            .formatted(
+                place.port(),
+                place.folder().resolve("journal"),
+                place.folder().resolve("snapshots")));
   }
 }

@@ -4,7 +4,7 @@ package dev.troupe.bench.plot;
 final class Style {
 
   /** So many systems can be told apart; the next has the first one's colour. */
-  private static final int COLOURS = 5;
+  private static final int COLOURS = 6;
 
   /** Colours that differ in lightness too, for those who do not see all of them. */
   static final String SHEET =
@@ -28,6 +28,7 @@ final class Style {
       .c2 { stroke: #00795a; fill: #00795a; }
       .c3 { stroke: #a8437f; fill: #a8437f; }
       .c4 { stroke: #57606a; fill: #57606a; }
+      .c5 { stroke: #8a6d00; fill: #8a6d00; }
       polyline.line { fill: none; }
       circle.sample { stroke: none; }
       @media (prefers-color-scheme: dark) {
@@ -40,6 +41,7 @@ final class Style {
         .c2 { stroke: #3fc99a; fill: #3fc99a; }
         .c3 { stroke: #e79cc6; fill: #e79cc6; }
         .c4 { stroke: #b1bac4; fill: #b1bac4; }
+        .c5 { stroke: #e3c341; fill: #e3c341; }
       }
       """;
 

@@ -39,7 +39,7 @@ final class Loader {
   void warmUp(List<RedisLoad> loads, Duration time) throws IOException, InterruptedException {
     Duration share = time.dividedBy(loads.size());
     for (RedisLoad load : loads) {
-      port = servers.port();
+      port = servers.loadPort();
       long end = System.nanoTime() + share.toNanos();
       long left = share.toNanos();
       do {
@@ -51,7 +51,7 @@ final class Loader {
 
   /** Comes to know where the leader is, and the rate: twice, as the first goes by an older one. */
   void settle(RedisLoad load) throws IOException, InterruptedException {
-    port = servers.port();
+    port = servers.loadPort();
     load(load, PROBE);
     load(load, PROBE);
   }

@@ -3,6 +3,7 @@ package dev.troupe.bench.redis;
 import dev.troupe.bench.drive.Meter;
 import dev.troupe.bench.drive.Turns;
 import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.result.Cost;
 import dev.troupe.bench.result.Sample;
 import dev.troupe.bench.result.Samples;
@@ -16,14 +17,14 @@ import java.util.function.Consumer;
 public final class RedisBench {
 
   private final RedisPlan plan;
-  private final Tool tool;
+  private final RedisBenchmark tool;
   private final Consumer<String> progress;
   private final Samples samples = new Samples();
 
   /**
    * @param progress is told what has been done, line by line
    */
-  public RedisBench(RedisPlan plan, Tool tool, Consumer<String> progress) {
+  public RedisBench(RedisPlan plan, RedisBenchmark tool, Consumer<String> progress) {
     this.plan = plan;
     this.tool = tool;
     this.progress = progress;
@@ -41,11 +42,16 @@ public final class RedisBench {
   }
 
   private void turn(int run, Store store, Path folder) throws IOException, InterruptedException {
+    boolean tls = store.transport().tls();
+    Certificate certificate = Certificate.of(folder);
+    if (tls) {
+      certificate.create();
+    }
     StoreServers servers = store.servers(folder);
     try (AtExit ending = AtExit.of(servers::close)) {
       servers.start();
       fill(servers);
-      Loader loader = new Loader(tool, servers);
+      Loader loader = new Loader(tls ? tool.trusting(certificate) : tool, servers);
       if (store.needsWarmUp()) {
         loader.warmUp(RedisPlan.loads(store), plan.warmUp());
       }

@@ -1,9 +1,10 @@
 package dev.troupe.bench.redis;
 
+import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.launch.Program;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,9 +19,11 @@ public final class RedisBenchmark implements Tool {
   private static final Duration AT_LEAST = Duration.ofMinutes(1);
 
   private final String path;
+  private final List<String> tlsOptions;
 
-  private RedisBenchmark(Path path) {
-    this.path = path.toString();
+  private RedisBenchmark(String path, List<String> tlsOptions) {
+    this.path = path;
+    this.tlsOptions = tlsOptions;
   }
 
   /**
@@ -30,14 +33,30 @@ public final class RedisBenchmark implements Tool {
    */
   public static RedisBenchmark installed() throws MissingProgramException {
     return new RedisBenchmark(
-        Program.find(NAME, "scripts/install-test-tools installs it (Debian's redis-tools)"));
+        Program.find(NAME, "scripts/install-test-tools installs it (Debian's redis-tools)")
+            .toString(),
+        List.of());
+  }
+
+  /** The same over TLS. */
+  RedisBenchmark trusting(Certificate certificate) {
+    return new RedisBenchmark(
+        path,
+        List.of(
+            "--tls",
+            "--cacert",
+            certificate.pem().toString(),
+            "--tls-ciphersuites",
+            Certificate.CIPHER));
   }
 
   @Override
   public ToolFigures run(int port, RedisLoad load, long requests, Duration expected)
       throws IOException, InterruptedException {
     Duration limit = expected.multipliedBy(SLOWER).plus(AT_LEAST);
-    Program.Said said = Program.run(command(path, port, load, requests), limit);
+    List<String> command = new ArrayList<>(command(path, port, load, requests));
+    command.addAll(tlsOptions);
+    Program.Said said = Program.run(command, limit);
     return ToolFigures.of(said.out(), load.kind());
   }
 

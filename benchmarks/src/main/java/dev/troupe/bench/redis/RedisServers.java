@@ -1,12 +1,14 @@
 package dev.troupe.bench.redis;
 
 import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.launch.PortRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** One redis-server, the child of this process. */
@@ -22,18 +24,20 @@ final class RedisServers implements StoreServers {
 
   private final Path server;
   private final Path folder;
+  private final Optional<Certificate> tls;
   private int port;
   private volatile Process process;
 
-  RedisServers(Path server, Path folder) {
+  RedisServers(Path server, Path folder, Optional<Certificate> tls) {
     this.server = server;
     this.folder = folder;
+    this.tls = tls;
   }
 
   @Override
   public void start() throws IOException, InterruptedException {
     Folders.empty(folder);
-    port = PortRow.free(1);
+    port = PortRow.free(2);
     Path log = folder.resolve("log");
     process =
         new ProcessBuilder(command())
@@ -58,6 +62,13 @@ final class RedisServers implements StoreServers {
         .forEach(command::add);
     command.addAll(List.of("--bind", "127.0.0.1", "--port", Integer.toString(port)));
     command.addAll(List.of("--dir", folder.toString(), "--daemonize", "no"));
+    tls.ifPresent(
+        certificate -> {
+          command.addAll(List.of("--tls-port", Integer.toString(loadPort())));
+          command.addAll(List.of("--tls-cert-file", certificate.pem().toString()));
+          command.addAll(List.of("--tls-key-file", certificate.key().toString()));
+          command.addAll(List.of("--tls-auth-clients", "no"));
+        });
     return command;
   }
 
@@ -73,6 +84,11 @@ final class RedisServers implements StoreServers {
   @Override
   public int port() {
     return port;
+  }
+
+  @Override
+  public int loadPort() {
+    return tls.isPresent() ? port + 1 : port;
   }
 
   @Override

@@ -1,10 +1,13 @@
 package dev.troupe.bench.redis;
 
+import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.launch.Program;
+import dev.troupe.bench.result.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,8 +19,10 @@ public final class RedisStore implements Store {
 
   private final Path server;
   private final String version;
+  private final boolean tls;
 
-  private RedisStore(Path server, String version) {
+  private RedisStore(Path server, String version, boolean tls) {
+    this.tls = tls;
     this.server = server;
     this.version = version;
   }
@@ -30,7 +35,12 @@ public final class RedisStore implements Store {
   public static RedisStore installed() throws IOException, InterruptedException {
     Path server = Program.find("redis-server", "apt-get install redis-server (Debian)");
     Program.Said said = Program.run(List.of(server.toString(), "--version"), LIMIT);
-    return new RedisStore(server, version(said.out()));
+    return new RedisStore(server, version(said.out()), false);
+  }
+
+  /** The same for clients with TLS. */
+  public RedisStore withTls() {
+    return new RedisStore(server, version, true);
   }
 
   static String version(String said) {
@@ -40,7 +50,12 @@ public final class RedisStore implements Store {
 
   @Override
   public String name() {
-    return "redis";
+    return "redis" + transport().suffix();
+  }
+
+  @Override
+  public Transport transport() {
+    return Transport.tcp(tls);
   }
 
   @Override
@@ -61,6 +76,9 @@ public final class RedisStore implements Store {
 
   @Override
   public StoreServers servers(Path folder) {
-    return new RedisServers(server, folder);
+    return new RedisServers(
+        server,
+        folder.resolve("server"),
+        tls ? Optional.of(Certificate.of(folder)) : Optional.empty());
   }
 }

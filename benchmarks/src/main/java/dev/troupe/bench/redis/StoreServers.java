@@ -20,6 +20,11 @@ public interface StoreServers extends AutoCloseable {
    */
   int port() throws IOException, InterruptedException;
 
+  /** The same for the load, whose TLS may need another port. */
+  default int loadPort() throws IOException, InterruptedException {
+    return port();
+  }
+
   /** All of them, once they are started. */
   List<ProcessHandle> processes();
 

@@ -1,6 +1,8 @@
 package dev.troupe.bench.redis;
 
+import dev.troupe.bench.launch.Certificate;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.result.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -9,9 +11,11 @@ public final class TroupeStore implements Store {
 
   private final Path launcher;
   private final String version;
+  private final Transport transport;
   private final boolean lease;
 
-  TroupeStore(Path launcher, String version, boolean lease) {
+  TroupeStore(Path launcher, String version, Transport transport, boolean lease) {
+    this.transport = transport;
     this.launcher = launcher;
     this.version = version;
     this.lease = lease;
@@ -19,17 +23,27 @@ public final class TroupeStore implements Store {
 
   /** As it is delivered; built before this returns, if it was not. */
   public static TroupeStore asDelivered(Path launcher) throws IOException, InterruptedException {
-    return new TroupeStore(launcher, TroupeNodes.version(launcher), false);
+    return new TroupeStore(launcher, TroupeNodes.version(launcher), Transport.DEFAULT, false);
+  }
+
+  /** The same over this transport. With TLS its clients have TLS too. */
+  public TroupeStore over(Transport other) {
+    return new TroupeStore(launcher, version, other, lease);
   }
 
   /** The same, but reading under the leader's lease; for writes, which that leaves alone, not. */
   public TroupeStore withLease() {
-    return new TroupeStore(launcher, version, true);
+    return new TroupeStore(launcher, version, transport, true);
   }
 
   @Override
   public String name() {
-    return lease ? "troupe-lease" : "troupe";
+    return "troupe" + transport.suffix() + (lease ? "-lease" : "");
+  }
+
+  @Override
+  public Transport transport() {
+    return transport;
   }
 
   @Override
@@ -39,7 +53,9 @@ public final class TroupeStore implements Store {
 
   @Override
   public String setup() {
-    return "three nodes by ./troupe up, settings as they are delivered"
+    return "three nodes by ./troupe up over "
+        + transport.label()
+        + ", other settings as delivered"
         + (lease ? " but troupe.raft.read.lease = on" : "");
   }
 
@@ -60,7 +76,15 @@ public final class TroupeStore implements Store {
 
   @Override
   public StoreServers servers(Path folder) {
-    String settings = lease ? "troupe.raft.read.lease = on\n" : "";
-    return new TroupeServers(new TroupeNodes(launcher, folder, settings));
+    String settings =
+        transport.laneSetting()
+            + (lease ? "troupe.raft.read.lease = on\n" : "")
+            + (transport.tls() ? tls(Certificate.of(folder)) : "");
+    return new TroupeServers(new TroupeNodes(launcher, folder.resolve("nodes"), settings));
+  }
+
+  private static String tls(Certificate certificate) {
+    return "troupe.node.tls { certificate = \"%s\", key = \"%s\", ca = \"%1$s\" }\n"
+        .formatted(certificate.pem(), certificate.key());
   }
 }

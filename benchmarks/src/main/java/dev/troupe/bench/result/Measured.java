@@ -18,6 +18,11 @@ public interface Measured {
    */
   boolean linearizableReads();
 
+  /** How its processes reach each other; for a single server, how its clients reach it. */
+  default Transport transport() {
+    return Transport.tcp(false);
+  }
+
   /** True if it is ours: what reports say of the others is how many times as many ours does. */
   default boolean ours() {
     return false;

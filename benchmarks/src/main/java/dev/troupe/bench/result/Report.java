@@ -77,6 +77,7 @@ public final class Report {
     for (Measured system : systems) {
       ObjectNode node = all.addObject();
       node.put("name", system.name()).put("version", system.version()).put("setup", system.setup());
+      node.put("transport", system.transport().label());
       node.put("linearizableReads", system.linearizableReads());
     }
     ArrayNode nodes = root.putArray("points");
@@ -115,7 +116,7 @@ public final class Report {
   /** Of each of ours that can be compared, by its name. */
   private void ratios(ObjectNode node, Measured other, Point point) {
     for (Measured ours : systems) {
-      if (ours.ours() && samples.has(ours, point) && Samples.comparable(ours, other, point)) {
+      if (samples.isSetBeside(ours, other, point) && Samples.comparable(ours, other, point)) {
         spread(
             node.withObjectProperty("ratios").putObject(ours.name()),
             samples.ratio(ours.name(), other.name(), point));

@@ -38,6 +38,13 @@ public final class Samples {
     return all.containsKey(new Key(system.name(), point));
   }
 
+  /** True if it is ours, is measured under that load, and has TLS exactly if the other has. */
+  boolean isSetBeside(Measured system, Measured other, Point point) {
+    return system.ours()
+        && has(system, point)
+        && system.transport().tls() == other.transport().tls();
+  }
+
   /** True if both systems promise the same of what the load asks for. */
   static boolean comparable(Measured system, Measured other, Point point) {
     return point.write() || system.linearizableReads() == other.linearizableReads();

@@ -25,10 +25,11 @@ public final class Table {
     this.systems = List.copyOf(systems);
     this.head =
         String.format(
-            "%-5s %11s  %-13s %9s %21s %8s %8s %9s %9s %9s  %s",
+            "%-5s %11s  %-21s %-10s %9s %21s %8s %8s %9s %9s %9s  %s",
             "kind",
             label,
             "system",
+            "transport",
             "median/s",
             "least to most",
             "p50 ms",
@@ -45,7 +46,7 @@ public final class Table {
     for (Point point : points) {
       for (Measured system : systems) {
         if (samples.has(system, point)) {
-          String row = row(point, system.name()) + "  " + ratios(system, point);
+          String row = row(point, system) + "  " + ratios(system, point);
           text.append('\n').append(row.stripTrailing());
         }
       }
@@ -53,14 +54,16 @@ public final class Table {
     return text.toString();
   }
 
-  private String row(Point point, String system) {
+  private String row(Point point, Measured measured) {
+    String system = measured.name();
     Spread rate = samples.spread(system, point, Sample::perSecond);
     return String.format(
         Locale.ROOT,
-        "%-5s %11s  %-13s %,9.0f %,10.0f %,10.0f %8.2f %8.2f %9.1f %9s %9s",
+        "%-5s %11s  %-21s %-10s %,9.0f %,10.0f %,10.0f %8.2f %8.2f %9.1f %9s %9s",
         point.kind(),
         point.label(),
         system,
+        measured.transport().label(),
         rate.median(),
         rate.least(),
         rate.greatest(),
@@ -91,7 +94,7 @@ public final class Table {
       return "";
     }
     return systems.stream()
-        .filter(ours -> ours.ours() && samples.has(ours, point))
+        .filter(ours -> samples.isSetBeside(ours, system, point))
         .map(ours -> ratio(ours, system, point))
         .collect(Collectors.joining("; "));
   }

@@ -3,6 +3,7 @@ package dev.troupe.bench.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.bench.result.Point;
+import dev.troupe.bench.result.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class RedisPlanTest {
 
-  private static final TroupeStore OURS = new TroupeStore(Path.of("troupe"), "1", false);
+  private static final TroupeStore OURS =
+      new TroupeStore(Path.of("troupe"), "1", Transport.DEFAULT, false);
 
   @Test
   void setsAndGetsBothWithAndWithoutAPipeline() {

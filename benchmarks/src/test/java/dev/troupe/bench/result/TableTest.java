@@ -3,6 +3,7 @@ package dev.troupe.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.bench.peer.Peer;
+import dev.troupe.bench.peer.Peers;
 import dev.troupe.bench.plan.Load;
 import dev.troupe.bench.redis.RedisLoad;
 import java.util.List;
@@ -44,8 +45,8 @@ class TableTest {
   void aRowForEachSystemAndTheRatioBesideTheOther() {
     assertThat(rows(WRITES, false))
         .containsExactly(
-            "write 64 ours 20,000 10,000 30,000 0.50 1.25 42.0 1,500 1,234",
-            "write 64 theirs 10,000 10,000 10,000 0.50 1.25 42.0 - 1,234"
+            "write 64 ours tcp 20,000 10,000 30,000 0.50 1.25 42.0 1,500 1,234",
+            "write 64 theirs tcp 10,000 10,000 10,000 0.50 1.25 42.0 - 1,234"
                 + " ours does 2.00 times as many (1.00 to 3.00)");
   }
 
@@ -53,6 +54,25 @@ class TableTest {
   void readsThatPromiseLessAreNotCompared() {
     assertThat(rows(READS, true)).last().asString().contains("2.00 times");
     assertThat(rows(READS, false)).last().asString().contains("not compared");
+  }
+
+  @Test
+  void rowsNameTheirTransportAndTlsIsComparedWithTls() {
+    List<Peer> peers =
+        Stream.of("troupe", "jgroups-raft", "troupe-lane-tls", "jgroups-raft-tls")
+            .map(name -> Peers.named(name).orElseThrow())
+            .toList();
+    for (int i = 0; i < peers.size(); i++) {
+      samples.add(peers.get(i).name(), WRITES, sample(1_000 * (i + 1), OptionalDouble.empty()));
+    }
+    String table = new Table(samples, peers, "outstanding").of(List.of(WRITES));
+    assertThat(table.lines().skip(1).map(line -> line.replaceAll(" +", " ")))
+        .map(line -> line.replaceAll(" \\d,000 .* 1,234", ""))
+        .containsExactly(
+            "write 64 troupe artery",
+            "write 64 jgroups-raft tcp troupe does 0.50 times as many (0.50 to 0.50)",
+            "write 64 troupe-lane-tls lane+tls",
+            "write 64 jgroups-raft-tls tcp+tls troupe-lane-tls does 0.75 times as many (0.75 to 0.75)");
   }
 
   /** Both of ours have their ratio; where one is not measured, it has neither row nor ratio. */
