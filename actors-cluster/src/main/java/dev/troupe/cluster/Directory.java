@@ -14,6 +14,9 @@ public interface Directory {
   /** The role of every member that has a {@link ClusterNode}; the nodes of fd3f04f6 lack it. */
   String CLUSTER_NODE = "cluster-node";
 
+  /** The role of a node of {@code troupe} that has no member in any group, whatever it plays. */
+  String NO_VOTE = "no-vote";
+
   /**
    * A member, dead or alive, until the cluster has downed it.
    *

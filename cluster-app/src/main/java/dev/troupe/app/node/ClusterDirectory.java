@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.cluster.Directory;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,12 +17,17 @@ public interface ClusterDirectory {
    * A node that the cluster knows, dead or alive.
    *
    * @param name of the node
-   * @param roles the services that it plays
+   * @param roles the services that it plays, and {@link Directory#NO_VOTE} if it has no vote
    * @param host of its data lane
    * @param port of its data lane
    * @param reachable false while the failure detector has no sign of life of it
    */
   record Node(String name, SortedSet<String> roles, String host, int port, boolean reachable) {
+
+    /** False for a node that has joined by seeds: its roles give it no member in any group. */
+    public boolean votes() {
+      return !roles.contains(Directory.NO_VOTE);
+    }
 
     /** An actor that is registered there under this name. */
     public Address address(String actor) {

@@ -22,6 +22,9 @@ record MemberDirectory(Directory all) implements ClusterDirectory {
   /** The cluster roles by which a node tells the others of itself. */
   static List<String> clusterRoles(NodeSettings settings) {
     List<String> roles = new ArrayList<>(settings.roles());
+    if (!settings.votes()) {
+      roles.add(Directory.NO_VOTE);
+    }
     Integer port = settings.ports().get(NodePort.DATA);
     if (port != null) {
       roles.add(Directory.laneRole(settings.name(), settings.self().host(), port));
@@ -52,7 +55,8 @@ record MemberDirectory(Directory all) implements ClusterDirectory {
     SortedMap<String, Node> shown = new TreeMap<>();
     for (Directory.Node node : nodes.values()) {
       SortedSet<String> roles = new TreeSet<>(node.roles());
-      roles.retainAll(AllServices.names());
+      roles.removeIf(
+          role -> !AllServices.names().contains(role) && !role.equals(Directory.NO_VOTE));
       shown.put(
           node.name(), new Node(node.name(), roles, node.host(), node.port(), node.reachable()));
     }

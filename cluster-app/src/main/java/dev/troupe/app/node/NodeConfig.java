@@ -119,7 +119,8 @@ public final class NodeConfig {
           "must be auto, as must troupe.mapreduce.registry-node: this node's masters are replicated, and a pinned one would know no file. To pin them all the same, delete "
               + RoleVoters.MASTERS.file(settings));
     }
-    if (!settings.roles().contains(GfsService.NAME)
+    if (!settings.votes()
+        || !settings.roles().contains(GfsService.NAME)
         || Masters.arePinned(config, settings.data())
         || !config.getString(JOURNAL_PLUGIN).equals("troupe.journal")) {
       return config;

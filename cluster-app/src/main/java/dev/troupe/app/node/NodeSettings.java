@@ -34,6 +34,8 @@ import java.util.TreeMap;
  * @param restartGreatest longest such wait
  * @param stopLimit for an orderly end
  * @param statusLimit for the groups' members to tell how they stand
+ * @param votes false for a node that joins by seeds: it has no member in any Raft group, and {@code
+ *     members} has only itself
  */
 public record NodeSettings(
     String name,
@@ -48,7 +50,8 @@ public record NodeSettings(
     Duration restartLeast,
     Duration restartGreatest,
     Duration stopLimit,
-    Duration statusLimit) {
+    Duration statusLimit,
+    boolean votes) {
 
   /** The name of every node's ActorSystem; part of the members' addresses. */
   public static final String SYSTEM = "troupe";
@@ -56,7 +59,7 @@ public record NodeSettings(
   /** Where all these settings are. */
   public static final String SECTION = "troupe.node";
 
-  /** How many nodes a cluster may have. */
+  /** How many nodes {@code members} may list. Nodes without a vote do not count. */
   public static final int MAX_MEMBERS = 9;
 
   /**
@@ -71,6 +74,38 @@ public record NodeSettings(
   public NodeSettings {
     ports = Collections.unmodifiableMap(new EnumMap<>(ports));
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+  }
+
+  /** Of a node that is listed in {@code members}. */
+  public NodeSettings(
+      String name,
+      Path data,
+      String bindHost,
+      Map<NodePort, Integer> ports,
+      SortedMap<String, Member> members,
+      boolean joins,
+      Optional<Path> passwordFile,
+      Optional<TlsFiles> tls,
+      LogBounds log,
+      Duration restartLeast,
+      Duration restartGreatest,
+      Duration stopLimit,
+      Duration statusLimit) {
+    this(
+        name,
+        data,
+        bindHost,
+        ports,
+        members,
+        joins,
+        passwordFile,
+        tls,
+        log,
+        restartLeast,
+        restartGreatest,
+        stopLimit,
+        statusLimit,
+        true);
   }
 
   /** Of a node that is told its ports for Redis, HTTP and the cluster, and no other. */
@@ -123,7 +158,8 @@ public record NodeSettings(
         restartLeast,
         restartGreatest,
         stopLimit,
-        statusLimit);
+        statusLimit,
+        votes);
   }
 
   /**
@@ -137,7 +173,12 @@ public record NodeSettings(
     String name = in.text("name", "[A-Za-z0-9_-]{1,32}", "1 to 32 letters, digits, '-', '_'");
     Map<NodePort, Integer> ports = in.ports();
     int cluster = ports.get(NodePort.CLUSTER);
-    SortedMap<String, Member> members = in.members(ports.get(NodePort.REDIS), cluster);
+    int redis = ports.get(NodePort.REDIS);
+    Seeds seeds = Seeds.read(in);
+    SortedMap<String, Member> members =
+        seeds.isEmpty()
+            ? in.members(redis, cluster)
+            : new TreeMap<>(Map.of(name, in.alone(name, seeds, redis, cluster)));
     Member self = members.get(name);
     in.require(self != null, "members", "does not list this node, '" + name + "'");
     in.require(
@@ -159,7 +200,8 @@ public record NodeSettings(
             in.duration("restart-wait.least", Duration.ofMillis(1)),
             in.duration("restart-wait.greatest", Duration.ofMillis(1)),
             in.duration("stop-limit", Duration.ofMillis(100)),
-            in.duration("status-limit", Duration.ofMillis(10)));
+            in.duration("status-limit", Duration.ofMillis(10)),
+            seeds.isEmpty());
     in.require(
         settings.restartLeast.compareTo(settings.restartGreatest) <= 0,
         "restart-wait.least",
@@ -172,7 +214,7 @@ public record NodeSettings(
   private void demandProtectionBeyondLoopback() {
     List<Map.Entry<String, String>> hosts =
         List.of(
-            Map.entry(SECTION + ".members." + name + ".host", self().host()),
+            Map.entry(SECTION + (votes ? ".members." + name : "") + ".host", self().host()),
             Map.entry(SECTION + ".host", bindHost));
     for (Map.Entry<String, String> host : hosts) {
       if (isLoopback(host.getKey(), host.getValue())) {
@@ -184,7 +226,7 @@ public record NodeSettings(
             SECTION + ".tls.certificate",
             where + "the cluster port demands mutual TLS (tls.certificate, tls.key, tls.ca)");
       }
-      if (passwordFile.isEmpty()) {
+      if (passwordFile.isEmpty() && (votes || roles().contains(StoreService.NAME))) {
         throw new BadSetting(
             SECTION + ".redis-password-file", where + "the Redis port demands a password");
       }
@@ -232,8 +274,12 @@ public record NodeSettings(
    *
    * @param role of the service; some node must have it
    * @param key of a setting that names the node, or is {@code auto}: see {@link AutoHome}
+   * @return on a node without a vote "", as it never has one
    */
   public String home(String role, Config config, String key) {
+    if (!votes) {
+      return "";
+    }
     List<String> nodes =
         members.values().stream()
             .filter(member -> member.roles().contains(role))
@@ -255,7 +301,7 @@ public record NodeSettings(
   /** The same at a service's start: the node's folder keeps what {@code auto} has chosen. */
   public String keepHome(String role, Config config, String key) {
     String home = home(role, config, key);
-    if (config.getString(key).equals("auto")) {
+    if (votes && config.getString(key).equals("auto")) {
       AutoHome.store(this, role, home);
     }
     return home;

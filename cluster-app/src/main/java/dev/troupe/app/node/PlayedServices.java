@@ -90,6 +90,9 @@ final class PlayedServices implements NodeServices {
         service.standBy(node);
       }
     }
+    if (!settings.votes()) {
+      return;
+    }
     if (!Masters.arePinned(system.settings().config(), settings.data())) {
       RoleVoters.MASTERS.noteOthers(settings, Raft.get(system));
     }
@@ -105,7 +108,7 @@ final class PlayedServices implements NodeServices {
 
   /** At their first use, which comes after the start of their group. */
   private dev.troupe.cluster.Masters masters(ClusterNode node, NodeSettings settings) {
-    return masterGroup.isPresent()
+    return masterGroup.isPresent() || !settings.votes()
         ? dev.troupe.cluster.Masters.replicated(node, masterGroup.map(MasterGroup::member))
         : new PinnedMasters(system, settings, node.network());
   }

@@ -11,6 +11,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +26,8 @@ final class SettingsReader {
 
   private static final Set<String> MEMBER_KEYS =
       Set.of("host", "cluster-port", "redis-port", "roles");
+
+  private static final Set<String> ANY_HOST = Set.of("0.0.0.0", "::");
 
   /** Pekko kills an actor that asks for a timer of more than 248 days; a longer wait is cut. */
   static final Duration LONGEST_WAIT = Duration.ofDays(24);
@@ -63,6 +66,25 @@ final class SettingsReader {
 
   Optional<String> optionalText(String key) {
     return Optional.of(value(key, section::getString)).filter(text -> !text.isEmpty());
+  }
+
+  List<String> texts(String key) {
+    return value(key, section::getStringList);
+  }
+
+  /** The only member that a node without a vote knows from its file: itself. */
+  Member alone(String name, Seeds seeds, int redisPort, int clusterPort) {
+    require(
+        value("members", section::getObject).isEmpty(),
+        "members",
+        "is for voters; a node with seeds has no vote, and lists no members");
+    require(!bool("joins"), "joins", "is for voters; a node with seeds joins by itself");
+    String host =
+        optionalText("host")
+            .filter(given -> !ANY_HOST.contains(given))
+            .orElseGet(() -> seeds.ownHost(tls().isPresent()));
+    require(Member.isHost(host), "host", Member.HOSTS + ", not '" + host + "'");
+    return new Member(name, host, clusterPort, redisPort, roles("roles"));
   }
 
   int integer(String key, int least, int greatest) {
