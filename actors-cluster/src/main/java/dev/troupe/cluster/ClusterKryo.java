@@ -18,5 +18,9 @@ public final class ClusterKryo implements KryoModule {
   @Override
   public void register(KryoTable table) {
     table.add(980, MastersAt.class);
+    table.add(985, Envelope.class);
+    table.add(986, Envelope.Piece.class);
+    table.add(987, Envelope.Ask.class);
+    table.add(988, Envelope.Receipt.class);
   }
 }

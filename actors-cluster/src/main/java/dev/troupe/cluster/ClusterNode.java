@@ -33,7 +33,9 @@ public final class ClusterNode implements Extension {
   private final ClusterSettings settings;
   private final OrderlyStop stop;
   private final Supplier<DataLane> lane;
+  private final Supplier<Remoting> remoting;
   private final Supplier<MemberDirectory> directory;
+  private final Supplier<Network> network;
   private final Supplier<Masters> masters;
 
   private ClusterNode(
@@ -45,7 +47,13 @@ public final class ClusterNode implements Extension {
     this.settings = settings;
     this.stop = new OrderlyStop(system);
     this.lane = new Once<>(() -> openLane(lane.apply(this)));
-    this.directory = new Once<>(() -> new MemberDirectory(system, address("")));
+    this.remoting = new Once<>(() -> new Remoting(system, lane()));
+    this.directory = new Once<>(this::startDirectory);
+    this.network =
+        new Once<>(
+            () ->
+                new ClusterNetwork(
+                    system.settings().config(), lane(), remoting.get(), directory()));
     this.masters = new Once<>(() -> masters.apply(this));
   }
 
@@ -91,9 +99,17 @@ public final class ClusterNode implements Extension {
     return settings.data().resolve(role);
   }
 
-  /** All systems share it: begin the names that you register with your system's. */
+  /**
+   * Pekko's remoting between members, and the {@link #lane} for the rest. All systems share it:
+   * begin the names that you register with your system's.
+   */
   public Network network() {
-    return lane();
+    return network.get();
+  }
+
+  /** What the {@link #network} has sent and got over Pekko's remoting; for metrics. */
+  public RemotingCounters remotingCounters() {
+    return remoting.get().counters();
   }
 
   /** The connections for bulk data, and for clients outside the cluster. */
@@ -134,6 +150,12 @@ public final class ClusterNode implements Extension {
     DataLane opened = DataLane.open(system, where);
     system.classicSystem().registerOnTermination(opened::close);
     return opened;
+  }
+
+  /** The others send over the remoting as soon as they hear of this node. */
+  private MemberDirectory startDirectory() {
+    var unused = remoting.get();
+    return new MemberDirectory(system, address(""));
   }
 
   private Masters mastersOnVoters() {

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.Bulk;
 import java.util.List;
 
 /**
@@ -165,7 +166,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param chain the chunkservers behind this one, the next first
    */
   record Push(Address replyTo, DataId data, byte[] bytes, int[] sums, List<Address> chain)
-      implements ToChunkServer {}
+      implements ToChunkServer, Bulk {}
 
   /** A chunkserver has the data, in memory. */
   record Pushed(DataId data, String server) implements ToClient {}
@@ -200,7 +201,13 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param torn whether the replica has data without checksums behind that length, which may have
    *     been acknowledged
    */
-  record Bytes(long id, byte[] bytes, long length, boolean torn) implements Answer, ToChunkServer {}
+  record Bytes(long id, byte[] bytes, long length, boolean torn)
+      implements Answer, ToChunkServer, Bulk {
+    @Override
+    public boolean carriesData() {
+      return bytes.length > 0;
+    }
+  }
 
   // ---- The primary and its secondaries (§3.1) ----
 

@@ -266,7 +266,8 @@ final class Primary {
         world.send(
             secondary.address,
             new Push(null, mutation.data, bytes, mutation.piece.sums(), List.of()));
-        send(secondary, mutation);
+        // The secondary keeps the order. Another one would overtake the data, and ask for it again.
+        secondary.sentAt = world.now();
       }
     }
   }

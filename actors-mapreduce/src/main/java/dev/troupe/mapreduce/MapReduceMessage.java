@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Address;
+import dev.troupe.net.Bulk;
 import java.util.List;
 
 /**
@@ -146,7 +147,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
    *
    * @param sum CRC-32C of the bytes
    */
-  record OutputPiece(AttemptId map, long offset, byte[] bytes, int sum) implements ToReducer {}
+  record OutputPiece(AttemptId map, long offset, byte[] bytes, int sum)
+      implements ToReducer, Bulk {}
 
   /** The node does not have this output. */
   record NoOutput(AttemptId map) implements ToReducer {}

@@ -107,7 +107,7 @@ public final class DataLane implements Network, AutoCloseable {
   @Override
   public void send(Address to, KryoMessage message) {
     if (to.node().equals(self.node())) {
-      deliver(to.actor(), message);
+      deliverOrCount(to.actor(), message);
       return;
     }
     LaneLink link = link(LanePeer.of(to));
@@ -134,8 +134,18 @@ public final class DataLane implements Network, AutoCloseable {
     }
   }
 
-  private void deliver(String actor, Object message) {
-    if (!receivers.deliver(actor, message)) {
+  /**
+   * Hands a message that has come by another path to its receiver, with the same checks of its type
+   * and its {@link Fenced} token.
+   *
+   * @return false if it is dropped; the lane does not count that
+   */
+  public boolean deliver(String actor, Object message) {
+    return receivers.deliver(actor, message);
+  }
+
+  private void deliverOrCount(String actor, Object message) {
+    if (!deliver(actor, message)) {
       meter.dropped();
     }
   }
@@ -146,10 +156,13 @@ public final class DataLane implements Network, AutoCloseable {
     String actor = LaneText.read(frame);
     try {
       Object message = messages.decode(frame);
+      if (LOG.isTraceEnabled()) {
+        LOG.trace("{} gets from {} for {}: {}", name(), sender, actor, message);
+      }
       if (conditions.isEmpty()) {
-        deliver(actor, message);
+        deliverOrCount(actor, message);
       } else {
-        conditions.get().receive(sender, () -> deliver(actor, message));
+        conditions.get().receive(sender, () -> deliverOrCount(actor, message));
       }
     } catch (KryoFormatException e) { // of another version, perhaps; the next one may be readable
       meter.dropped();

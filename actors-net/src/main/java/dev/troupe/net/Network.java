@@ -5,8 +5,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Carries messages between processes. As in any network a message may be lost, late or doubled, and
- * the sender is not told: who needs an answer asks again. Messages to one address that arrive do so
- * in the order in which they were sent, as long as no connection breaks.
+ * the sender is not told: who needs an answer asks again.
+ *
+ * <p>No order is promised, and no protocol's safety may rest on one. For speed one may count on
+ * this much: messages to one process keep their order while they take the same path and no
+ * connection breaks. Between the members of a cluster {@link Bulk} has a path of its own, and all
+ * other messages change theirs when the sender learns that the receiver is a member.
  *
  * <p>Safe for all threads; never blocks.
  */

@@ -2,6 +2,7 @@ package dev.troupe.frangipani.petal;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.Bulk;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,12 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
    * primary knows a late duplicate by one number.
    */
   record Request(Address from, long session, long number, long epoch, int partition, Access access)
-      implements PetalMessage {}
+      implements PetalMessage, Bulk {
+    @Override
+    public boolean carriesData() {
+      return access instanceof Write write && !write.puts().isEmpty();
+    }
+  }
 
   /** What a request asks for. */
   sealed interface Access extends KryoMessage {}
@@ -56,7 +62,12 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
       Optional<KeyRange> rest,
       long room,
       long used)
-      implements PetalMessage {}
+      implements PetalMessage, Bulk {
+    @Override
+    public boolean carriesData() {
+      return Version.haveBytes(versions);
+    }
+  }
 
   // Primary and members.
 
@@ -64,7 +75,12 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
    * A primary has one order under way, so a member may repeat the last and ignores earlier ones.
    */
   record Order(Address from, long epoch, int partition, long number, Task task)
-      implements PetalMessage {}
+      implements PetalMessage, Bulk {
+    @Override
+    public boolean carriesData() {
+      return task instanceof Apply apply && Version.haveBytes(apply.versions());
+    }
+  }
 
   /** What an order asks for. */
   sealed interface Task extends KryoMessage {}
@@ -90,7 +106,12 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
       List<Version> versions,
       Map<Integer, Long> digests,
       long free)
-      implements PetalMessage {}
+      implements PetalMessage, Bulk {
+    @Override
+    public boolean carriesData() {
+      return Version.haveBytes(versions);
+    }
+  }
 
   // Manager.
 

@@ -1,6 +1,7 @@
 package dev.troupe.frangipani.petal;
 
 import dev.troupe.kryo.KryoMessage;
+import java.util.List;
 
 /**
  * One version of a block. An empty one hides the older versions that snapshots still need.
@@ -12,6 +13,10 @@ public record Version(BlockKey key, long stamp, int length, byte[] bytes) implem
   /** To write this removes the version of that key. */
   static Version removal(BlockKey key) {
     return new Version(key, 0, 0, new byte[0]);
+  }
+
+  static boolean haveBytes(List<Version> versions) {
+    return versions.stream().anyMatch(version -> version.bytes != null && version.bytes.length > 0);
   }
 
   public boolean isRemoval() {

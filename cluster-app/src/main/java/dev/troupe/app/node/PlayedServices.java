@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
+import dev.troupe.app.metrics.RemotingMeters;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.ClusterSettings;
@@ -198,6 +199,7 @@ final class PlayedServices implements NodeServices {
   public void bindTo(MeterRegistry registry) {
     JournalMeters.bind(registry, TroupeJournal.get(system));
     LaneMeters.bind(registry, lane);
+    RemotingMeters.bind(registry, member);
     running.values().forEach(service -> service.bindTo(registry));
   }
 

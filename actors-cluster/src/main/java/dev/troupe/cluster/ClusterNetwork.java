@@ -1,0 +1,65 @@
+package dev.troupe.cluster;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import dev.troupe.net.Bulk;
+import dev.troupe.net.DataLane;
+import dev.troupe.net.Network;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The {@link Network} of a member. Pekko's remoting carries what goes to other members. The data
+ * lane carries {@link Bulk}, and all that goes to a process which the {@link Directory} does not
+ * list as a {@link ClusterNode}. Both paths end at the receivers that the lane keeps.
+ */
+final class ClusterNetwork implements Network {
+  private static final String PATH = "troupe.net.between-members";
+
+  private final DataLane lane;
+  private final Remoting remoting;
+  private final Directory directory;
+  private final String self;
+  private final boolean laneOnly;
+
+  ClusterNetwork(Config config, DataLane lane, Remoting remoting, Directory directory) {
+    this.lane = lane;
+    this.remoting = remoting;
+    this.directory = directory;
+    this.self = lane.address("").node();
+    this.laneOnly =
+        switch (config.getString(PATH)) {
+          case "cluster" -> false;
+          case "lane" -> true;
+          default -> throw new ConfigException.BadValue(PATH, "must be cluster or lane");
+        };
+    directory.subscribe(remoting::keepOnly);
+  }
+
+  @Override
+  public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
+    return lane.register(actor, type, receiver);
+  }
+
+  @Override
+  public void unregister(String actor) {
+    lane.unregister(actor);
+  }
+
+  /**
+   * The name finds a member, as an address in a journal may have the port of an earlier run. That a
+   * member is unreachable changes nothing: it may be so for some other member only.
+   */
+  @Override
+  public void send(Address to, KryoMessage message) {
+    Directory.Node member = to.node().equals(self) ? null : directory.nodes().get(to.node());
+    if (member == null) {
+      lane.send(to, message);
+    } else if (laneOnly || Bulk.is(message) || !member.roles().contains(Directory.CLUSTER_NODE)) {
+      lane.send(member.address(to.actor()), message);
+    } else {
+      remoting.send(member, to.actor(), message);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package dev.troupe.cluster;
+
+import dev.troupe.kryo.Growing;
+import dev.troupe.kryo.KryoMessage;
+import java.util.List;
+import org.apache.pekko.actor.DeadLetterSuppression;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * What has waited for one member, as one message of Pekko's remoting.
+ *
+ * @param link drawn by the sender's {@link MemberLink}
+ * @param number counted by that link, so that the receiver notices a loss
+ * @param ask null unless the sender wants a receipt
+ */
+@Growing
+record Envelope(long link, long number, List<Piece> pieces, Ask ask)
+    implements KryoMessage, DeadLetterSuppression {
+
+  /**
+   * The bytes of a message, or some of them; the next envelope begins with the following ones.
+   *
+   * @param length of the whole message
+   */
+  record Piece(String actor, int length, int offset, byte[] bytes) implements KryoMessage {}
+
+  /** It names its actor, as the receiver may not have heard of the sender yet. */
+  record Ask(ActorRef<Receipt> replyTo, Receipt receipt) implements KryoMessage {}
+
+  /** What the link had sent up to this position is no longer under way. */
+  record Receipt(long link, long position) implements KryoMessage, DeadLetterSuppression {}
+}
