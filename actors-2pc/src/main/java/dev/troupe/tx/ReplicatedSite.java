@@ -1,20 +1,13 @@
 package dev.troupe.tx;
 
-import dev.troupe.kryo.KryoMessage;
-import dev.troupe.net.Address;
-import dev.troupe.net.Network;
-import dev.troupe.replicated.Activation;
+import dev.troupe.cluster.Masters;
 import dev.troupe.replicated.RaftJournal;
 import dev.troupe.replicated.RaftSingleton;
 import dev.troupe.replicated.RaftSnapshotStore;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Runs a coordinator or participant on the leader of the group that has its journal, so that no
@@ -38,45 +31,22 @@ public final class ReplicatedSite {
               + plugins
               + " are not the plugins of troupe-replicated");
     }
-    RaftSingleton.<TxMessage>start(
+    String actor = Site.actor(site.name());
+    RaftSingleton.start(
         system,
-        Site.actor(site.name()),
-        run -> Behaviors.setup(context -> gate(context, run, setup, behavior)));
+        actor,
+        activation -> Masters.run(setup.network(), actor, activation, confirmed(setup, behavior)));
   }
 
-  /** A deposed coordinator would presume the abort of what its successor has committed. */
-  private static Behavior<TxMessage> gate(
-      ActorContext<TxMessage> context,
-      Activation run,
-      TxSetup setup,
-      Function<TxSetup, Behavior<SiteCommand>> behavior) {
-    Gated network = new Gated(setup.network(), context.getSelf(), new AtomicReference<>());
-    context.watch(context.spawn(behavior.apply(setup.over(network)), "site"));
-    return Behaviors.receiveMessage(
-        message -> {
-          ActorRef<Object> site = network.site().get();
-          run.whenConfirmed(() -> site.tell(message));
-          return Behaviors.same();
-        });
-  }
-
-  private record Gated(
-      Network network, ActorRef<TxMessage> gate, AtomicReference<ActorRef<Object>> site)
-      implements Network {
-    @Override
-    public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-      site.set(receiver.unsafeUpcast());
-      return network.register(actor, TxMessage.class, gate);
-    }
-
-    @Override
-    public void unregister(String actor) {
-      network.unregister(actor);
-    }
-
-    @Override
-    public void send(Address to, KryoMessage message) {
-      network.send(to, message);
-    }
+  /**
+   * Each message waits until the group has confirmed the run, as a deposed coordinator would
+   * presume the abort of what its successor has committed. What the site sends then needs no token,
+   * which would mislead a process that talks to sites of one name on two groups.
+   */
+  static Function<Masters.Run, Behavior<?>> confirmed(
+      TxSetup setup, Function<TxSetup, Behavior<SiteCommand>> behavior) {
+    return run ->
+        behavior.apply(
+            setup.over(new SiteNetwork(run.network(), setup.network()::send, setup.hints())));
   }
 }

@@ -34,6 +34,7 @@ public final class Transactions {
   private final SiteCalls calls;
   private final Semaphore room;
   private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
+  private volatile boolean stopping;
 
   private Transactions(ActorSystem<?> system, TxSetup setup) {
     String name = "tx.client." + Long.toHexString(setup.random().nextLong());
@@ -52,6 +53,13 @@ public final class Transactions {
     Transactions client = new Transactions(system, setup);
     system.classicSystem().registerOnTermination(client::failAll);
     return client;
+  }
+
+  /** Takes no further transactions; the stage completes when those under way have ended. */
+  CompletableFuture<?> stop() {
+    stopping = true;
+    return CompletableFuture.allOf(open.values().toArray(CompletableFuture<?>[]::new))
+        .exceptionally(failure -> null);
   }
 
   private void failAll() {
@@ -152,6 +160,10 @@ public final class Transactions {
   }
 
   private <T> CompletionStage<T> retried(BiFunction<TxId, Long, CompletionStage<T>> attempts) {
+    if (stopping) {
+      return CompletableFuture.failedFuture(
+          new TxException(Reason.UNAVAILABLE, "this node is stopping"));
+    }
     if (!room.tryAcquire()) {
       return CompletableFuture.failedFuture(
           new TxException(Reason.BUSY, "this client is at the limit troupe.tx.max-transactions"));

@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.net.MastersJournal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +56,23 @@ public record TxSettings(
         number("snapshot-events", config::getLong, 1_000_000),
         plugin(config, "journal-plugin", "journal"),
         plugin(config, "snapshot-plugin", "snapshot-store"));
+  }
+
+  TxSettings on(MastersJournal journal) {
+    return new TxSettings(
+        concurrency,
+        deadlocks,
+        timeLimit,
+        voteTimeout,
+        resendInterval,
+        maxBackoff,
+        maxTransactions,
+        maxBytes,
+        keptOutcomes,
+        oldVersionBytes,
+        snapshotEvents,
+        journal.journalPluginId(),
+        journal.snapshotPluginId());
   }
 
   private static String plugin(Config config, String key, String kind) {

@@ -33,6 +33,11 @@ public record TxSetup(
     return new TxSetup(settings, other, clock, random, coordinator);
   }
 
+  /** None on a network that is the application's own. */
+  Hints hints() {
+    return network instanceof SiteNetwork own ? own.hints() : Hints.NONE;
+  }
+
   long after(Duration time) {
     return clock.monotonicNanos() + time.toNanos();
   }

@@ -1,6 +1,7 @@
 package dev.troupe.cluster;
 
 import dev.troupe.net.Network;
+import dev.troupe.replicated.Activation;
 import dev.troupe.replicated.ReplicatedGroup;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,15 @@ public interface Masters {
 
   /** Calls back when that may have changed; the listener must not block. */
   void onChange(Runnable listener);
+
+  /**
+   * One run of a singleton that its caller hosts by {@link dev.troupe.replicated.RaftSingleton},
+   * without a {@link ClusterNode}.
+   */
+  static Behavior<Object> run(
+      Network network, String actor, Activation activation, Function<Run, Behavior<?>> behavior) {
+    return FencedRun.create(network, actor, activation, behavior);
+  }
 
   /**
    * For a program that starts the group by itself.

@@ -1,0 +1,17 @@
+package dev.troupe.tx;
+
+/**
+ * What a failure detector says of other nodes. It may be late or wrong, so a site uses it only to
+ * do earlier what a time limit would let it do anyway.
+ */
+@FunctionalInterface
+interface Hints {
+  Hints NONE = node -> false;
+
+  /** Whether the node is unreachable, or has left the cluster. */
+  boolean suspects(String node);
+
+  default boolean suspects(Site site) {
+    return site.hosts().stream().allMatch(host -> suspects(host.node()));
+  }
+}

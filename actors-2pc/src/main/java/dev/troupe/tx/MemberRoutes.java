@@ -1,0 +1,58 @@
+package dev.troupe.tx;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Finds sites in a cluster. Their addresses have no host, no port and no list of voters, so what a
+ * journal keeps of them holds when any of these change.
+ */
+final class MemberRoutes {
+  /** No node can have this name. */
+  private static final String MASTERS = "@masters";
+
+  private final ClusterNode node;
+  private final Directory directory;
+
+  MemberRoutes(ClusterNode node) {
+    this.node = node;
+    this.directory = node.directory();
+  }
+
+  /** A site that moves with the lead of the masters' group. */
+  static Site onMasters(String name) {
+    return onMember(name, MASTERS);
+  }
+
+  static Site onMember(String name, String member) {
+    return Site.at(name, new Address(member, "", 0, ""));
+  }
+
+  void send(Address to, KryoMessage message) {
+    if (to.node().equals(MASTERS)) {
+      mayHaveMasters().forEach(voter -> send(new Address(voter, "", 0, to.actor()), message));
+    } else {
+      Directory.Node member = to.port() == 0 ? directory.nodes().get(to.node()) : null;
+      node.network().send(member == null ? to : member.address(to.actor()), message);
+    }
+  }
+
+  /** The leader alone while it seems alive; else the voters, too, of which one may lead by now. */
+  private Set<String> mayHaveMasters() {
+    Map<String, Directory.Node> members = directory.nodes();
+    Optional<Directory.Node> leader = node.masters().node(TxNode.ROLE).map(members::get);
+    if (leader.filter(Directory.Node::reachable).isPresent()) {
+      return Set.of(leader.get().name());
+    }
+    Set<String> all = new TreeSet<>(node.settings().voters().keySet());
+    all.removeIf(voter -> !members.containsKey(voter));
+    leader.ifPresent(known -> all.add(known.name()));
+    return all;
+  }
+}

@@ -1,0 +1,27 @@
+package dev.troupe.tx;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import java.util.function.BiConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** A site's network where it receives in one way and sends in another, and has hints. */
+record SiteNetwork(Network receiving, BiConsumer<Address, KryoMessage> sending, Hints hints)
+    implements Network {
+
+  @Override
+  public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
+    return receiving.register(actor, type, receiver);
+  }
+
+  @Override
+  public void unregister(String actor) {
+    receiving.unregister(actor);
+  }
+
+  @Override
+  public void send(Address to, KryoMessage message) {
+    sending.accept(to, message);
+  }
+}

@@ -1,0 +1,199 @@
+package dev.troupe.tx;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.cluster.Once;
+import dev.troupe.net.MastersJournal;
+import dev.troupe.net.NodeClock;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import javax.sql.XADataSource;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * Two-phase commit on one member of a Pekko cluster. The coordinator and the tables run on the
+ * voter that leads the masters' group, so every voter calls {@link #get} at its start.
+ */
+public final class TxNode implements Extension {
+  static final String ROLE = "tx";
+
+  private static final NodeExtensionId<TxNode> ID = new NodeExtensionId<>(TxNode::new);
+  private static final String TABLES = "troupe.tx.tables";
+  private static final Site COORDINATOR = MemberRoutes.onMasters("coordinator");
+  private static final Duration STOP = Duration.ofSeconds(2);
+
+  /** Both fit a site's name, with a '_' between them that neither has. */
+  private static final Pattern RESOURCE_NAME = Pattern.compile("[A-Za-z0-9-]{1,24}");
+
+  private static final Pattern SHORT_NODE_NAME = Pattern.compile("[A-Za-z0-9.-]{1,23}");
+
+  private final ActorSystem<?> system;
+  private final ClusterNode node;
+  private final Map<String, Site> tables;
+  private final TxSetup setup;
+  private final Supplier<Transactions> client = new Once<>(this::connect);
+  private final Set<Site> resources = ConcurrentHashMap.newKeySet();
+
+  private TxNode(ActorSystem<?> system) {
+    Config config = system.settings().config();
+    TxSettings settings = TxSettings.of(config).on(MastersJournal.of(system));
+    this.system = system;
+    this.tables = tables(config);
+    this.node = ClusterNode.get(system);
+    MemberHints hints = new MemberHints();
+    node.directory().subscribe(hints::onChange);
+    SiteNetwork network = new SiteNetwork(node.network(), new MemberRoutes(node)::send, hints);
+    this.setup =
+        new TxSetup(settings, network, NodeClock.system(), new SecureRandom(), COORDINATOR);
+    host(COORDINATOR, Coordinator::create);
+    tables.values().forEach(table -> host(table, own -> Participant.create(own, table)));
+    node.announce(ROLE);
+  }
+
+  /**
+   * The one of this ActorSystem; the first call starts it.
+   *
+   * @throws ConfigException if a setting is wrong; names its key
+   */
+  public static TxNode get(ClassicActorSystemProvider system) {
+    return ID.of(system);
+  }
+
+  /** Runs transactions from this node. */
+  public Transactions transactions() {
+    return client.get();
+  }
+
+  /** For {@link Transactions#inDoubt} and {@link Transactions#heuristicOutcomes}. */
+  public Site coordinator() {
+    return COORDINATOR;
+  }
+
+  /**
+   * A table of keys and values.
+   *
+   * @throws IllegalArgumentException unless {@code troupe.tx.tables} lists it
+   */
+  public Site table(String name) {
+    Site table = tables.get(name);
+    if (table == null) {
+      throw new IllegalArgumentException(
+          "'" + name + "' is not among " + TABLES + " = " + tables.keySet());
+    }
+    return table;
+  }
+
+  /**
+   * Starts a participant on this node for a resource. Call it at each start of the node, which
+   * alone can end what the resource has prepared.
+   *
+   * @param name 1 to 24 letters, digits and '-'; other nodes may use the same
+   * @return what a transaction enlists
+   */
+  public Site resource(String name, Resource resource) {
+    Site site = resourceOn(node.name(), name);
+    if (tables.containsKey(site.name()) || !resources.add(site)) {
+      throw new IllegalStateException(site.name() + " was started on this node before");
+    }
+    system.systemActorOf(
+        ResourceParticipant.create(setup, site, resource), Site.actor(site.name()), Props.empty());
+    return site;
+  }
+
+  /**
+   * Starts a participant on this node for a database, as {@link #resource} does. Several nodes may
+   * do so for one database.
+   */
+  public XaDatabase database(String name, XADataSource source) {
+    ExecutorService threads = Executors.newCachedThreadPool(work -> new Thread(work, "tx-" + name));
+    system.classicSystem().registerOnTermination(threads::shutdown);
+    XaDatabase database = new XaDatabase(resourceOn(node.name(), name), source, threads);
+    resource(name, database);
+    return database;
+  }
+
+  /**
+   * The site of a resource or database that some node has started. Its name is NAME_NODE, since two
+   * participants of one name would answer for each other.
+   */
+  public Site resourceOn(String member, String name) {
+    if (!RESOURCE_NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "a resource has a name of 1 to 24 letters, digits and '-', unlike '" + name + "'");
+    }
+    String ofNode =
+        SHORT_NODE_NAME.matcher(member).matches()
+            ? member.replace('.', '_')
+            : UUID.nameUUIDFromBytes(member.getBytes(UTF_8)).toString().substring(0, 23);
+    return MemberRoutes.onMember(name + "_" + ofNode, member);
+  }
+
+  private static Map<String, Site> tables(Config config) {
+    Map<String, Site> all = new TreeMap<>();
+    for (String name : config.getStringList(TABLES)) {
+      try {
+        all.put(name, MemberRoutes.onMasters(name));
+      } catch (IllegalArgumentException e) {
+        throw new ConfigException.BadValue(TABLES, e.getMessage(), e);
+      }
+    }
+    if (all.containsKey(COORDINATOR.name())) {
+      throw new ConfigException.BadValue(TABLES, "no table may be called " + COORDINATOR.name());
+    }
+    return all;
+  }
+
+  private void host(Site site, Function<TxSetup, Behavior<SiteCommand>> behavior) {
+    node.masters().host(ROLE, Site.actor(site.name()), ReplicatedSite.confirmed(setup, behavior));
+  }
+
+  private Transactions connect() {
+    Transactions connected = Transactions.connect(system, setup);
+    node.atStop(() -> stop(connected));
+    return connected;
+  }
+
+  /** What is prepared here when the node stops would keep its locks until the node is back. */
+  private void stop(Transactions connected) {
+    CompletableFuture<?> ended = connected.stop();
+    for (Site site : resources) {
+      ended = ended.thenCompose(before -> nothingInDoubt(connected, site));
+    }
+    ended
+        .handle((any, failure) -> true)
+        .completeOnTimeout(false, STOP.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  private static CompletableFuture<Void> nothingInDoubt(Transactions connected, Site site) {
+    return connected
+        .inDoubt(site)
+        .toCompletableFuture()
+        .thenComposeAsync(
+            left ->
+                left.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : nothingInDoubt(connected, site),
+            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS));
+  }
+}

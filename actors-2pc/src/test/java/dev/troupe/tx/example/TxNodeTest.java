@@ -1,0 +1,60 @@
+package dev.troupe.tx.example;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.tx.TxException;
+import dev.troupe.tx.TxNode;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The one call, on real members of a cluster. */
+@Timeout(240)
+class TxNodeTest {
+  @RegisterExtension
+  final TroupeCluster cluster =
+      TroupeCluster.ofVoters(3)
+          .workers(1)
+          .config("troupe.tx { tables = [orders, stock], time-limit = 60s }")
+          .configOfNode(node -> node.equals("n2") ? "troupe.tx.time-limit = 2s" : "")
+          .with(TxNode::get);
+
+  @Test
+  void anIsolatedNodeCommitsNothingAndTheOthersGoOn() {
+    await(sell("w1", "first"));
+
+    cluster.isolate("n2");
+    assertThatThrownBy(() -> await(sell("n2", "isolated"))).hasCauseInstanceOf(TxException.class);
+    await(sell("w1", "second"));
+    cluster.heal();
+
+    cluster.crash(cluster.mastersNode());
+    await(sell("w1", "third"));
+    for (String table : List.of("orders", "stock")) {
+      TxNode node = cluster.on("w1", TxNode::get);
+      var rows = await(node.transactions().read(at -> at.scan(node.table(table), "a", "z")));
+      assertThat(rows).containsOnlyKeys("first", "second", "third");
+    }
+  }
+
+  private CompletionStage<Void> sell(String from, String item) {
+    TxNode node = cluster.on(from, TxNode::get);
+    return node.transactions()
+        .run(
+            tx -> {
+              tx.put(node.table("orders"), item, from.getBytes(UTF_8));
+              tx.put(node.table("stock"), item, new byte[0]);
+              return CompletableFuture.completedFuture(null);
+            });
+  }
+
+  private static <T> T await(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+}
