@@ -99,6 +99,16 @@ public interface Gfs extends AutoCloseable {
    */
   Sink<ByteString, CompletionStage<FileStatus>> write(String path, WriteOptions options);
 
+  /** Writes a text as a plain file in UTF-8, in place of one that may be there. */
+  default CompletionStage<FileStatus> writeString(String path, String text) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("writeString"));
+  }
+
+  /** A whole plain file as text in UTF-8. It has to fit into memory. */
+  default CompletionStage<String> readString(String path) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("readString"));
+  }
+
   /**
    * Appends a record to a file of records, at least once and as a whole; makes the file, and the
    * folders above it, if they are missing. Completes when all replicas have the record.

@@ -238,6 +238,18 @@ final class GfsClientStreams implements Gfs {
   }
 
   @Override
+  public CompletionStage<FileStatus> writeString(String path, String text) {
+    return Source.single(ByteString.fromString(text))
+        .runWith(write(path, WriteOptions.replace()), system);
+  }
+
+  @Override
+  public CompletionStage<String> readString(String path) {
+    return plain(read(path).runFold(ByteString.emptyByteString(), ByteString::concat, system))
+        .thenApply(ByteString::utf8String);
+  }
+
+  @Override
   public CompletionStage<Done> append(String path, ByteString record) {
     return ask(replyTo -> new GfsClient.Append(path, record, replyTo));
   }

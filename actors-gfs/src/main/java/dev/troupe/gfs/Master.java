@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import dev.troupe.net.Address;
+import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The master (§2.3). Its operation log is its journal, and its checkpoints are snapshots (§2.6.3),
- * in whatever plugins the configuration names. It recovers, then it is active: {@link MasterDesk}.
+ * in the plugins of {@link MastersJournal}. It recovers, then it is active: {@link MasterDesk}.
  *
  * <p>It takes a batch at a time from {@link MasterQueue}, which stands before it: so one sync
  * serves all that came while the last one was under way. It lives once; where its journal fails,
@@ -41,6 +42,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
   private final GfsSettings settings;
+  private final MastersJournal journal;
   private final Network network;
   private final NodeClock clock;
   private final RandomGenerator random;
@@ -51,6 +53,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
 
   Master(
       GfsSettings settings,
+      MastersJournal journal,
       Network network,
       NodeClock clock,
       RandomGenerator random,
@@ -58,6 +61,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       ActorRef<? super MasterQueue.Ready> queue) {
     super(PersistenceId.ofUniqueId("gfs-master"));
     this.settings = settings;
+    this.journal = journal;
     this.network = network;
     this.clock = clock;
     this.random = random;
@@ -87,6 +91,16 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
     return MasterQueue.create(settings, network, clock, random, watcher);
+  }
+
+  @Override
+  public String journalPluginId() {
+    return journal.journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return journal.snapshotPluginId();
   }
 
   @Override

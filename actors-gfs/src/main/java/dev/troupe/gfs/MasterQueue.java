@@ -5,6 +5,7 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.ToMaster;
 import dev.troupe.gfs.MasterCommand.Heard;
 import dev.troupe.net.Address;
+import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
@@ -102,8 +103,9 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
 
   private void startMaster() {
     ready = false;
+    MastersJournal journal = MastersJournal.of(getContext().getSystem());
     Behavior<Master.Batch> next =
-        new Master(settings, network, clock, random, self, getContext().getSelf());
+        new Master(settings, journal, network, clock, random, self, getContext().getSelf());
     master = getContext().spawnAnonymous(next);
     getContext().watch(master);
   }

@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.net.MastersJournal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,16 @@ final class Coordinator
   static Behavior<Command> create(CoordinatorSetup setup) {
     return Behaviors.withTimers(
         timers -> Behaviors.setup(context -> new Coordinator(context, timers, setup)));
+  }
+
+  @Override
+  public String journalPluginId() {
+    return MastersJournal.of(context.getSystem()).journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return MastersJournal.of(context.getSystem()).snapshotPluginId();
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
@@ -131,6 +132,16 @@ public final class JobRegistry
       Consumer<RegistryStatus> watch) {
     return Behaviors.setup(
         context -> new JobRegistry(context, settings, clock, network, files, watch));
+  }
+
+  @Override
+  public String journalPluginId() {
+    return MastersJournal.of(context.getSystem()).journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return MastersJournal.of(context.getSystem()).snapshotPluginId();
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -46,6 +47,19 @@ public final class MapReduceClient {
     return one((replyTo, id) -> new AskJob(replyTo, id, job));
   }
 
+  /**
+   * Completes when a job has ended, well or not. It waits as long as the job's own limits allow,
+   * but fails if the registry is silent for {@code troupe.mapreduce.client.timeout}.
+   */
+  public CompletionStage<JobStatus> whenEnded(String job) {
+    return ask((replyTo, id) -> new AskJob(replyTo, id, job), MapReduceClient::hasEnded)
+        .thenApply(answer -> ((Job) answer).status());
+  }
+
+  private static boolean hasEnded(ToClient answer) {
+    return answer instanceof Job job && job.status().phase().isLast();
+  }
+
   /** Ends a job without a result; one that has ended already stays as it is. */
   public CompletionStage<JobStatus> kill(String job) {
     return one((replyTo, id) -> new KillJob(replyTo, id, job));
@@ -61,8 +75,13 @@ public final class MapReduceClient {
   }
 
   private CompletionStage<ToClient> ask(RequestRepeater.Question question) {
+    return ask(question, answer -> true);
+  }
+
+  private CompletionStage<ToClient> ask(
+      RequestRepeater.Question question, Predicate<ToClient> awaited) {
     CompletableFuture<ToClient> answer = new CompletableFuture<>();
-    repeater.tell(new RequestRepeater.Ask(question, answer));
+    repeater.tell(new RequestRepeater.Ask(question, awaited, answer));
     return answer;
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
@@ -32,7 +33,9 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     ClientRequest of(Address replyTo, long id);
   }
 
-  record Ask(Question question, CompletableFuture<ToClient> answer) implements Command {}
+  /** The request is repeated until its answer is {@code awaited}. */
+  record Ask(Question question, Predicate<ToClient> awaited, CompletableFuture<ToClient> answer)
+      implements Command {}
 
   private record Answer(ToClient message) implements Command {}
 
@@ -42,15 +45,17 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
 
   private static final class Open {
     final ClientRequest request;
+    final Predicate<ToClient> awaited;
     final CompletableFuture<ToClient> answer;
-    final long sinceNanos;
+    long sinceNanos;
 
     /** Why it was not granted so far; null if there was no answer. */
     String refusal;
 
-    Open(ClientRequest request, CompletableFuture<ToClient> answer, long sinceNanos) {
+    Open(ClientRequest request, Ask ask, long sinceNanos) {
       this.request = request;
-      this.answer = answer;
+      this.awaited = ask.awaited();
+      this.answer = ask.answer();
       this.sinceNanos = sinceNanos;
     }
 
@@ -130,7 +135,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
 
   private Behavior<Command> onAsk(Ask ask) {
     long id = ++lastId;
-    Open asked = new Open(ask.question().of(self, id), ask.answer(), clock.monotonicNanos());
+    Open asked = new Open(ask.question().of(self, id), ask, clock.monotonicNanos());
     open.put(id, asked);
     send(asked.request);
     return this;
@@ -146,8 +151,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
       return this;
     }
     if (!(answer instanceof Refused refused)) {
-      open.remove(answer.id());
-      asked.answer.complete(answer);
+      onGranted(asked, answer);
     } else if (refused.again()) {
       asked.refusal = refused.text();
     } else {
@@ -155,6 +159,16 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
       asked.fail(false, refused.text());
     }
     return this;
+  }
+
+  private void onGranted(Open asked, ToClient answer) {
+    if (asked.awaited.test(answer)) {
+      open.remove(answer.id());
+      asked.answer.complete(answer);
+    } else {
+      asked.sinceNanos = clock.monotonicNanos();
+      asked.refusal = null;
+    }
   }
 
   private Behavior<Command> onAgain() {

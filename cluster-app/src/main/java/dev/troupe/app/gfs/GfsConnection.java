@@ -63,7 +63,7 @@ public final class GfsConnection implements AutoCloseable {
   }
 
   /** Streams wrap what has failed, and some of it twice. */
-  static RuntimeException unwrapped(CompletionException failure) {
+  public static RuntimeException unwrapped(CompletionException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof IOException io) {
         return new UncheckedIOException(io);

@@ -3,24 +3,24 @@ package dev.troupe.app.gfs;
 import dev.troupe.gfs.MasterStatus;
 import dev.troupe.gfs.MasterStatus.ChunkServerStatus;
 import dev.troupe.gfs.Retirement;
+import dev.troupe.gfs.cluster.GfsNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToLongFunction;
 
 /** What the master of GFS knows of the whole file system. */
 final class GfsMasterMeters {
 
   private final MeterRegistry registry;
-  private final AtomicReference<MasterStatus> status;
+  private final GfsNode gfs;
 
-  private GfsMasterMeters(MeterRegistry registry, AtomicReference<MasterStatus> status) {
+  private GfsMasterMeters(MeterRegistry registry, GfsNode gfs) {
     this.registry = registry;
-    this.status = status;
+    this.gfs = gfs;
   }
 
-  static void bind(MeterRegistry registry, AtomicReference<MasterStatus> status) {
-    GfsMasterMeters meters = new GfsMasterMeters(registry, status);
+  static void bind(MeterRegistry registry, GfsNode gfs) {
+    GfsMasterMeters meters = new GfsMasterMeters(registry, gfs);
     meters.gauge("files", "Files that have a path", MasterStatus::files);
     meters.gauge(
         "chunks",
@@ -50,7 +50,7 @@ final class GfsMasterMeters {
   }
 
   private void gauge(String name, String meaning, ToLongFunction<MasterStatus> number) {
-    Gauge.builder("troupe.gfs.master." + name, status, of -> number.applyAsLong(of.get()))
+    Gauge.builder("troupe.gfs.master." + name, gfs, of -> number.applyAsLong(of.masterStatus()))
         .description(meaning)
         .register(registry);
   }

@@ -1,25 +1,25 @@
 package dev.troupe.app.gfs;
 
 import dev.troupe.gfs.ChunkServerStatus;
+import dev.troupe.gfs.cluster.GfsNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToLongFunction;
 
 /** What a node's chunkserver measures. */
 final class GfsMeters {
 
   private final MeterRegistry registry;
-  private final AtomicReference<ChunkServerStatus> status;
+  private final GfsNode gfs;
 
-  private GfsMeters(MeterRegistry registry, AtomicReference<ChunkServerStatus> status) {
+  private GfsMeters(MeterRegistry registry, GfsNode gfs) {
     this.registry = registry;
-    this.status = status;
+    this.gfs = gfs;
   }
 
-  static void bind(MeterRegistry registry, AtomicReference<ChunkServerStatus> status) {
-    GfsMeters meters = new GfsMeters(registry, status);
+  static void bind(MeterRegistry registry, GfsNode gfs) {
+    GfsMeters meters = new GfsMeters(registry, gfs);
     meters.gauge("replicas", "Replicas on this chunkserver", ChunkServerStatus::replicas);
     meters.gauge(
         "replicas.damaged",
@@ -37,14 +37,18 @@ final class GfsMeters {
         "written.bytes", "Bytes of mutations ordered as primary", ChunkServerStatus::writtenBytes);
   }
 
+  private static ChunkServerStatus status(GfsNode gfs) {
+    return gfs.chunkServerStatus().orElse(ChunkServerStatus.STARTING);
+  }
+
   private void count(String name, String meaning, ToLongFunction<ChunkServerStatus> number) {
-    FunctionCounter.builder("troupe.gfs." + name, status, of -> number.applyAsLong(of.get()))
+    FunctionCounter.builder("troupe.gfs." + name, gfs, of -> number.applyAsLong(status(of)))
         .description(meaning)
         .register(registry);
   }
 
   private void gauge(String name, String meaning, ToLongFunction<ChunkServerStatus> number) {
-    Gauge.builder("troupe.gfs." + name, status, of -> number.applyAsLong(of.get()))
+    Gauge.builder("troupe.gfs." + name, gfs, of -> number.applyAsLong(status(of)))
         .description(meaning)
         .register(registry);
   }

@@ -6,7 +6,11 @@ import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.cluster.MapReduceNode;
+import dev.troupe.mapreduce.cluster.WorkerSettings;
+import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
 import dev.troupe.mapreduce.task.child.ChildSettings;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,14 +20,14 @@ import java.util.Set;
 public final class MapReduceService implements NodeService {
 
   /** Its role. */
-  public static final String NAME = "mapreduce";
+  public static final String NAME = MapReduceNode.ROLE;
 
   @Override
   public String name() {
     return NAME;
   }
 
-  /** Jobs read from GFS and write to it, by way of the node's own chunkserver. */
+  /** Jobs read from GFS and write to it. */
   @Override
   public Set<String> needs() {
     return Set.of(GfsService.NAME);
@@ -60,13 +64,15 @@ public final class MapReduceService implements NodeService {
 
   @Override
   public Running start(NodeContext node) throws Exception {
-    Config config = node.system().settings().config();
-    MapReduceSettings settings = MapReduceSettings.of(config);
-    return MapReducePart.start(node, node.folder(this), settings, slots(settings, node.settings()));
+    int slots = slots(MapReduceSettings.of(node.system().settings().config()), node.settings());
+    // Users' classes come in a jar, and never run in the node's JVM or see its class path.
+    WorkerSettings worker = new WorkerSettings(slots, ClassPathJobs.BUILT_IN, true);
+    return new MapReducePart(
+        node.settings().name(), MapReduceNode.start(node.system(), Optional.of(worker)));
   }
 
   @Override
   public void standBy(NodeContext node) {
-    new RegistryHost(node);
+    MapReduceNode.start(node.system(), Optional.empty());
   }
 }

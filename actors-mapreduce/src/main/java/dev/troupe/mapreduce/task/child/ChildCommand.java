@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -23,7 +22,7 @@ final class ChildCommand {
 
   private ChildCommand() {}
 
-  static List<String> of(JobSpec job, Optional<Path> jar, Path statusFile) {
+  static List<String> of(JobSpec job, List<Path> classes, Path statusFile) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Xmx" + job.heapMegabytes() + "m");
@@ -41,19 +40,19 @@ final class ChildCommand {
     command.add("-Duser.timezone=UTC");
     command.add("-Djava.awt.headless=true");
     command.add("-cp");
-    command.add(classPath(jar));
+    command.add(classPath(classes));
     command.add(ChildMain.class.getName());
     command.add(statusFile.toString());
     return command;
   }
 
   /** This module, what its messages are marked with, and the job's own classes. */
-  private static String classPath(Optional<Path> jar) {
+  private static String classPath(List<Path> classes) {
     Set<String> engine = new TreeSet<>();
     engine.add(place(ChildMain.class));
     engine.add(place(KryoMessage.class));
     return Stream.concat(
-            engine.stream(), jar.stream().map(file -> file.toAbsolutePath().toString()))
+            engine.stream(), classes.stream().map(file -> file.toAbsolutePath().toString()))
         .collect(Collectors.joining(File.pathSeparator));
   }
 

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A child JVM as its node sees it. It runs one task at a time. */
@@ -36,7 +36,7 @@ final class ChildProcess {
   }
 
   /** Starts a JVM whose own files are in this folder, with this name. */
-  static ChildProcess start(JobSpec job, Optional<Path> jar, Path folder, String name)
+  static ChildProcess start(JobSpec job, List<Path> classes, Path folder, String name)
       throws IOException {
     Path statusFile = folder.resolve(name + ".status");
     Path errorFile = folder.resolve(name + ".err");
@@ -46,7 +46,7 @@ final class ChildProcess {
         FileChannel.open(statusFile, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       status = new TaskStatus(file.map(FileChannel.MapMode.READ_WRITE, 0, TaskStatus.BYTES));
     }
-    ProcessBuilder builder = new ProcessBuilder(ChildCommand.of(job, jar, statusFile));
+    ProcessBuilder builder = new ProcessBuilder(ChildCommand.of(job, classes, statusFile));
     builder.environment().keySet().retainAll(ChildCommand.ENVIRONMENT);
     builder.directory(folder.toFile()).redirectError(errorFile.toFile());
     return new ChildProcess(builder.start(), statusFile, errorFile, status);

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Child JVMs that have no task, each kept for the next one of its job. */
@@ -24,7 +23,7 @@ final class Children {
   }
 
   /** One that has run tasks of the job, or a new one. */
-  ChildProcess take(String job, JobSpec spec, Optional<Path> jar) throws IOException {
+  ChildProcess take(String job, JobSpec spec, List<Path> classes) throws IOException {
     String name;
     synchronized (this) {
       for (Iterator<Idle> all = idle.iterator(); all.hasNext(); ) {
@@ -36,7 +35,7 @@ final class Children {
       }
       name = "child-" + started++;
     }
-    return ChildProcess.start(spec, jar, folder, name);
+    return ChildProcess.start(spec, classes, folder, name);
   }
 
   /** Keeps it for a while. */

@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.task.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,7 @@ public final class ProcessTaskRunner implements TaskRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessTaskRunner.class);
 
   private final ChildSettings settings;
+  private final List<Path> classPath;
   private final Children children;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
   private final ExecutorService threads =
@@ -50,7 +52,18 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   /** Keeps small files of its own in this folder, which it makes if need be. */
   public ProcessTaskRunner(Path folder, ChildSettings settings) throws IOException {
+    this(folder, settings, List.of());
+  }
+
+  /**
+   * The same.
+   *
+   * @param classPath jars and folders with the classes of jobs that bring no jar
+   */
+  public ProcessTaskRunner(Path folder, ChildSettings settings, List<Path> classPath)
+      throws IOException {
     this.settings = settings;
+    this.classPath = List.copyOf(classPath);
     children = new Children(Files.createDirectories(folder.toAbsolutePath()));
     long interval = settings.checkInterval().toMillis();
     checks = watch.scheduleWithFixedDelay(this::check, interval, interval, TimeUnit.MILLISECONDS);
@@ -122,7 +135,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     String job = attempt.id().job();
     ChildProcess child;
     try {
-      child = children.take(job, attempt.job(), jar);
+      child = children.take(job, attempt.job(), jar.map(List::of).orElse(classPath));
     } catch (IOException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.DISK, "no JVM can be started for the task: " + e));
     }

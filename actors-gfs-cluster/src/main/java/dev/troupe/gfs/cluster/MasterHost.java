@@ -1,0 +1,78 @@
+package dev.troupe.gfs.cluster;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Masters;
+import dev.troupe.gfs.GfsActors;
+import dev.troupe.gfs.GfsMessage.NodeReachable;
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.Master;
+import dev.troupe.gfs.MasterStatus;
+import dev.troupe.net.Address;
+import dev.troupe.net.NodeClock;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** Lets a node run the master when its turn comes, and knows where the master is. */
+final class MasterHost {
+  private final ClusterNode node;
+  private final Directory directory;
+  private final GfsSettings settings;
+  private final List<Consumer<MasterStatus>> listeners = new CopyOnWriteArrayList<>();
+  private final List<String> actors;
+  private volatile MasterStatus status = MasterStatus.RECOVERING;
+
+  MasterHost(ClusterNode node) {
+    this.node = node;
+    this.settings = GfsSettings.of(node.system().settings().config());
+    this.directory = node.directory();
+    this.actors = node.masters().host(GfsNode.ROLE, GfsActors.MASTER, this::begin);
+  }
+
+  private Behavior<?> begin(Masters.Run run) {
+    run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
+    return Master.create(
+        settings, run.network(), NodeClock.system(), new SecureRandom(), this::onStatus);
+  }
+
+  private void onStatus(MasterStatus now) {
+    status = now;
+    listeners.forEach(listener -> listener.accept(now));
+  }
+
+  MasterStatus status() {
+    return status;
+  }
+
+  void subscribe(Consumer<MasterStatus> listener) {
+    listeners.add(listener);
+  }
+
+  List<String> actors() {
+    return actors;
+  }
+
+  Optional<String> node() {
+    return node.masters().node(GfsNode.ROLE);
+  }
+
+  Optional<Address> address() {
+    return node()
+        .map(name -> directory.nodes().get(name))
+        .map(there -> there.address(GfsActors.MASTER));
+  }
+
+  /** Only the master's own node does, so that no node sends to all. */
+  void tellWhoIsReachable() {
+    if (node().equals(Optional.of(node.name()))) {
+      Address master = node.address(GfsActors.MASTER);
+      for (Directory.Node other : directory.playing(GfsNode.ROLE)) {
+        node.network().send(master, new NodeReachable(other.name(), other.reachable()));
+      }
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.gfs.Gfs;
+import dev.troupe.mapreduce.GfsJobFiles;
+import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceClient;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.JobClasses;
+import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.input.Inputs;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** Submits jobs of the application's own classes, and reads what they have written. */
+record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
+
+  CompletionStage<JobStatus> submit(
+      Job job, List<String> inputs, String outputFolder, Map<String, String> parameters) {
+    String id = JobPreparation.newId(job.getClass().getName());
+    return CompletableFuture.supplyAsync(
+            () ->
+                checked(
+                    JobBuilder.describe(job, inputs, outputFolder, parameters, Optional.empty())),
+            system.dispatchers().lookup(DispatcherSelector.blocking()))
+        .thenCompose(spec -> client.submit(id, spec));
+  }
+
+  private JobSpec checked(JobSpec spec) {
+    JobClasses classes = new JobClasses(spec, system.dynamicAccess().classLoader());
+    Inputs.check(spec);
+    try {
+      return JobPreparation.withBounds(spec, classes, new GfsJobFiles(gfs, system));
+    } catch (IOException | TaskFailure e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  CompletionStage<List<String>> outputLines(JobStatus ended) {
+    if (ended.phase() != JobPhase.DONE) {
+      String why = ended.phase().isLast() ? " has failed: " + ended.error() : " has not ended";
+      return CompletableFuture.failedFuture(new IllegalStateException(ended.job() + why));
+    }
+    return Source.completionStage(gfs.list(ended.outputFolder()))
+        .mapConcat(files -> files)
+        .mapAsync(1, file -> gfs.readString(file.path()))
+        .mapConcat(text -> text.lines().toList())
+        .runWith(Sink.seq(), system);
+  }
+}

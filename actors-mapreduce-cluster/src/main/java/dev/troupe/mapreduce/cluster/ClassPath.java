@@ -1,0 +1,63 @@
+package dev.troupe.mapreduce.cluster;
+
+import com.typesafe.config.ConfigException;
+import dev.troupe.mapreduce.api.Job;
+import java.io.File;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The jars and folders in which a child JVM finds what the application's class loader finds. */
+final class ClassPath {
+  private ClassPath() {}
+
+  /**
+   * In the order of the search, parents first.
+   *
+   * @throws ConfigException if Troupe itself comes from a jar within a jar, as with Spring Boot
+   */
+  static List<Path> of(ClassLoader loader) {
+    CodeSource engine = Job.class.getProtectionDomain().getCodeSource();
+    if (engine == null || file(engine.getLocation()).isEmpty()) {
+      throw new ConfigException.BadValue(
+          WorkerSettings.CLASS_PATH_JOBS,
+          "must be own-jvm, or the application unpacked: no child JVM can load " + engine);
+    }
+    return entries(loader).stream().map(Path::toAbsolutePath).distinct().toList();
+  }
+
+  private static List<Path> entries(ClassLoader loader) {
+    if (loader == null) {
+      return List.of();
+    }
+    List<Path> all = new ArrayList<>(entries(loader.getParent()));
+    if (loader instanceof URLClassLoader listing) {
+      Arrays.stream(listing.getURLs()).forEach(url -> file(url).ifPresent(all::add));
+    } else if (loader.equals(ClassLoader.getSystemClassLoader())) {
+      // Surefire starts with a jar that has only a manifest, and puts its entries here.
+      Stream.of("jdk.module.path", "java.class.path")
+          .flatMap(key -> Arrays.stream(System.getProperty(key, "").split(File.pathSeparator)))
+          .filter(entry -> !entry.isEmpty())
+          .forEach(entry -> all.add(Path.of(entry)));
+    }
+    return all;
+  }
+
+  private static Optional<Path> file(URL url) {
+    if (url == null || !url.getProtocol().equals("file")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Path.of(url.toURI()));
+    } catch (URISyntaxException | IllegalArgumentException notEscaped) {
+      return Optional.of(Path.of(url.getPath()));
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobFiles.InputFile;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.JobClasses;
+import dev.troupe.mapreduce.task.KeySample;
+import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.TaskId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a client does with a job before it submits it. */
+public final class JobPreparation {
+  private static final int LONGEST_NAME = 40;
+
+  private JobPreparation() {}
+
+  /** An id of letters and digits, whatever the job's class may be called. */
+  public static String newId(String className) {
+    String name = className.substring(className.lastIndexOf('.') + 1);
+    String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    return "%s-%06x"
+        .formatted(
+            plain.substring(0, Math.min(LONGEST_NAME, plain.length())),
+            new SecureRandom().nextInt(1 << 24));
+  }
+
+  /**
+   * The job with the bounds that its partitioner needs, if any. For those the job's mapper runs in
+   * this thread, over a few short pieces of the input.
+   *
+   * @throws java.util.concurrent.CompletionException if the input cannot be read
+   */
+  public static JobSpec withBounds(JobSpec spec, JobClasses classes, JobFiles files)
+      throws IOException, TaskFailure {
+    if (!KeySample.isNeeded(spec)) {
+      return spec;
+    }
+    List<Split> splits = new ArrayList<>();
+    for (InputFile file : files.inputs(spec.inputs()).toCompletableFuture().join()) {
+      splits.add(new Split(file.path(), 0, file.length(), file.length()));
+    }
+    Path folder = Files.createTempDirectory("troupe-sample-");
+    try {
+      List<MapTask> samples = new ArrayList<>();
+      for (Split piece : KeySample.pieces(splits)) {
+        samples.add(sample(spec, files, piece, folder, samples.size()));
+      }
+      return KeySample.withBounds(spec, samples, classes);
+    } finally {
+      delete(folder);
+    }
+  }
+
+  private static MapTask sample(
+      JobSpec spec, JobFiles files, Split piece, Path folder, int number) {
+    Path input = folder.resolve("sample-" + number);
+    byte[] head = files.head(spec, piece).toCompletableFuture().join();
+    files.fetch(spec, piece, head, input, bytes -> {}).toCompletableFuture().join();
+    AttemptId id = new AttemptId("sample", TaskId.map(number), 0);
+    return new MapTask(id, spec, piece, input, head, List.of(), folder, Optional.empty());
+  }
+
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> samples = Files.list(folder)) {
+      for (Path sample : samples.toList()) {
+        Files.delete(sample);
+      }
+    }
+    Files.delete(folder);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.MapResult;
+import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.ReduceResult;
+import dev.troupe.mapreduce.task.ReduceTask;
+import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.TaskProgress;
+import dev.troupe.mapreduce.task.TaskRunner;
+import dev.troupe.mapreduce.task.child.ChildSettings;
+import dev.troupe.mapreduce.task.child.ProcessTaskRunner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Runs each task where the settings allow it. Until the first one it has no thread. */
+final class MemberRunner implements TaskRunner {
+  private static final String NO_JARS =
+      "the job brings a jar, and this node has " + WorkerSettings.SECTION + "jar-jobs = off";
+
+  private final WorkerSettings allowed;
+  private final ChildSettings settings;
+  private final ActorSystem<?> system;
+  private final List<Path> classPath;
+  private final Path folder;
+  private TaskRunner childJvms;
+  private TaskRunner ownJvm;
+  private boolean closed;
+
+  MemberRunner(ActorSystem<?> system, WorkerSettings allowed, Path folder) {
+    this.allowed = allowed;
+    this.settings = ChildSettings.of(system.settings().config());
+    this.system = system;
+    this.classPath =
+        allowed.classPathJobs() == ClassPathJobs.CHILD_JVM
+            ? ClassPath.of(system.dynamicAccess().classLoader())
+            : List.of();
+    this.folder = folder;
+  }
+
+  @Override
+  public CompletionStage<MapResult> map(MapTask task, Consumer<TaskProgress> progress) {
+    return run(task.jar().isPresent(), runner -> runner.map(task, progress));
+  }
+
+  @Override
+  public CompletionStage<ReduceResult> reduce(ReduceTask task, Consumer<TaskProgress> progress) {
+    return run(task.jar().isPresent(), runner -> runner.reduce(task, progress));
+  }
+
+  private synchronized <T> CompletionStage<T> run(
+      boolean hasJar, Function<TaskRunner, CompletionStage<T>> task) {
+    if (closed) {
+      return failed(Fault.Kind.STOPPED, "the node stops");
+    } else if (hasJar && !allowed.jarJobs()) {
+      return failed(Fault.Kind.BAD_JOB, NO_JARS);
+    }
+    try {
+      boolean here = !hasJar && allowed.classPathJobs() == ClassPathJobs.OWN_JVM;
+      return task.apply(here ? ownJvm() : childJvms());
+    } catch (IOException e) {
+      return failed(Fault.Kind.DISK, "no JVM can be started for the task: " + e);
+    }
+  }
+
+  private static <T> CompletionStage<T> failed(Fault.Kind kind, String text) {
+    return CompletableFuture.failedFuture(new TaskFailure(Fault.of(kind, text)));
+  }
+
+  private TaskRunner childJvms() throws IOException {
+    if (childJvms == null) {
+      childJvms = new ProcessTaskRunner(folder, settings, classPath);
+    }
+    return childJvms;
+  }
+
+  private TaskRunner ownJvm() {
+    if (ownJvm == null) {
+      ownJvm = new ThreadRunner(system, settings);
+    }
+    return ownJvm;
+  }
+
+  private List<TaskRunner> open() {
+    return closed ? List.of() : Stream.of(childJvms, ownJvm).filter(Objects::nonNull).toList();
+  }
+
+  @Override
+  public synchronized void stop(AttemptId attempt) {
+    open().forEach(runner -> runner.stop(attempt));
+  }
+
+  @Override
+  public synchronized void endJob(String job) {
+    open().forEach(runner -> runner.endJob(job));
+  }
+
+  /** Blocks outside the lock, which the worker's actors take. */
+  @Override
+  public void close() {
+    List<TaskRunner> ending;
+    synchronized (this) {
+      ending = open();
+      closed = true;
+    }
+    ending.forEach(TaskRunner::close);
+  }
+}

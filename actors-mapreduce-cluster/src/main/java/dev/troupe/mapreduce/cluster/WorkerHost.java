@@ -1,0 +1,78 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.mapreduce.GfsJobFiles;
+import dev.troupe.mapreduce.MapReduceActors;
+import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.Worker;
+import dev.troupe.mapreduce.WorkerSetup;
+import dev.troupe.mapreduce.WorkerStatus;
+import dev.troupe.mapreduce.task.TaskRunner;
+import dev.troupe.net.Address;
+import dev.troupe.net.NodeClock;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** A member's worker. */
+final class WorkerHost {
+  private static final String RACK = "troupe.gfs.chunkserver.rack";
+
+  private final Gfs files;
+  private final TaskRunner runner;
+  private volatile WorkerStatus status = WorkerStatus.STARTING;
+
+  WorkerHost(
+      ClusterNode node,
+      GfsNode gfs,
+      MapReduceSettings settings,
+      WorkerSettings own,
+      Supplier<Address> registry) {
+    ActorSystem<?> system = node.system();
+    Path folder = node.folder(MapReduceNode.ROLE);
+    runner = new MemberRunner(system, own, folder.resolve("children"));
+    files = gfs.connect(node.network());
+    WorkerSetup setup =
+        new WorkerSetup(
+            system.settings().config().getString(RACK),
+            own.slots(),
+            settings,
+            NodeClock.system(),
+            new SecureRandom(),
+            node.network(),
+            registry,
+            new GfsJobFiles(files, system),
+            runner,
+            system.dispatchers().lookup(DispatcherSelector.blocking()),
+            folder.resolve("jobs"),
+            now -> status = now);
+    system.systemActorOf(restarting(Worker.create(setup)), MapReduceActors.WORKER, Props.empty());
+    node.announce(MapReduceNode.ROLE);
+  }
+
+  /** One failure, of a full disk for instance, must not end it until the node is started anew. */
+  static <T> Behavior<T> restarting(Behavior<T> behavior) {
+    return Behaviors.supervise(behavior)
+        .onFailure(
+            SupervisorStrategy.restartWithBackoff(
+                Duration.ofMillis(200), Duration.ofSeconds(10), 0.2));
+  }
+
+  WorkerStatus status() {
+    return status;
+  }
+
+  void stop() {
+    runner.close();
+    files.close();
+  }
+}

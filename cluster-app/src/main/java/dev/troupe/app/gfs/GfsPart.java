@@ -1,0 +1,104 @@
+package dev.troupe.app.gfs;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.app.ops.Json;
+import dev.troupe.gfs.ChunkServerStatus;
+import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.raft.RaftStatus;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Shows GFS in a node's status and metrics, and lost chunks in the status of all nodes. */
+final class GfsPart implements NodeService.Running {
+
+  /** The actor of each node that hears of lost chunks. */
+  private static final String LOSSES = "gfs-losses";
+
+  private static final Duration TELL = Duration.ofMillis(500);
+
+  private final NodeContext node;
+  private final GfsNode gfs;
+  private final LossAlarm alarm = new LossAlarm(System::nanoTime);
+  private final Cancellable tell;
+
+  GfsPart(NodeContext node, GfsNode gfs) {
+    this.node = node;
+    this.gfs = gfs;
+    ActorSystem<?> system = node.system();
+    Behavior<LostChunks> hearing =
+        Behaviors.receiveMessage(
+            lost -> {
+              alarm.hear(lost);
+              return Behaviors.same();
+            });
+    node.network()
+        .register(LOSSES, LostChunks.class, system.systemActorOf(hearing, LOSSES, Props.empty()));
+    tell =
+        system
+            .scheduler()
+            .scheduleWithFixedDelay(TELL, TELL, this::tellLosses, system.executionContext());
+  }
+
+  private boolean hasMaster() {
+    return gfs.masterNode().equals(Optional.of(node.settings().name()));
+  }
+
+  private void tellLosses() {
+    if (hasMaster()) {
+      alarm.toTell(gfs.masterStatus()).ifPresent(this::tellAll);
+    }
+  }
+
+  private void tellAll(LostChunks lost) {
+    node.cluster()
+        .playing(GfsService.NAME)
+        .forEach(one -> node.network().send(one.address(LOSSES), lost));
+  }
+
+  @Override
+  public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
+    Optional<ChunkServerStatus> server = gfs.chunkServerStatus();
+    String state = server.map(ChunkServerStatus::state).orElse("serving");
+    ServiceStatus status =
+        state.equals("serving")
+            ? ServiceStatus.ready()
+            : ServiceStatus.unready("the chunkserver is " + state);
+    ObjectNode details = status.details();
+    server.ifPresent(now -> details.setAll(Json.MAPPER.<ObjectNode>valueToTree(now)));
+    details.put("master", gfs.masterNode().orElse(""));
+    if (hasMaster()) {
+      details.set("files", Json.MAPPER.valueToTree(gfs.masterStatus()));
+    }
+    alarm.words().ifPresent(status::degrade);
+    return CompletableFuture.completedFuture(status);
+  }
+
+  @Override
+  public List<String> actors() {
+    return gfs.actors();
+  }
+
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    GfsMeters.bind(registry, gfs);
+    GfsMasterMeters.bind(registry, gfs);
+  }
+
+  @Override
+  public void close() {
+    tell.cancel();
+    gfs.stop();
+  }
+}
