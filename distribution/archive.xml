@@ -46,7 +46,7 @@
         <include>actors-*/*.md</include>
         <include>actors-*/src/main/resources/*.conf</include>
         <include>benchmarks/README.md</include>
-        <include>examples/embed/README.md</include>
+        <include>examples/*/README.md</include>
         <include>src/test/README.md</include>
         <include>cluster-app/*.md</include>
         <include>cluster-app/src/main/resources/*.conf</include>
@@ -74,8 +74,8 @@
         <include>actors-zookeeper/src/test/java/dev/troupe/zookeeper/recipe/RecipesTest.java</include>
         <include>actors-zookeeper/src/test/resources/forms.txt</include>
         <include>distribution/Dockerfile</include>
-        <include>examples/embed/pom.xml</include>
-        <include>examples/embed/src/**</include>
+        <include>examples/*/pom.xml</include>
+        <include>examples/*/src/**</include>
         <include>pom.xml</include>
         <include>scripts/zookeeper-standin/zookeeper-classes.txt</include>
       </includes>
