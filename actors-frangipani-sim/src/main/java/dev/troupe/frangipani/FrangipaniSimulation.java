@@ -50,6 +50,8 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
       Cancellable uploads = sim.events("loadUploaders", Duration.ofMillis(25), uploaders::step);
       Cancellable users = sim.events("load", Duration.ofMillis(4), load::step);
       Cancellable operator = sim.events("loadOperator", Duration.ofMillis(700), load::operate);
+      // The hints go on in the quiet end: false ones must not stop the work either.
+      sim.events("hints", Duration.ofMillis(50), world.hints::renewOne);
       letThingsGoWrong(world);
       operator.cancel();
       pollers.cancel();

@@ -70,6 +70,7 @@ final class FrangipaniWorld implements AutoCloseable {
   final Sim sim;
   final ProtocolWatch watch;
   final Map<String, SimulatedDisk> disks = new TreeMap<>();
+  final SimulatedHints hints = new SimulatedHints(this);
   Filter filter = (from, message) -> true;
   private final SimulatedGroup group = new SimulatedGroup();
   private final Map<String, Supplier<FrangipaniClient>> mounts = new HashMap<>();
@@ -89,7 +90,7 @@ final class FrangipaniWorld implements AutoCloseable {
             FrangipaniSettings own =
                 new FrangipaniSettings(
                     usual.petal(), usual.lock(), tuning.apply(usual.workstation()));
-            mounts.put(name, () -> FrangipaniClient.mount(context.getSystem(), own, world(node)));
+            mounts.put(name, () -> FrangipaniClient.mount(context.getSystem(), own, world(node), hints.at(name)));
             clients.put(name, mount(name));
           });
     }
@@ -116,11 +117,11 @@ final class FrangipaniWorld implements AutoCloseable {
             RaftSingleton.start(
                 context.getSystem(),
                 PetalManager.NAME,
-                run -> PetalManager.create(settings.petal(), world.network(), disks::size));
+                run -> PetalManager.create(settings.petal(), world.network(), disks::size, leaving -> false, hints.at(name)));
             RaftSingleton.start(
                 context.getSystem(),
                 LockServer.NAME,
-                run -> LockServer.create(settings.lock(), world, run::whenConfirmed, status -> {}));
+                run -> LockServer.create(settings.lock(), world, hints.at(name), run::whenConfirmed, status -> {}));
           }
         });
   }

@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.petal.PetalMap;
@@ -44,6 +45,7 @@ public final class FrangipaniClient {
   private final ActorSystem<?> system;
   private final FrangipaniSettings settings;
   private final NodeWorld world;
+  private final Hints hints;
   private final boolean readOnly;
   private final ActorRef<Workstation.Command> workstation;
   private final Map<Long, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
@@ -54,14 +56,16 @@ public final class FrangipaniClient {
       ActorSystem<?> system,
       FrangipaniSettings settings,
       NodeWorld world,
+      Hints hints,
       Optional<String> snapshot) {
     this.system = system;
     this.settings = settings;
     this.world = world;
+    this.hints = hints;
     readOnly = snapshot.isPresent();
     workstation =
         system.systemActorOf(
-            Workstation.create(settings, world, snapshot, this::onStop),
+            Workstation.create(settings, world, hints, snapshot, this::onStop),
             "frangipani-" + Long.toHexString(world.random().nextLong()),
             DispatcherSelector.fromConfig(DISPATCHER));
   }
@@ -78,18 +82,24 @@ public final class FrangipaniClient {
   /** With other settings than the system's. */
   public static FrangipaniClient mount(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world) {
-    return new FrangipaniClient(system, settings, world, Optional.empty());
+    return mount(system, settings, world, Hints.NONE);
+  }
+
+  /** On a member of a cluster, which tells it on whom to call. */
+  public static FrangipaniClient mount(
+      ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, Hints hints) {
+    return new FrangipaniClient(system, settings, world, hints, Optional.empty());
   }
 
   /** Starts a workstation that reads a snapshot. */
   public static FrangipaniClient mountSnapshot(
       ActorSystem<?> system, FrangipaniSettings settings, NodeWorld world, String name) {
-    return new FrangipaniClient(system, settings, world, Optional.of(name));
+    return new FrangipaniClient(system, settings, world, Hints.NONE, Optional.of(name));
   }
 
   /** Starts another workstation, which reads a snapshot of this disk. */
   public FrangipaniClient mountSnapshot(String name) {
-    return mountSnapshot(system, settings, world, name);
+    return new FrangipaniClient(system, settings, world, hints, Optional.of(name));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.ClerkSession;
 import dev.troupe.frangipani.lock.Lease;
@@ -45,12 +46,18 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   private long stuckTicks;
 
-  LiveMount(FrangipaniSettings settings, NodeWorld world, Address self, Losses losses) {
-    super(settings, world, self);
+  LiveMount(FrangipaniSettings settings, NodeWorld world, Hints hints, Address self, Losses losses) {
+    super(settings, world, hints, self);
     this.losses = losses;
     session =
-        new ClerkSession(world, self, message -> petal.broadcast(LockServer.NAME, message), this);
+        new ClerkSession(world, self, this::toAnyLockServer, this);
     reapedNanos = world.clock().monotonicNanos();
+  }
+
+  /** The lock server moves with Petal's manager, so a later map tells where it is. */
+  private void toAnyLockServer(LockMessage message) {
+    petal.sendToMasters(LockServer.NAME, message);
+    petal.askForMap();
   }
 
   @Override
@@ -69,8 +76,6 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     super.tick(now);
     if (petal.map().epoch() == 0) {
       return;
-    } else if (!session.isValid()) {
-      petal.askForMap();
     }
     session.tick();
     writeBack.tick(now);

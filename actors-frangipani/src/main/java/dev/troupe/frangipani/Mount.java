@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Clerk;
 import dev.troupe.frangipani.lock.LockMessage.Step;
@@ -39,10 +40,10 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   private long ticks;
   private Reason end;
 
-  Mount(FrangipaniSettings settings, NodeWorld world, Address self) {
+  Mount(FrangipaniSettings settings, NodeWorld world, Hints hints, Address self) {
     this.settings = settings;
     this.world = world;
-    petal = new PetalClient(world, self, this::onRefusal);
+    petal = new PetalClient(world, hints, self, this::onRefusal);
     cache = new Cache(this::read, settings.workstation().cache());
     clerk = new Clerk(this, this::toLockServer, settings.workstation().maxLocks());
     statAhead = new StatAhead(this, settings.workstation().maxLocks());
@@ -209,7 +210,8 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
             "no Petal server answers at "
                 + world.nodes().get().stream()
                     .map(node -> node.host() + ":" + node.port())
-                    .toList())
+                    .toList()
+                + "; a new disk waits for troupe.frangipani.petal.least-copies servers")
         : Optional.empty();
   }
 

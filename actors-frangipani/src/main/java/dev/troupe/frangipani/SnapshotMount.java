@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Lease;
 import dev.troupe.frangipani.lock.LockMessage;
@@ -29,8 +30,8 @@ final class SnapshotMount extends Mount {
   private final Set<Long> orphans = new HashSet<>();
   private boolean usable;
 
-  SnapshotMount(FrangipaniSettings settings, NodeWorld world, Address self, String name) {
-    super(settings, world, self);
+  SnapshotMount(FrangipaniSettings settings, NodeWorld world, Hints hints, Address self, String name) {
+    super(settings, world, hints, self);
     when(
         () -> petal.map().epoch() > 0,
         () ->

@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
@@ -38,6 +39,7 @@ final class Workstation {
 
   private final FrangipaniSettings settings;
   private final NodeWorld world;
+  private final Hints hints;
   private final Address self;
   private final Consumer<FrangipaniException> onStop;
 
@@ -54,10 +56,12 @@ final class Workstation {
       ActorContext<Command> context,
       FrangipaniSettings settings,
       NodeWorld world,
+      Hints hints,
       Optional<String> snapshot,
       Consumer<FrangipaniException> onStop) {
     this.settings = settings;
     this.world = world;
+    this.hints = hints;
     this.onStop = onStop;
     self =
         world
@@ -68,21 +72,22 @@ final class Workstation {
                 context.messageAdapter(KryoMessage.class, Received::new));
     mount =
         snapshot.isPresent()
-            ? new SnapshotMount(settings, world, self, snapshot.get())
-            : new LiveMount(settings, world, self, losses);
+            ? new SnapshotMount(settings, world, hints, self, snapshot.get())
+            : new LiveMount(settings, world, hints, self, losses);
   }
 
   /** {@code onStop} hears why it has ended: {@link Reason#CLOSED} if nothing was lost. */
   static Behavior<Command> create(
       FrangipaniSettings settings,
       NodeWorld world,
+      Hints hints,
       Optional<String> snapshot,
       Consumer<FrangipaniException> onStop) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.lock().tick());
           return Behaviors.setup(
-              context -> new Workstation(context, settings, world, snapshot, onStop).mounted());
+              context -> new Workstation(context, settings, world, hints, snapshot, onStop).mounted());
         });
   }
 
@@ -136,7 +141,7 @@ final class Workstation {
         self,
         lost.status().dirtyBytes());
     lost.cache.dirtyInodes().forEach(losses::add);
-    mount = new LiveMount(settings, world, self, losses);
+    mount = new LiveMount(settings, world, hints, self, losses);
     lost.cache.discard();
     List.copyOf(waiting).forEach(call -> call.begin(mount));
     return settle();

@@ -39,7 +39,9 @@ public final class ClerkSession {
   private final long nonce;
   private Lease lease;
   private long renewedNanos;
+  private boolean unanswered;
   private long epoch;
+  private Address server;
   private Channel channel;
   private Unmount unmount;
 
@@ -67,6 +69,7 @@ public final class ClerkSession {
           || (lease.id() == renewed.lease().id() && renewed.sentNanos() - renewedNanos > 0)) {
         lease = renewed.lease();
         renewedNanos = renewed.sentNanos();
+        unanswered = false;
         listener.onRenewed(lease);
       }
     } else if (message instanceof Over over && over.nonce() == nonce) {
@@ -85,6 +88,7 @@ public final class ClerkSession {
   private void onPacket(Packet packet) {
     if (channel == null || packet.epoch() > epoch) {
       epoch = packet.epoch();
+      server = packet.from();
       channel = new Channel(world.network(), self, packet.from(), lease.id(), epoch);
       listener.onNewServer();
     }
@@ -113,13 +117,24 @@ public final class ClerkSession {
 
   public void tick() {
     if (unmount != null) {
-      toAnyServer.accept(unmount);
+      ask(unmount);
     } else if (lease == null || age() > lease.length().toNanos() / RENEWALS_PER_LEASE) {
-      toAnyServer.accept(
+      ask(
           new Renew(self, nonce, lease == null ? 0 : lease.id(), world.clock().monotonicNanos()));
     }
     if (channel != null) {
       channel.tick();
     }
+  }
+
+  /** Looks for another server only when the known one has left a message unanswered. */
+  private void ask(LockMessage message) {
+    if (server != null) {
+      world.network().send(server, message);
+    }
+    if (server == null || unanswered) {
+      toAnyServer.accept(message);
+    }
+    unanswered = true;
   }
 }

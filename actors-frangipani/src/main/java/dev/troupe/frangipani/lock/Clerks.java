@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.lock;
 
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.lock.LockEvent.Assigned;
 import dev.troupe.frangipani.lock.LockEvent.Closed;
 import dev.troupe.frangipani.lock.LockEvent.Expired;
@@ -60,6 +61,7 @@ final class Clerks {
 
   private final LockSettings settings;
   private final NodeWorld world;
+  private final Hints hints;
   private final Address self;
   private final LockTable locks;
   private final SortedMap<Long, Session> byLease = new TreeMap<>();
@@ -68,9 +70,10 @@ final class Clerks {
   private Leases fenced = Leases.NONE;
   private Leases fence = Leases.NONE;
 
-  Clerks(LockSettings settings, NodeWorld world, Address self, ClerkTable table) {
+  Clerks(LockSettings settings, NodeWorld world, Hints hints, Address self, ClerkTable table) {
     this.settings = settings;
     this.world = world;
+    this.hints = hints;
     this.self = self;
     this.table = table;
     locks = new LockTable(table.rows().stream().map(Lease::id).toList(), this::tell);
@@ -170,10 +173,11 @@ final class Clerks {
     if (byLease.isEmpty() || !refusesAllExpired(fenced)) {
       return List.of();
     }
-    long liveliest =
-        Collections.min(byLease.values(), Comparator.comparingLong(session -> session.silentTicks))
-            .lease
-            .id();
+    // The renewals of a suspected one may arrive although nothing reaches it.
+    Comparator<Session> liveliestFirst =
+        Comparator.comparing((Session session) -> hints.suspects(session.lease.clerk().node()))
+            .thenComparingLong(session -> session.silentTicks);
+    long liveliest = Collections.min(byLease.values(), liveliestFirst).lease.id();
     return table.expired().stream()
         .filter(dead -> !byLease.containsKey(dead.recoverer()))
         .<LockEvent>map(dead -> new Assigned(dead.id(), liveliest))

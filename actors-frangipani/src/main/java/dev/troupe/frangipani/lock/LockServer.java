@@ -1,5 +1,7 @@
 package dev.troupe.frangipani.lock;
 
+import dev.troupe.frangipani.petal.Hints;
+import dev.troupe.net.MastersJournal;
 import dev.troupe.frangipani.lock.LockEvent.Started;
 import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Renew;
@@ -52,6 +54,8 @@ public final class LockServer
   private final TimerScheduler<Command> timers;
   private final LockSettings settings;
   private final NodeWorld world;
+  private final Hints hints;
+  private final MastersJournal journal;
   private final Executor whenConfirmed;
   private final Consumer<LockStatus> watcher;
   private final Address self;
@@ -64,6 +68,7 @@ public final class LockServer
       TimerScheduler<Command> timers,
       LockSettings settings,
       NodeWorld world,
+      Hints hints,
       Executor whenConfirmed,
       Consumer<LockStatus> watcher) {
     super(
@@ -74,6 +79,8 @@ public final class LockServer
     this.timers = timers;
     this.settings = settings;
     this.world = world;
+    this.hints = hints;
+    this.journal = MastersJournal.of(context.getSystem());
     this.whenConfirmed = whenConfirmed;
     this.watcher = watcher;
     self =
@@ -97,11 +104,21 @@ public final class LockServer
       NodeWorld world,
       Executor whenConfirmed,
       Consumer<LockStatus> watcher) {
+    return create(settings, world, Hints.NONE, whenConfirmed, watcher);
+  }
+
+  /** The same; it gives a dead workstation's log to one that the cluster does not suspect. */
+  public static Behavior<Command> create(
+      LockSettings settings,
+      NodeWorld world,
+      Hints hints,
+      Executor whenConfirmed,
+      Consumer<LockStatus> watcher) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new LockServer(context, timers, settings, world, whenConfirmed, watcher)));
+                    new LockServer(context, timers, settings, world, hints, whenConfirmed, watcher)));
   }
 
   @Override
@@ -116,12 +133,12 @@ public final class LockServer
 
   @Override
   public String journalPluginId() {
-    return settings.journalPlugin();
+    return settings.journalPlugin().isEmpty() ? journal.journalPluginId() : settings.journalPlugin();
   }
 
   @Override
   public String snapshotPluginId() {
-    return settings.snapshotPlugin();
+    return settings.snapshotPlugin().isEmpty() ? journal.snapshotPluginId() : settings.snapshotPlugin();
   }
 
   @Override
@@ -150,7 +167,7 @@ public final class LockServer
   private Effect<LockEvent, ClerkTable> begin() {
     return Effect()
         .persist(new Started())
-        .thenRun(table -> clerks = new Clerks(settings, world, self, table));
+        .thenRun(table -> clerks = new Clerks(settings, world, hints, self, table));
   }
 
   private Effect<LockEvent, ClerkTable> serve(Command command) {

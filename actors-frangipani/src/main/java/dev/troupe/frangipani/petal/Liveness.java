@@ -14,7 +14,11 @@ import java.util.TreeMap;
 final class Liveness {
   private record Heard(Heartbeat heartbeat, long tick) {}
 
+  /** Of a suspected server: a false hint must not leave out one whose heartbeats arrive. */
+  private static final int MISSED_HEARTBEATS = 3;
+
   private final PetalSettings settings;
+  private final Hints hints;
   private final SortedMap<Long, Heard> byDisk = new TreeMap<>();
   private long tick;
 
@@ -27,8 +31,9 @@ final class Liveness {
   private long excludedUntil;
   private long excludedIn;
 
-  Liveness(PetalSettings settings) {
+  Liveness(PetalSettings settings, Hints hints) {
     this.settings = settings;
+    this.hints = hints;
   }
 
   void tick() {
@@ -53,8 +58,11 @@ final class Liveness {
     }
   }
 
-  private boolean isDown(long disk) {
+  private boolean isDown(Server server) {
+    long disk = server.disk();
     return isSilent(disk, settings.downAfter())
+        || (hints.suspects(server.address().node())
+            && isSilent(disk, settings.heartbeat().multipliedBy(MISSED_HEARTBEATS)))
         || (disk == excluded
             && tick < excludedUntil
             && byDisk.keySet().stream()
@@ -74,7 +82,7 @@ final class Liveness {
     map.servers().forEach(server -> all.put(server.disk(), server));
     byDisk.forEach((disk, heard) -> all.put(disk, heard.heartbeat().server()));
     return all.values().stream()
-        .map(server -> isDown(server.disk()) ? server.down() : server)
+        .map(server -> isDown(server) ? server.down() : server)
         .toList();
   }
 

@@ -129,6 +129,11 @@ final class PartitionClient {
     return underWay().mapToInt(sent -> sent.backoff().unansweredTicks()).max().orElse(0);
   }
 
+  /** The map that names another primary is then likely to come soon. */
+  boolean awaitsSuspect() {
+    return (reading != null || writing != null) && client.suspectsPrimary(partition);
+  }
+
   /** True if it has repeated anything. */
   boolean repeat(Predicate<Backoff> due) {
     List<Sent> late = underWay().filter(sent -> due.test(sent.backoff())).toList();

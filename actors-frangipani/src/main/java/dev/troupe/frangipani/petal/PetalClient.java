@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The paper's device driver. It lives in its owner's actor, which passes on messages and ticks and
@@ -25,6 +24,7 @@ import java.util.stream.Stream;
  */
 public final class PetalClient {
   private final NodeWorld world;
+  private final Contacts contacts;
   private final Address self;
   private final Consumer<Outcome> onRefusal;
   private final long session;
@@ -37,7 +37,13 @@ public final class PetalClient {
 
   /** Asks for the map. {@code onRefusal} hears why a request was not done this time. */
   public PetalClient(NodeWorld world, Address self, Consumer<Outcome> onRefusal) {
+    this(world, Hints.NONE, self, onRefusal);
+  }
+
+  /** The same, on a member of a cluster. */
+  public PetalClient(NodeWorld world, Hints hints, Address self, Consumer<Outcome> onRefusal) {
     this.world = world;
+    contacts = new Contacts(world, hints);
     this.self = self;
     this.onRefusal = onRefusal;
     session = world.random().nextLong();
@@ -106,7 +112,10 @@ public final class PetalClient {
     }
     all.whenAllEnded(
         () -> {
-          long servers = map.servers().stream().filter(Server::up).count();
+          // A disk with few partitions leaves some of many servers empty.
+          List<Long> used =
+              map.partitions().stream().flatMap(it -> it.replicas().stream()).toList();
+          long servers = map.up(used).size();
           then.accept(
               new Usage(
                   partitions.stream().mapToLong(partition -> partition.used).sum(),
@@ -130,18 +139,17 @@ public final class PetalClient {
 
   /** Reaches an actor on any node that the owner or the map knows. */
   public void broadcast(String actor, KryoMessage message) {
-    Stream.of(
-            world.nodes().get().stream(),
-            map.servers().stream().map(Server::address),
-            map.manager().stream())
-        .flatMap(nodes -> nodes)
-        .map(node -> node.of(actor))
-        .distinct()
-        .forEach(to -> world.network().send(to, message));
+    contacts.all(map, actor).forEach(to -> world.network().send(to, message));
+  }
+
+  /** Reaches an actor beside the manager; one elsewhere only if the caller repeats it. */
+  public void sendToMasters(String actor, KryoMessage message) {
+    contacts.masters(map, actor).forEach(to -> world.network().send(to, message));
   }
 
   public void askForMap() {
-    broadcast(PetalServer.NAME, new GetMap(self, map.epoch()));
+    GetMap ask = new GetMap(self, map.epoch());
+    contacts.few(map, PetalServer.NAME).forEach(to -> world.network().send(to, ask));
   }
 
   public void onMessage(PetalMessage message) {
@@ -177,7 +185,7 @@ public final class PetalClient {
   public void tick() {
     boolean late = map.epoch() == 0;
     for (PartitionClient partition : partitions) {
-      late |= partition.repeat(Backoff::isDue);
+      late |= partition.repeat(Backoff::isDue) || partition.awaitsSuspect();
     }
     if (late) {
       askForMap();
@@ -206,6 +214,12 @@ public final class PetalClient {
                     .send(
                         primary.address(),
                         new Request(self, session, number, map.epoch(), partition, access)));
+  }
+
+  boolean suspectsPrimary(int partition) {
+    return map.primary(partition)
+        .filter(primary -> contacts.hints().suspects(primary.address().node()))
+        .isPresent();
   }
 
   long lease() {

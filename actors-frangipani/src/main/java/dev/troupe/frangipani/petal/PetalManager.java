@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.net.MastersJournal;
 import dev.troupe.frangipani.petal.PetalMessage.DeleteSnapshot;
 import dev.troupe.frangipani.petal.PetalMessage.Fence;
 import dev.troupe.frangipani.petal.PetalMessage.FenceSet;
@@ -51,6 +52,8 @@ public final class PetalManager
   private final Network network;
   private final IntSupplier servers;
   private final Predicate<String> leaves;
+  private final Hints hints;
+  private final MastersJournal journal;
   private final Address self;
   private Liveness heard;
 
@@ -60,7 +63,8 @@ public final class PetalManager
       PetalSettings settings,
       Network network,
       IntSupplier servers,
-      Predicate<String> leaves) {
+      Predicate<String> leaves,
+      Hints hints) {
     super(
         PersistenceId.ofUniqueId(NAME),
         SupervisorStrategy.restartWithBackoff(settings.heartbeat(), settings.downAfter(), 0));
@@ -69,6 +73,8 @@ public final class PetalManager
     this.network = network;
     this.servers = servers;
     this.leaves = leaves;
+    this.hints = hints;
+    this.journal = MastersJournal.of(context.getSystem());
     this.self = network.register(NAME, PetalMessage.class, context.getSelf());
   }
 
@@ -88,10 +94,20 @@ public final class PetalManager
    */
   public static Behavior<Command> create(
       PetalSettings settings, Network network, IntSupplier servers, Predicate<String> leaves) {
+    return create(settings, network, servers, leaves, Hints.NONE);
+  }
+
+  /** The same; it goes on sooner without a silent server that the cluster suspects too. */
+  public static Behavior<Command> create(
+      PetalSettings settings,
+      Network network,
+      IntSupplier servers,
+      Predicate<String> leaves,
+      Hints hints) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new PetalManager(context, timers, settings, network, servers, leaves)));
+                timers -> new PetalManager(context, timers, settings, network, servers, leaves, hints)));
   }
 
   @Override
@@ -106,12 +122,12 @@ public final class PetalManager
 
   @Override
   public String journalPluginId() {
-    return settings.journalPlugin();
+    return settings.journalPlugin().isEmpty() ? journal.journalPluginId() : settings.journalPlugin();
   }
 
   @Override
   public String snapshotPluginId() {
-    return settings.snapshotPlugin();
+    return settings.snapshotPlugin().isEmpty() ? journal.snapshotPluginId() : settings.snapshotPlugin();
   }
 
   @Override
@@ -125,7 +141,7 @@ public final class PetalManager
         .onSignal(
             RecoveryCompleted.instance(),
             map -> {
-              heard = new Liveness(settings);
+              heard = new Liveness(settings, hints);
               timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.heartbeat());
             })
         .build();

@@ -1,5 +1,6 @@
 package dev.troupe.app.frangipani;
 
+import dev.troupe.frangipani.cluster.FrangipaniNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.Member;
@@ -8,9 +9,6 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.frangipani.FrangipaniSettings;
-import dev.troupe.frangipani.petal.FolderStore;
-import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;
 import dev.troupe.frangipani.sftp.SftpServer;
@@ -28,13 +26,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.Props;
 
 /** One node's part of Frangipani. */
 final class FrangipaniPart implements NodeService.Running {
   private final NodeContext node;
-  private final FrangipaniMasters masters;
-  private final NodeWorkstation workstation;
+  private final FrangipaniNode frangipani;
+  private final ClusterHostKeys hostKeys;
   private final String sftpHost;
   private final SftpServer sftp;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -44,22 +41,13 @@ final class FrangipaniPart implements NodeService.Running {
   FrangipaniPart(NodeContext node, Path folder) throws IOException {
     this.node = node;
     Config config = node.system().settings().config();
-    masters = new FrangipaniMasters(node);
-    node.system()
-        .systemActorOf(
-            PetalServer.create(
-                FrangipaniSettings.of(config).petal(),
-                masters.towardsHome(),
-                () -> FolderStore.open(folder.resolve("petal")),
-                this::onPetal),
-            PetalServer.NAME,
-            Props.empty());
-    workstation = new NodeWorkstation(node.system(), masters.world());
+    frangipani = FrangipaniService.embed(node, true, this::onPetal);
+    hostKeys = new ClusterHostKeys(node);
     SftpSettings settings = SftpSettings.of(config);
     sftpHost = node.settings().clientHost(settings.demandsAuthentication());
     int port = node.settings().ports().get(NodePort.SFTP);
     sftp =
-        SftpServer.bind(settings, sftpHost, port, folder, masters.hostKeys(), workstation::files);
+        SftpServer.bind(settings, sftpHost, port, folder, hostKeys, frangipani::files);
   }
 
   private void onPetal(PetalStatus now) {
@@ -72,8 +60,8 @@ final class FrangipaniPart implements NodeService.Running {
   @Override
   public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
     Optional<String> manager =
-        masters
-            .home()
+        frangipani
+            .mastersNode()
             .map(node.cluster().nodes()::get)
             .filter(ClusterDirectory.Node::reachable)
             .map(ClusterDirectory.Node::name);
@@ -84,14 +72,14 @@ final class FrangipaniPart implements NodeService.Running {
         .put("sftp", Member.withPort(sftpHost, sftp.port()))
         .put("sftpSessions", sftp.sessions());
     if (manager.equals(Optional.of(node.settings().name()))) {
-      status.details().set("locks", Json.MAPPER.valueToTree(masters.locks()));
+      status.details().set("locks", Json.MAPPER.valueToTree(frangipani.locks()));
     }
     return CompletableFuture.completedFuture(status);
   }
 
   @Override
   public List<String> actors() {
-    return Stream.concat(Stream.of(PetalServer.NAME), masters.actors().stream()).toList();
+    return Stream.concat(frangipani.actors().stream(), hostKeys.actors().stream()).toList();
   }
 
   @Override
@@ -130,17 +118,17 @@ final class FrangipaniPart implements NodeService.Running {
         registry,
         "workstations",
         "Workstations with a lease; on the lock server's node",
-        () -> masters.locks().workstations());
+        () -> frangipani.locks().workstations());
     gauge(
         registry,
         "workstations.unrecovered",
         "Expired leases whose logs wait for a replay; on the lock server's node",
-        () -> masters.locks().unrecovered());
+        () -> frangipani.locks().unrecovered());
     gauge(
         registry,
         "locks",
         "Locks that workstations hold or wait for; on the lock server's node",
-        () -> masters.locks().locks());
+        () -> frangipani.locks().locks());
     gauge(registry, "sftp.sessions", "Open sessions at the SFTP port", sftp::sessions);
   }
 
@@ -152,9 +140,9 @@ final class FrangipaniPart implements NodeService.Running {
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
-      masters.hostKeys().close();
+      hostKeys.close();
       sftp.close();
-      workstation.close();
+      frangipani.closeWorkstation();
     }
   }
 }

@@ -1,5 +1,14 @@
 package dev.troupe.app.frangipani;
 
+import java.util.function.Consumer;
+import dev.troupe.frangipani.petal.PetalStatus;
+import dev.troupe.frangipani.cluster.ServerRoster;
+import dev.troupe.frangipani.cluster.FrangipaniNode;
+import dev.troupe.frangipani.FrangipaniSettings;
+import dev.troupe.cluster.Masters;
+import dev.troupe.app.node.Roster;
+import dev.troupe.app.node.NodeSettings;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.Config;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.Handover;
@@ -20,7 +29,10 @@ import java.util.concurrent.CompletionStage;
  */
 public final class FrangipaniService implements NodeService {
   /** Its role. */
-  public static final String NAME = "frangipani";
+  public static final String NAME = FrangipaniNode.ROLE;
+
+  private static final String WORKSTATION = NodeSettings.SECTION + ".workstation";
+  private static final String ANY_WORKSTATION = "troupe.frangipani.workstation";
 
   @Override
   public String name() {
@@ -35,13 +47,13 @@ public final class FrangipaniService implements NodeService {
 
   @Override
   public void check(Config config) {
-    NodeWorkstation.settings(config);
+    settings(config);
     SftpSettings.of(config);
   }
 
   @Override
   public long spareHeapBytes(Config config) {
-    return PetalServer.WAITING_BYTES + NodeWorkstation.settings(config).workstation().heapBytes();
+    return PetalServer.WAITING_BYTES + settings(config).workstation().heapBytes();
   }
 
   @Override
@@ -51,12 +63,49 @@ public final class FrangipaniService implements NodeService {
 
   @Override
   public void standBy(NodeContext node) {
-    new FrangipaniMasters(node);
+    embed(node, false, status -> {});
+    new ClusterHostKeys(node);
+  }
+
+  static FrangipaniNode embed(NodeContext node, boolean server, Consumer<PetalStatus> watcher) {
+    FrangipaniSettings settings = settings(node.system().settings().config());
+    return FrangipaniNode.start(
+        node.system(),
+        new FrangipaniNode.Setup(settings, server, run -> Servers.during(run, node), watcher));
+  }
+
+  /** Those of any workstation, with the node's smaller bounds. */
+  private static FrangipaniSettings settings(Config config) {
+    FrangipaniSettings.of(config); // so what fails below is one of the node's own keys
+    Config own = config.getConfig(WORKSTATION).atPath(ANY_WORKSTATION);
+    try {
+      return FrangipaniSettings.of(own.withFallback(config));
+    } catch (ConfigException e) {
+      throw new ConfigException.Generic(e.getMessage().replace(ANY_WORKSTATION, WORKSTATION), e);
+    }
   }
 
   /** Petal's manager follows the retirement that GFS has begun, so this only looks. */
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
     return CompletableFuture.completedFuture(PetalHandover.of(leaving, cluster));
+  }
+
+  private record Servers(Roster roster) implements ServerRoster {
+    static Servers during(Masters.Run run, NodeContext node) {
+      Roster roster = Roster.start(node, NAME);
+      run.atEnd(roster::close);
+      return new Servers(roster);
+    }
+
+    @Override
+    public int count() {
+      return roster.names().map(Set::size).orElse(Integer.MAX_VALUE);
+    }
+
+    @Override
+    public boolean isRetiring(String node) {
+      return roster.names().filter(names -> !names.contains(node)).isPresent();
+    }
   }
 }

@@ -1,0 +1,119 @@
+package dev.troupe.frangipani.cluster;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.frangipani.petal.FolderStore;
+import dev.troupe.frangipani.petal.Hints;
+import dev.troupe.frangipani.petal.PetalManager;
+import dev.troupe.frangipani.petal.PetalMap;
+import dev.troupe.frangipani.petal.PetalServer;
+import dev.troupe.frangipani.petal.PetalStatus;
+import dev.troupe.frangipani.petal.Server;
+import dev.troupe.net.Address;
+import dev.troupe.net.NodeWorld;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.Props;
+
+/** A node's Petal server, and its retirement. */
+final class NodeServer {
+  private static final int FEW = 3;
+
+  private final ClusterNode node;
+  private final Hints hints;
+  private final Consumer<PetalStatus> watcher;
+  private final CompletableFuture<Void> retired = new CompletableFuture<>();
+  private volatile boolean retiring;
+  private volatile PetalStatus status = PetalStatus.STARTING;
+
+  NodeServer(ClusterNode node, FrangipaniNode.Setup setup, Hints hints) {
+    this.node = node;
+    this.hints = hints;
+    this.watcher = setup.watcher();
+    Path folder = node.folder(FrangipaniNode.ROLE).resolve("petal");
+    node.system()
+        .systemActorOf(
+            PetalServer.create(
+                setup.settings().petal(),
+                NodeWorld.real(node.network(), this::manager),
+                () -> FolderStore.open(folder),
+                this::onStatus),
+            PetalServer.NAME,
+            Props.empty());
+    node.announce(FrangipaniNode.ROLE);
+  }
+
+  /** The masters' node alone, as any other counts a heartbeat as a dropped message. */
+  private List<Address> manager() {
+    return hints.masters().map(List::of).orElseGet(this::guesses);
+  }
+
+  /**
+   * Nobody knows the masters during an election, and a leader of fd3f04f6 tells only the voters. A
+   * manager that hears one heartbeat answers with a map that names it.
+   */
+  private List<Address> guesses() {
+    List<Directory.Node> others = new ArrayList<>(node.directory().playing(FrangipaniNode.ROLE));
+    Collections.shuffle(others);
+    return Stream.concat(
+            status.map().manager().stream(),
+            others.stream().limit(FEW).map(other -> other.address(PetalManager.NAME)))
+        .distinct()
+        .toList();
+  }
+
+  private void onStatus(PetalStatus now) {
+    watcher.accept(now);
+    status = now;
+    if (retiring && now.map().epoch() > 0 && partitions(now.map()) == 0) {
+      retired.completeAsync(() -> null, node.system().executionContext());
+    }
+  }
+
+  PetalStatus status() {
+    return status;
+  }
+
+  CompletionStage<Void> retire(Duration limit) {
+    retiring = true;
+    node.announce(AnnouncedRoster.RETIRING);
+    return retired
+        .copy()
+        .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionallyCompose(
+            late -> CompletableFuture.failedFuture(new TimeoutException(progress())));
+  }
+
+  private String progress() {
+    PetalMap map = status.map();
+    return map.epoch() == 0
+        ? node.name() + " has no map of Petal"
+        : "%s still has %s partitions; %s servers are up, and %s must stay"
+            .formatted(
+                node.name(),
+                partitions(map),
+                map.servers().stream().filter(Server::up).count(),
+                map.leastCopies());
+  }
+
+  /** Those that this node has, or is to get. */
+  private long partitions(PetalMap map) {
+    List<Long> own =
+        map.servers().stream()
+            .filter(server -> server.address().node().equals(node.name()))
+            .map(Server::disk)
+            .toList();
+    return map.partitions().stream()
+        .filter(it -> own.stream().anyMatch(disk -> it.replicas().contains(disk) || it.targets().contains(disk)))
+        .count();
+  }
+}
