@@ -45,7 +45,7 @@ final class NodeServer {
             PetalServer.create(
                 setup.settings().petal(),
                 NodeWorld.real(node.network(), this::manager),
-                () -> FolderStore.open(folder),
+                () -> FolderStore.openAtFirstUse(folder),
                 this::onStatus),
             PetalServer.NAME,
             Props.empty());

@@ -50,6 +50,11 @@ public final class FolderStore implements BlockStore {
     return open(folder, FileChannel::read);
   }
 
+  /** The same, but a folder that has never had a block opens RocksDB only at its first write. */
+  public static BlockStore openAtFirstUse(Path folder) throws IOException {
+    return UnusedFolder.open(folder);
+  }
+
   static FolderStore open(Path folder, SlotFile.Reader reader) throws IOException {
     FolderStore store = new FolderStore(folder);
     try {
@@ -79,7 +84,8 @@ public final class FolderStore implements BlockStore {
     labelFile = own(new LabelFile(folder));
     Disk.real().syncFolder(folder);
     Disk.real().syncFolder(folder.toAbsolutePath().getParent());
-    header = found.header.orElseGet(() -> Header.unlabelled(new SecureRandom().nextLong()));
+    long newDisk = UnusedFolder.disk(folder).orElseGet(() -> new SecureRandom().nextLong());
+    header = found.header.orElseGet(() -> Header.unlabelled(newDisk));
     long digest = found.digest;
     try (Batch batch = map.batch()) {
       if (found.inLabelSlot.isPresent()) {
@@ -96,9 +102,9 @@ public final class FolderStore implements BlockStore {
     syncLabels();
     slots.shrink();
     Files.deleteIfExists(folder.resolve(Inspection.VERIFY));
-    if (Files.deleteIfExists(folder.resolve(Inspection.ACCEPT_LOSS))) {
-      Disk.real().syncFolder(folder);
-    }
+    Files.deleteIfExists(folder.resolve(Inspection.ACCEPT_LOSS));
+    Files.deleteIfExists(folder.resolve(UnusedFolder.FILE));
+    Disk.real().syncFolder(folder);
   }
 
   /** Returns the change of the digest. */
