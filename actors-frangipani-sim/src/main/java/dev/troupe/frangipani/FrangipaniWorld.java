@@ -90,7 +90,10 @@ final class FrangipaniWorld implements AutoCloseable {
             FrangipaniSettings own =
                 new FrangipaniSettings(
                     usual.petal(), usual.lock(), tuning.apply(usual.workstation()));
-            mounts.put(name, () -> FrangipaniClient.mount(context.getSystem(), own, world(node), hints.at(name)));
+            mounts.put(
+                name,
+                () ->
+                    FrangipaniClient.mount(context.getSystem(), own, world(node), hints.at(name)));
             clients.put(name, mount(name));
           });
     }
@@ -117,11 +120,19 @@ final class FrangipaniWorld implements AutoCloseable {
             RaftSingleton.start(
                 context.getSystem(),
                 PetalManager.NAME,
-                run -> PetalManager.create(settings.petal(), world.network(), disks::size, leaving -> false, hints.at(name)));
+                run ->
+                    PetalManager.create(
+                        settings.petal(),
+                        world.network(),
+                        disks::size,
+                        leaving -> false,
+                        hints.at(name)));
             RaftSingleton.start(
                 context.getSystem(),
                 LockServer.NAME,
-                run -> LockServer.create(settings.lock(), world, hints.at(name), run::whenConfirmed, status -> {}));
+                run ->
+                    LockServer.create(
+                        settings.lock(), world, hints.at(name), run::whenConfirmed, status -> {}));
           }
         });
   }

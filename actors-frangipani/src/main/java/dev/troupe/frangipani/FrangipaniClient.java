@@ -1,8 +1,8 @@
 package dev.troupe.frangipani;
 
-import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.Snapshot;
 import dev.troupe.frangipani.petal.Usage;

@@ -1,6 +1,5 @@
 package dev.troupe.frangipani;
 
-import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.ClerkSession;
 import dev.troupe.frangipani.lock.Lease;
@@ -10,6 +9,7 @@ import dev.troupe.frangipani.lock.LockMessage.Revoke;
 import dev.troupe.frangipani.lock.LockMessage.Roster;
 import dev.troupe.frangipani.lock.LockMessage.Step;
 import dev.troupe.frangipani.lock.LockServer;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.Leases;
 import dev.troupe.frangipani.petal.PetalMessage.Outcome;
 import dev.troupe.kryo.KryoMessage;
@@ -46,11 +46,11 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   private long stuckTicks;
 
-  LiveMount(FrangipaniSettings settings, NodeWorld world, Hints hints, Address self, Losses losses) {
+  LiveMount(
+      FrangipaniSettings settings, NodeWorld world, Hints hints, Address self, Losses losses) {
     super(settings, world, hints, self);
     this.losses = losses;
-    session =
-        new ClerkSession(world, self, this::toAnyLockServer, this);
+    session = new ClerkSession(world, self, this::toAnyLockServer, this);
     reapedNanos = world.clock().monotonicNanos();
   }
 

@@ -1,9 +1,9 @@
 package dev.troupe.frangipani;
 
-import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Clerk;
 import dev.troupe.frangipani.lock.LockMessage.Step;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalClient;
 import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.Outcome;
@@ -208,9 +208,7 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
     return petal.map().epoch() == 0
         ? Optional.of(
             "no Petal server answers at "
-                + world.nodes().get().stream()
-                    .map(node -> node.host() + ":" + node.port())
-                    .toList()
+                + world.nodes().get().stream().map(node -> node.host() + ":" + node.port()).toList()
                 + "; a new disk waits for troupe.frangipani.petal.least-copies servers")
         : Optional.empty();
   }

@@ -1,6 +1,5 @@
 package dev.troupe.frangipani;
 
-import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Lease;
 import dev.troupe.frangipani.lock.LockMessage;
@@ -8,6 +7,7 @@ import dev.troupe.frangipani.lock.LockMessage.Grant;
 import dev.troupe.frangipani.lock.LockMessage.Step;
 import dev.troupe.frangipani.petal.Countdown;
 import dev.troupe.frangipani.petal.Cut;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalMessage.Outcome;
 import dev.troupe.frangipani.petal.Snapshot;
 import dev.troupe.net.Address;
@@ -30,7 +30,8 @@ final class SnapshotMount extends Mount {
   private final Set<Long> orphans = new HashSet<>();
   private boolean usable;
 
-  SnapshotMount(FrangipaniSettings settings, NodeWorld world, Hints hints, Address self, String name) {
+  SnapshotMount(
+      FrangipaniSettings settings, NodeWorld world, Hints hints, Address self, String name) {
     super(settings, world, hints, self);
     when(
         () -> petal.map().epoch() > 0,

@@ -1,7 +1,7 @@
 package dev.troupe.frangipani;
 
-import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
@@ -87,7 +87,8 @@ final class Workstation {
         timers -> {
           timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.lock().tick());
           return Behaviors.setup(
-              context -> new Workstation(context, settings, world, hints, snapshot, onStop).mounted());
+              context ->
+                  new Workstation(context, settings, world, hints, snapshot, onStop).mounted());
         });
   }
 

@@ -31,7 +31,7 @@ final class ClusterHints implements Hints {
   public Optional<Address> masters() {
     return node.masters()
         .node(FrangipaniMasters.ROLE)
-        .map(node.directory().nodes()::get)
+        .map(name -> node.directory().nodes().get(name))
         .map(there -> there.address(PetalManager.NAME));
   }
 }

@@ -113,7 +113,10 @@ final class NodeServer {
             .map(Server::disk)
             .toList();
     return map.partitions().stream()
-        .filter(it -> own.stream().anyMatch(disk -> it.replicas().contains(disk) || it.targets().contains(disk)))
+        .filter(
+            it ->
+                own.stream()
+                    .anyMatch(disk -> it.replicas().contains(disk) || it.targets().contains(disk)))
         .count();
   }
 }

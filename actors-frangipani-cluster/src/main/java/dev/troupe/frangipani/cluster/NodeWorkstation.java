@@ -1,6 +1,5 @@
 package dev.troupe.frangipani.cluster;
 
-import java.util.function.Supplier;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import java.io.IOException;
@@ -8,11 +7,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's workstation. It mounts at its first use, so an idle node holds no
- * lease that others would wait for after its death.
+ * A node's workstation. It mounts at its first use, so an idle node holds no lease that others
+ * would wait for after its death.
  */
 final class NodeWorkstation implements AutoCloseable {
   /** The other nodes may be stopping too, and then nobody answers. */
@@ -35,9 +35,7 @@ final class NodeWorkstation implements AutoCloseable {
       files = null;
     }
     if (files == null) {
-      files =
-          FrangipaniFileSystem.over(
-              mount.get());
+      files = FrangipaniFileSystem.over(mount.get());
     }
     return files;
   }

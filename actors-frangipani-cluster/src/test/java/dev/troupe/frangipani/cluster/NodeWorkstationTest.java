@@ -20,7 +20,8 @@ class NodeWorkstationTest {
   void theJvmForgetsTheFileSystemOfANodeThatHasStopped() throws Exception {
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "node");
     try (DataLane lane = DataLane.open(system, LaneSettings.client("node"))) {
-      NodeWorkstation workstation = new NodeWorkstation(() -> FrangipaniClient.mount(system, NodeWorld.real(lane, List::of)));
+      NodeWorkstation workstation =
+          new NodeWorkstation(() -> FrangipaniClient.mount(system, NodeWorld.real(lane, List::of)));
       URI root = workstation.files().getPath("/").toUri();
       workstation.close();
       Eventually.holds(system, () -> lookUp(root) != null);

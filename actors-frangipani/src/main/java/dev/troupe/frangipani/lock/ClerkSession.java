@@ -119,8 +119,7 @@ public final class ClerkSession {
     if (unmount != null) {
       ask(unmount);
     } else if (lease == null || age() > lease.length().toNanos() / RENEWALS_PER_LEASE) {
-      ask(
-          new Renew(self, nonce, lease == null ? 0 : lease.id(), world.clock().monotonicNanos()));
+      ask(new Renew(self, nonce, lease == null ? 0 : lease.id(), world.clock().monotonicNanos()));
     }
     if (channel != null) {
       channel.tick();

@@ -1,6 +1,5 @@
 package dev.troupe.frangipani.lock;
 
-import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.lock.LockEvent.Assigned;
 import dev.troupe.frangipani.lock.LockEvent.Closed;
 import dev.troupe.frangipani.lock.LockEvent.Expired;
@@ -14,6 +13,7 @@ import dev.troupe.frangipani.lock.LockMessage.Renewed;
 import dev.troupe.frangipani.lock.LockMessage.Roster;
 import dev.troupe.frangipani.lock.LockMessage.Step;
 import dev.troupe.frangipani.lock.LockMessage.Unmount;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.Leases;
 import dev.troupe.frangipani.petal.PetalManager;
 import dev.troupe.frangipani.petal.PetalMessage.Fence;

@@ -1,14 +1,14 @@
 package dev.troupe.frangipani.lock;
 
-import dev.troupe.frangipani.petal.Hints;
-import dev.troupe.net.MastersJournal;
 import dev.troupe.frangipani.lock.LockEvent.Started;
 import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Renew;
 import dev.troupe.frangipani.lock.LockMessage.Unmount;
+import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalMessage.FenceSet;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.MastersJournal;
 import dev.troupe.net.NodeWorld;
 import java.time.Duration;
 import java.util.List;
@@ -118,7 +118,8 @@ public final class LockServer
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new LockServer(context, timers, settings, world, hints, whenConfirmed, watcher)));
+                    new LockServer(
+                        context, timers, settings, world, hints, whenConfirmed, watcher)));
   }
 
   @Override
@@ -133,12 +134,16 @@ public final class LockServer
 
   @Override
   public String journalPluginId() {
-    return settings.journalPlugin().isEmpty() ? journal.journalPluginId() : settings.journalPlugin();
+    return settings.journalPlugin().isEmpty()
+        ? journal.journalPluginId()
+        : settings.journalPlugin();
   }
 
   @Override
   public String snapshotPluginId() {
-    return settings.snapshotPlugin().isEmpty() ? journal.snapshotPluginId() : settings.snapshotPlugin();
+    return settings.snapshotPlugin().isEmpty()
+        ? journal.snapshotPluginId()
+        : settings.snapshotPlugin();
   }
 
   @Override

@@ -81,9 +81,7 @@ final class Liveness {
     SortedMap<Long, Server> all = new TreeMap<>();
     map.servers().forEach(server -> all.put(server.disk(), server));
     byDisk.forEach((disk, heard) -> all.put(disk, heard.heartbeat().server()));
-    return all.values().stream()
-        .map(server -> isDown(server) ? server.down() : server)
-        .toList();
+    return all.values().stream().map(server -> isDown(server) ? server.down() : server).toList();
   }
 
   boolean isGone(long disk) {

@@ -1,12 +1,12 @@
 package dev.troupe.frangipani.petal;
 
-import dev.troupe.net.MastersJournal;
 import dev.troupe.frangipani.petal.PetalMessage.DeleteSnapshot;
 import dev.troupe.frangipani.petal.PetalMessage.Fence;
 import dev.troupe.frangipani.petal.PetalMessage.FenceSet;
 import dev.troupe.frangipani.petal.PetalMessage.Heartbeat;
 import dev.troupe.frangipani.petal.PetalMessage.TakeSnapshot;
 import dev.troupe.net.Address;
+import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +107,8 @@ public final class PetalManager
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new PetalManager(context, timers, settings, network, servers, leaves, hints)));
+                timers ->
+                    new PetalManager(context, timers, settings, network, servers, leaves, hints)));
   }
 
   @Override
@@ -122,12 +123,16 @@ public final class PetalManager
 
   @Override
   public String journalPluginId() {
-    return settings.journalPlugin().isEmpty() ? journal.journalPluginId() : settings.journalPlugin();
+    return settings.journalPlugin().isEmpty()
+        ? journal.journalPluginId()
+        : settings.journalPlugin();
   }
 
   @Override
   public String snapshotPluginId() {
-    return settings.snapshotPlugin().isEmpty() ? journal.snapshotPluginId() : settings.snapshotPlugin();
+    return settings.snapshotPlugin().isEmpty()
+        ? journal.snapshotPluginId()
+        : settings.snapshotPlugin();
   }
 
   @Override

@@ -31,7 +31,9 @@ class UnusedFolderTest {
     }
   }
 
-  /** A failure of power there hits all servers at once, and the map would wait for them for ever. */
+  /**
+   * A failure of power there hits all servers at once, and the map would wait for them for ever.
+   */
   @Test
   void aCrashWhileTheStoreIsMadeKeepsTheDisk() throws IOException {
     long disk = disk();

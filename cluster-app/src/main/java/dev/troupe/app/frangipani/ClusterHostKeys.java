@@ -1,5 +1,6 @@
 package dev.troupe.app.frangipani;
 
+import dev.troupe.cluster.Directory;
 import dev.troupe.app.frangipani.HostKeyKeeper.Ask;
 import dev.troupe.app.frangipani.HostKeyKeeper.Keys;
 import dev.troupe.app.frangipani.HostKeyKeeper.Told;
@@ -100,7 +101,7 @@ final class ClusterHostKeys implements SharedHostKeys {
     for (int attempt = 0; attempt < ATTEMPTS && !closed; attempt++) {
       CompletableFuture<Optional<Told>> first = new CompletableFuture<>();
       for (Member member : Cluster.get(system).state().getMembers()) {
-        if (member.hasRole(GfsService.NAME)) {
+        if (member.hasRole(GfsService.NAME) && !member.hasRole(Directory.NO_VOTE)) {
           ActorRef<Ask> relay =
               ActorRefResolver.get(system).resolveActorRef(member.address() + "/system/" + RELAY);
           AskPattern.<Ask, Told>ask(

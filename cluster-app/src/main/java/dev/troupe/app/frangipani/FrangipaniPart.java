@@ -1,6 +1,6 @@
 package dev.troupe.app.frangipani;
 
-import dev.troupe.frangipani.cluster.FrangipaniNode;
+import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.Member;
@@ -9,6 +9,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;
 import dev.troupe.frangipani.sftp.SftpServer;
@@ -35,6 +36,7 @@ final class FrangipaniPart implements NodeService.Running {
   private final String sftpHost;
   private final SftpServer sftp;
   private final AtomicBoolean closed = new AtomicBoolean();
+  private volatile boolean mounted;
   private volatile PetalStatus petal = PetalStatus.STARTING;
   private volatile long stateSinceNanos = System.nanoTime();
 
@@ -46,8 +48,17 @@ final class FrangipaniPart implements NodeService.Running {
     SftpSettings settings = SftpSettings.of(config);
     sftpHost = node.settings().clientHost(settings.demandsAuthentication());
     int port = node.settings().ports().get(NodePort.SFTP);
-    sftp =
-        SftpServer.bind(settings, sftpHost, port, folder, hostKeys, frangipani::files);
+    sftp = SftpServer.bind(settings, sftpHost, port, folder, hostKeys, this::files);
+  }
+
+  private FrangipaniFileSystem files() {
+    mounted = true;
+    return frangipani.files();
+  }
+
+  @Override
+  public boolean isUnused() {
+    return !mounted && petal.used() == 0;
   }
 
   private void onPetal(PetalStatus now) {

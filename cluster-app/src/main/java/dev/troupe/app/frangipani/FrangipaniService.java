@@ -1,27 +1,27 @@
 package dev.troupe.app.frangipani;
 
-import java.util.function.Consumer;
-import dev.troupe.frangipani.petal.PetalStatus;
-import dev.troupe.frangipani.cluster.ServerRoster;
-import dev.troupe.frangipani.cluster.FrangipaniNode;
-import dev.troupe.frangipani.FrangipaniSettings;
-import dev.troupe.cluster.Masters;
-import dev.troupe.app.node.Roster;
-import dev.troupe.app.node.NodeSettings;
-import com.typesafe.config.ConfigException;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.node.Roster;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
+import dev.troupe.cluster.Masters;
+import dev.troupe.frangipani.FrangipaniSettings;
+import dev.troupe.frangipani.cluster.FrangipaniNode;
+import dev.troupe.frangipani.cluster.ServerRoster;
 import dev.troupe.frangipani.petal.PetalServer;
+import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.sftp.SftpSettings;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * The shared file system: a Petal server and an SFTP port on each node that plays it. Petal's
