@@ -94,7 +94,8 @@
     <archunit.version>1.5.0</archunit.version>       <!-- the floors between modules -->
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
     <lettuce.version>7.7.0.RELEASE</lettuce.version> <!-- a real Redis client -->
-    <h2.version>2.3.232</h2.version>                 <!-- a real XAResource -->
+    <h2.version>2.3.232</h2.version>                 <!-- a real XAResource; the database of projections -->
+    <pekko-projection.version>1.0.0</pekko-projection.version> <!-- a real user of eventsBySlices; the oldest, which demands most of a read journal -->
     <jsch.version>0.1.55</jsch.version>              <!-- a real SFTP client that knows no ed25519; its last release -->
     <lucene.version>9.12.3</lucene.version>          <!-- a real user of java.nio.file; the last line for Java 17 -->
     <commons-io.version>2.22.0</commons-io.version>  <!-- likewise -->
@@ -448,6 +449,16 @@
         <groupId>org.scalatest</groupId>
         <artifactId>scalatest_${scala.binary.version}</artifactId>
         <version>${scalatest.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-projection-eventsourced_${scala.binary.version}</artifactId>
+        <version>${pekko-projection.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-projection-jdbc_${scala.binary.version}</artifactId>
+        <version>${pekko-projection.version}</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>

@@ -177,6 +177,10 @@ final class Committer implements Runnable {
       becomeFull();
       why = full(null);
     }
+    if (why == null && request.step() != null) {
+      engine.allowSlices();
+      return request.with(heads.admit(request.step()));
+    }
     if (why == null) {
       try {
         return request.with(heads.admit(request.operations()));

@@ -120,6 +120,11 @@ final class Engine {
     housekeeper.reclaimIfWorthwhile(urgent);
   }
 
+  /** To be called before a {@link SliceIndex} is written. */
+  void allowSlices() {
+    Migration.allowSlices(tables);
+  }
+
   /** Gives the space of deleted events back, however little it is. */
   void reclaim() throws IOException {
     housekeeper.reclaimIfWorthwhile(true);

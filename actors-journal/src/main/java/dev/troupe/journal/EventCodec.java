@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.ActorSystem;
@@ -65,6 +66,11 @@ public final class EventCodec {
   static OptionalLong skipped(StoredEvent stored) {
     ByteBuffer in = ByteBuffer.wrap(stored.bytes());
     return in.get() == VERSION ? OptionalLong.of(in.getLong()) : OptionalLong.empty();
+  }
+
+  static Instant timeOf(StoredEvent stored) {
+    ByteBuffer in = ByteBuffer.wrap(stored.bytes());
+    return Instant.ofEpochMilli(in.getLong(in.get(0) == VERSION_1 ? 1 : 1 + 8));
   }
 
   PersistentRepr decode(String persistenceId, StoredEvent stored) {

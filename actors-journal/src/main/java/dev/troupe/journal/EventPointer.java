@@ -9,9 +9,11 @@ record EventPointer(String persistenceId, long sequence) {
     return new EventBytes(TableKeys.number(sequence), Streams.events(persistenceId));
   }
 
-  static EventPointer decode(byte[] bytes) {
-    return new EventPointer(
-        new String(bytes, Long.BYTES, bytes.length - Long.BYTES, StandardCharsets.UTF_8),
-        TableKeys.number(bytes));
+  /** The event that an entry points to; the entry's number is its offset. */
+  static EventRun runOf(StoredEvent entry) {
+    byte[] bytes = entry.bytes();
+    long sequence = TableKeys.number(bytes);
+    String id = new String(bytes, Long.BYTES, bytes.length - Long.BYTES, StandardCharsets.UTF_8);
+    return new EventRun(id, sequence, sequence, entry.sequence() - sequence);
   }
 }

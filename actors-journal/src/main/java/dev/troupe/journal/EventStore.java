@@ -13,6 +13,9 @@ final class EventStore implements AutoCloseable {
   static final String LARGEST_WRITE_SETTING = "troupe.journal.segment-bytes";
   private static final long CLOSE_MILLIS = 60_000;
 
+  /** So much of the room for deletes at a file's end may go to the index of the largest write. */
+  private static final long INDEX_SLACK = 16 << 10;
+
   private final JournalSettings settings;
   private final FolderLock lock;
   private final RequestQueue queue;
@@ -90,12 +93,12 @@ final class EventStore implements AutoCloseable {
    * JournalException}.
    */
   CompletableFuture<Void> write(List<Operation.Write> writes) {
-    if (Operation.encodedBytes(writes) <= largestWrite()) {
+    if (Request.mostBytes(writes) <= largestWrite()) {
       return submit(writes);
     }
     CompletableFuture<Void> last = null;
     for (List<Operation.Write> part : Operation.atomic(writes)) {
-      long bytes = Operation.encodedBytes(part);
+      long bytes = Math.max(Operation.encodedBytes(part), Request.mostBytes(part) - INDEX_SLACK);
       if (bytes > largestWrite()) {
         return CompletableFuture.failedFuture(
             new EventTooLargeException(bytes, largestWrite(), LARGEST_WRITE_SETTING));
@@ -108,6 +111,15 @@ final class EventStore implements AutoCloseable {
   /** Makes the operations durable together; with none, waits for all that was asked for before. */
   CompletableFuture<Void> submit(List<? extends Operation> operations) {
     return enqueue(Request.of(operations, null));
+  }
+
+  /** See {@link StreamReader#indexSlices}. */
+  CompletableFuture<Void> indexSlices(SliceIndex.Step step) {
+    long bytes = step.mostBytes();
+    return bytes <= largestWrite()
+        ? enqueue(Request.of(step))
+        : CompletableFuture.failedFuture(
+            new EventTooLargeException(bytes, largestWrite(), LARGEST_WRITE_SETTING));
   }
 
   /** Deletes the events of an id up to and including {@code to}; its highest number stays. */

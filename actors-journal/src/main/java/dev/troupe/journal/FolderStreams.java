@@ -63,4 +63,9 @@ final class FolderStreams implements StreamStore {
   public CompletionStage<Page> read(byte[] stream, long from, long to, int most) {
     return CompletableFuture.supplyAsync(() -> store.page(stream, from, to, most), reading);
   }
+
+  @Override
+  public CompletionStage<Void> indexSlices(SliceIndex.Step step) {
+    return store.indexSlices(step).whenCompleteAsync((done, failure) -> {}, reading);
+  }
 }

@@ -75,7 +75,7 @@ final class Inspection {
     Tables tables = Tables.openReadOnly(settings.tablesFolder(), manifest());
     try {
       tables.checkFiles();
-      if (tables.format() > Migration.FORMAT) {
+      if (tables.format() > Migration.WITH_SLICES) {
         throw new JournalException(
             settings.dir() + " has format " + tables.format() + ", which needs a newer Troupe");
       }

@@ -103,4 +103,16 @@ final class JournalLog {
   static void needNotNoted(String persistenceId, Exception failure) {
     LOG.warn("Could not note whether {} needs its snapshot: {}", persistenceId, failure.toString());
   }
+
+  static void slicesIndexed(String entityType, long ids, boolean all) {
+    LOG.info(
+        "the index by slices of the entity type '{}' has {} {} persistence ids",
+        entityType,
+        all ? "all" : "its first",
+        ids);
+  }
+
+  static void stateNotDeleted(String persistenceId, Throwable why) {
+    LOG.warn("the delete of the state of {} has failed: {}", persistenceId, why.toString());
+  }
 }

@@ -25,13 +25,15 @@ final class KnownHeads {
   }
 
   /**
-   * Takes note of a request's writes, and numbers its index entries.
+   * Takes note of a request's writes, numbers its index entries, and adds those of the slices.
    *
    * @throws SequenceConflictException if a number is taken; nothing was noted
    * @throws SequenceGapException if a number would be left out; nothing was noted
    */
   List<Operation> admit(List<Operation> operations) {
     Map<ByteBuffer, Long> noted = new HashMap<>();
+    ToLongFunction<byte[]> heads = id -> noted.computeIfAbsent(ByteBuffer.wrap(id), this::of);
+    boolean slicesInUse = SliceIndex.isInUse(id -> of(ByteBuffer.wrap(id)));
     List<Operation> numbered = new ArrayList<>(operations.size());
     for (Operation operation : operations) {
       if (operation instanceof Operation.Write write) {
@@ -39,12 +41,26 @@ final class KnownHeads {
         Operation.Write placed = write.after(noted.computeIfAbsent(id, this::of));
         noted.put(id, placed.last());
         numbered.add(placed);
+        if (slicesInUse) {
+          for (Operation.Write entry :
+              SliceIndex.entriesFor(placed.id(), placed.first(), placed.last(), heads)) {
+            noted.put(ByteBuffer.wrap(entry.id()), entry.last());
+            numbered.add(entry);
+          }
+        }
       } else {
         numbered.add(operation);
       }
     }
     highest.putAll(noted);
     return numbered;
+  }
+
+  /** Takes note of what a step writes. */
+  List<Operation> admit(SliceIndex.Step step) {
+    List<Operation.Write> writes = SliceIndex.build(step, id -> of(ByteBuffer.wrap(id)));
+    writes.forEach(write -> highest.put(ByteBuffer.wrap(write.id()), write.last()));
+    return List.copyOf(writes);
   }
 
   private long of(ByteBuffer id) {

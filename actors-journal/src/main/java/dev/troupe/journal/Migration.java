@@ -16,13 +16,17 @@ import java.util.List;
  */
 final class Migration {
   static final long FORMAT = 2;
+
+  /** Format 2 with a {@link SliceIndex}. */
+  static final long WITH_SLICES = 3;
+
   private static final int BATCH = 1_000;
 
   private Migration() {}
 
   /** The tables must hold all that the write-ahead files do. */
   static void run(Tables tables, SnapshotFolder snapshots) throws IOException {
-    if (tables.format() == FORMAT) {
+    if (tables.format() >= FORMAT) {
       return;
     }
     long count = 0;
@@ -41,6 +45,14 @@ final class Migration {
     }
     tables.setFormat(FORMAT);
     tables.flush();
+  }
+
+  /** Shuts out the versions that would store events and leave them out of the index. */
+  static void allowSlices(Tables tables) {
+    if (tables.format() < WITH_SLICES) {
+      tables.setFormat(WITH_SLICES);
+      tables.flush();
+    }
   }
 
   private static void noteDeleted(

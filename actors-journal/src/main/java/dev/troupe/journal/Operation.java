@@ -27,7 +27,7 @@ public sealed interface Operation {
 
   /** Whether it stores events; all else is taken on a full disk, too. */
   default boolean storesEvents() {
-    return this instanceof Write && !Streams.isIndex(id());
+    return this instanceof Write write && !Streams.isIndex(id()) && !write.events().isEmpty();
   }
 
   /** Splits writes into the atomic ones: events, with the index entries that follow them. */

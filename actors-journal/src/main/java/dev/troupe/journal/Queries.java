@@ -3,11 +3,13 @@ package dev.troupe.journal;
 import com.typesafe.config.Config;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.japi.Pair;
@@ -19,24 +21,27 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Source;
+import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The queries of a read journal. Each reads a page when its consumer asks for more. */
 final class Queries {
+  /** A read of the replicated journal is a round trip, and most runs have a single event. */
+  private static final int RUNS_AHEAD = 8;
+
   private final ActorSystem system;
   private final StreamReader reader;
   private final EventCodec codec;
   private final EventAdapters adapters;
   private final Duration refresh;
   private final int batch;
+  private final SliceIndexBuilder slices;
+  private final Persistence persistence;
 
   /** What is left to read of a stream, both ends included. */
   private record Span(long from, long to) {}
 
   private record Read(Span span, StreamReader.Page page) {}
-
-  /** Events of one actor that follow each other in its own stream and in a tag's. */
-  private record Run(String persistenceId, long first, long last, long firstOffset) {}
 
   Queries(ActorSystem system, Config config, StreamReader reader) {
     this.system = system;
@@ -49,6 +54,8 @@ final class Queries {
       throw new IllegalArgumentException(
           "max-buffer-size and refresh-interval of a read journal must be more than 0");
     }
+    this.persistence = Persistence.get(system);
+    this.slices = new SliceIndexBuilder(system, reader, persistenceIds(false));
   }
 
   Source<String, NotUsed> persistenceIds(boolean live) {
@@ -59,20 +66,92 @@ final class Queries {
 
   Source<EventEnvelope, NotUsed> byPersistenceId(
       String persistenceId, long from, long to, boolean live) {
-    return events(persistenceId, new Span(Math.max(1, from), to), 0, live);
+    return pages(Streams.events(persistenceId), new Span(Math.max(1, from), to), live)
+        .mapConcat(read -> entries(persistenceId, read))
+        .mapConcat(stored -> envelopes(codec.decode(persistenceId, stored), 0));
   }
 
   Source<EventEnvelope, NotUsed> byTag(String tag, Offset offset, boolean live) {
-    long after = Math.min(Math.max(0, numberOf(offset)), Long.MAX_VALUE - 1);
-    return pages(Streams.tag(tag), new Span(after + 1, Long.MAX_VALUE), live)
-        .mapConcat(read -> runs(read.page().entries()))
-        .flatMapConcat(
-            run ->
-                events(
-                    run.persistenceId(),
-                    new Span(run.first(), run.last()),
-                    run.firstOffset() - run.first(),
-                    false));
+    return events(runs(Streams.tag(tag), after(offset), live, EventPointer::runOf));
+  }
+
+  <E> Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> bySlices(
+      String entityType, int minSlice, int maxSlice, Offset offset, boolean live) {
+    if (minSlice < 0 || minSlice > maxSlice || maxSlice >= persistence.numberOfSlices()) {
+      throw new IllegalArgumentException(
+          "the slices %s to %s are no range within 0 to %s"
+              .formatted(minSlice, maxSlice, persistence.numberOfSlices() - 1));
+    }
+    if (entityType.contains("|")) {
+      throw new IllegalArgumentException("an entity type has no '|', unlike " + entityType);
+    }
+    long after = after(offset);
+    Source<EventRun, NotUsed> runs =
+        runs(Streams.slices(entityType), after, live, entry -> SliceIndex.runOf(entry, after))
+            .filter(
+                run -> {
+                  int slice = persistence.sliceForPersistenceId(run.persistenceId());
+                  return minSlice <= slice && slice <= maxSlice;
+                });
+    return Source.single(entityType)
+        .mapAsync(1, type -> Stages.unwrapped(slices.complete(type).thenApply(done -> type)))
+        .flatMapConcat(complete -> events(runs))
+        .map(event -> typed(event, event.offset()));
+  }
+
+  /** The first event that the adapters make of a stored one. Only a query knows its offset. */
+  <E> CompletionStage<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> load(
+      String persistenceId, long sequence) {
+    return Stages.unwrapped(
+        stored(persistenceId, sequence)
+            .thenApplyAsync(
+                found ->
+                    found
+                        .flatMap(
+                            one ->
+                                envelopes(codec.decode(persistenceId, one), 0).stream().findFirst())
+                        .map(event -> this.<E>typed(event, Offset.noOffset()))
+                        .orElseThrow(
+                            () ->
+                                new NoSuchElementException(
+                                    persistenceId + " has no event " + sequence)),
+                system.dispatcher()));
+  }
+
+  CompletionStage<Optional<Instant>> timestampOf(String persistenceId, long sequence) {
+    return Stages.unwrapped(
+        stored(persistenceId, sequence)
+            .thenApplyAsync(found -> found.map(EventCodec::timeOf), system.dispatcher()));
+  }
+
+  private CompletionStage<Optional<StoredEvent>> stored(String persistenceId, long sequence) {
+    return reader
+        .read(Streams.events(persistenceId), sequence, sequence, 1)
+        .thenApply(page -> page.entries().stream().findFirst());
+  }
+
+  /** Knows the slices, which are the same for all journals. */
+  Persistence persistence() {
+    return persistence;
+  }
+
+  @SuppressWarnings("unchecked") // Pekko lets the caller name the events' type
+  private <E> org.apache.pekko.persistence.query.typed.EventEnvelope<E> typed(
+      EventEnvelope event, Offset offset) {
+    String id = event.persistenceId();
+    return new org.apache.pekko.persistence.query.typed.EventEnvelope<>(
+        offset,
+        id,
+        event.sequenceNr(),
+        Option.apply((E) event.event()),
+        event.timestamp(),
+        event.eventMetadata(),
+        SliceIndex.entityTypeOf(id),
+        persistence.sliceForPersistenceId(id));
+  }
+
+  private static long after(Offset offset) {
+    return Math.min(Math.max(0, numberOf(offset)), Long.MAX_VALUE - 1);
   }
 
   private static long numberOf(Offset offset) {
@@ -86,34 +165,45 @@ final class Queries {
         "this read journal takes Offset.noOffset() and Offset.sequence(n), not " + offset);
   }
 
-  private static List<Run> runs(List<StoredEvent> index) {
-    List<Run> runs = new ArrayList<>();
-    for (StoredEvent entry : index) {
-      EventPointer next = EventPointer.decode(entry.bytes());
-      Run run = runs.isEmpty() ? null : runs.get(runs.size() - 1);
-      if (run != null
-          && run.persistenceId().equals(next.persistenceId())
-          && run.last() + 1 == next.sequence()) {
-        runs.set(
-            runs.size() - 1,
-            new Run(run.persistenceId(), run.first(), next.sequence(), run.firstOffset()));
-      } else {
-        runs.add(new Run(next.persistenceId(), next.sequence(), next.sequence(), entry.sequence()));
-      }
-    }
-    return runs;
+  private Source<EventRun, NotUsed> runs(
+      byte[] index, long after, boolean live, Function<StoredEvent, EventRun> decode) {
+    return pages(index, new Span(after + 1, Long.MAX_VALUE), live)
+        .mapConcat(read -> EventRun.joined(read.page().entries().stream().map(decode).toList()));
   }
 
-  /** An event's offset is its sequence number plus {@code shift}. */
-  private Source<EventEnvelope, NotUsed> events(
-      String persistenceId, Span span, long shift, boolean live) {
-    return pages(Streams.events(persistenceId), span, live)
+  private Source<EventEnvelope, NotUsed> events(Source<EventRun, NotUsed> runs) {
+    return runs.mapAsync(RUNS_AHEAD, run -> Stages.unwrapped(begin(run)))
+        .flatMapConcat(pages -> pages)
         .mapConcat(
-            read -> {
-              Gaps.check(persistenceId, read.span().from(), read.span().to(), read.page());
-              return read.page().entries();
-            })
-        .mapConcat(stored -> envelopes(codec.decode(persistenceId, stored), shift));
+            page ->
+                entries(page.first().persistenceId(), page.second()).stream()
+                    .map(stored -> Pair.create(page.first(), stored))
+                    .toList())
+        .mapConcat(
+            event ->
+                envelopes(
+                    codec.decode(event.first().persistenceId(), event.second()),
+                    event.first().shift()));
+  }
+
+  /** The pages of a run, of which the first is read. */
+  private CompletionStage<Source<Pair<EventRun, Read>, NotUsed>> begin(EventRun run) {
+    byte[] stream = Streams.events(run.persistenceId());
+    return next(stream, new Span(run.first(), run.last()), false)
+        .thenApply(
+            step -> {
+              Span rest = step.first();
+              Source<Pair<EventRun, Read>, NotUsed> first =
+                  Source.single(Pair.create(run, step.second()));
+              return rest.from() > rest.to()
+                  ? first
+                  : first.concat(pages(stream, rest, false).map(read -> Pair.create(run, read)));
+            });
+  }
+
+  private static List<StoredEvent> entries(String persistenceId, Read read) {
+    Gaps.check(persistenceId, read.span().from(), read.span().to(), read.page());
+    return read.page().entries();
   }
 
   private List<EventEnvelope> envelopes(PersistentRepr event, long shift) {
@@ -139,19 +229,22 @@ final class Queries {
         span ->
             span.from() > span.to()
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : Stages.unwrapped(
-                    reader
-                        .read(stream, span.from(), span.to(), batch)
-                        .thenCompose(page -> goOn(span, page, live))));
+                : Stages.unwrapped(next(stream, span, live).thenApply(Optional::of)));
   }
 
-  private CompletionStage<Optional<Pair<Span, Read>>> goOn(
-      Span span, StreamReader.Page page, boolean live) {
+  /** The first page of a span, and what is left of the span. */
+  private CompletionStage<Pair<Span, Read>> next(byte[] stream, Span span, boolean live) {
+    return reader
+        .read(stream, span.from(), span.to(), batch)
+        .thenCompose(page -> goOn(span, page, live));
+  }
+
+  private CompletionStage<Pair<Span, Read>> goOn(Span span, StreamReader.Page page, boolean live) {
     boolean atEnd = page.entries().isEmpty();
     long next = atEnd ? Math.max(span.from(), page.highest() + 1) : page.last() + 1;
     Span rest = new Span(next, live ? span.to() : Math.min(span.to(), page.highest()));
-    CompletionStage<Optional<Pair<Span, Read>>> step =
-        CompletableFuture.completedFuture(Optional.of(Pair.create(rest, new Read(span, page))));
+    CompletionStage<Pair<Span, Read>> step =
+        CompletableFuture.completedFuture(Pair.create(rest, new Read(span, page)));
     return atEnd && rest.from() <= rest.to() ? Patterns.after(refresh, system, () -> step) : step;
   }
 }

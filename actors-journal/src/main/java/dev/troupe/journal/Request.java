@@ -7,10 +7,12 @@ import java.util.concurrent.CompletableFuture;
  * What waits for the writer: operations to be made durable together, or none, which only waits for
  * all that was asked for before.
  *
+ * @param step makes the operations when its turn has come; or null
  * @param before the outcome of the part of the same batch that this one follows; or null
  */
 record Request(
     List<Operation> operations,
+    SliceIndex.Step step,
     long bytes,
     CompletableFuture<Void> before,
     CompletableFuture<Void> done) {
@@ -18,12 +20,27 @@ record Request(
   private static final long OVERHEAD = 128;
 
   static Request of(List<? extends Operation> operations, CompletableFuture<Void> before) {
-    long bytes = OVERHEAD + Operation.encodedBytes(operations);
-    return new Request(List.copyOf(operations), bytes, before, new CompletableFuture<>());
+    long bytes = OVERHEAD + mostBytes(operations);
+    return new Request(List.copyOf(operations), null, bytes, before, new CompletableFuture<>());
+  }
+
+  static Request of(SliceIndex.Step step) {
+    long bytes = OVERHEAD + step.mostBytes();
+    return new Request(List.of(), step, bytes, null, new CompletableFuture<>());
+  }
+
+  /** What the operations take in a frame, with all that the writer may add to them. */
+  static long mostBytes(List<? extends Operation> operations) {
+    long bytes = 0;
+    for (Operation operation : operations) {
+      bytes += operation.encodedBytes();
+      bytes += operation.storesEvents() ? SliceIndex.mostBytesFor(operation.id()) : 0;
+    }
+    return bytes;
   }
 
   Request with(List<Operation> numbered) {
-    return new Request(numbered, bytes, before, done);
+    return new Request(numbered, step, bytes, before, done);
   }
 
   boolean writes() {
@@ -32,7 +49,7 @@ record Request(
         return true;
       }
     }
-    return false;
+    return step != null;
   }
 
   /** Why the part before has failed; null if it has not. */

@@ -1,5 +1,6 @@
 package dev.troupe.journal;
 
+import java.time.Instant;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
@@ -9,7 +10,16 @@ import org.apache.pekko.persistence.query.scaladsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.scaladsl.EventsByTagQuery;
 import org.apache.pekko.persistence.query.scaladsl.PersistenceIdsQuery;
+import org.apache.pekko.persistence.query.typed.scaladsl.CurrentEventsBySliceQuery;
+import org.apache.pekko.persistence.query.typed.scaladsl.EventTimestampQuery;
+import org.apache.pekko.persistence.query.typed.scaladsl.EventsBySliceQuery;
+import org.apache.pekko.persistence.query.typed.scaladsl.LoadEventQuery;
 import org.apache.pekko.stream.scaladsl.Source;
+import scala.Option;
+import scala.collection.immutable.Range;
+import scala.collection.immutable.Seq;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.OptionConverters;
 
 /** {@link TroupeReadJournal} for Scala's {@code readJournalFor}. */
 public final class ScalaReadJournal
@@ -18,7 +28,11 @@ public final class ScalaReadJournal
         EventsByPersistenceIdQuery,
         CurrentEventsByPersistenceIdQuery,
         EventsByTagQuery,
-        CurrentEventsByTagQuery {
+        CurrentEventsByTagQuery,
+        EventsBySliceQuery,
+        CurrentEventsBySliceQuery,
+        EventTimestampQuery,
+        LoadEventQuery {
   private final Queries queries;
 
   ScalaReadJournal(Queries queries) {
@@ -55,5 +69,41 @@ public final class ScalaReadJournal
   @Override
   public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
     return queries.byTag(tag, offset, false).asScala();
+  }
+
+  @Override
+  public <E>
+      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
+          String entityType, int minSlice, int maxSlice, Offset offset) {
+    return queries.<E>bySlices(entityType, minSlice, maxSlice, offset, true).asScala();
+  }
+
+  @Override
+  public <E>
+      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed>
+          currentEventsBySlices(String entityType, int minSlice, int maxSlice, Offset offset) {
+    return queries.<E>bySlices(entityType, minSlice, maxSlice, offset, false).asScala();
+  }
+
+  @Override
+  public int sliceForPersistenceId(String persistenceId) {
+    return queries.persistence().sliceForPersistenceId(persistenceId);
+  }
+
+  @Override
+  public Seq<Range> sliceRanges(int numberOfRanges) {
+    return queries.persistence().sliceRanges(numberOfRanges);
+  }
+
+  @Override
+  public Future<Option<Instant>> timestampOf(String persistenceId, long sequenceNr) {
+    return Stages.toScala(
+        queries.timestampOf(persistenceId, sequenceNr).thenApply(OptionConverters::toScala));
+  }
+
+  @Override
+  public <E> Future<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> loadEnvelope(
+      String persistenceId, long sequenceNr) {
+    return Stages.toScala(queries.load(persistenceId, sequenceNr));
   }
 }

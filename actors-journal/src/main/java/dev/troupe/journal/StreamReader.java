@@ -1,6 +1,7 @@
 package dev.troupe.journal;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Reads the {@link Streams} of a journal, for recoveries and queries. Any thread may call. */
@@ -24,4 +25,9 @@ public interface StreamReader {
 
   /** The first entries within both bounds; none only if the stream has none there. */
   CompletionStage<Page> read(byte[] stream, long from, long to, int most);
+
+  /** Takes a step in building the {@link SliceIndex}, in the order of the journal's writes. */
+  default CompletionStage<Void> indexSlices(SliceIndex.Step step) {
+    return CompletableFuture.failedFuture(new JournalException("this journal has no slices"));
+  }
 }

@@ -71,7 +71,11 @@ final class TablesBatch implements AutoCloseable {
     long first = changed.containsKey(highest) ? from + 1 : firstEvent(delete.id(), from + 1, end);
     if (first <= to) { // else none of them ever got here
       byte[] begin = TableKeys.event(delete.id(), first);
-      batch.deleteRange(events, begin, end);
+      if (first == to) { // as with each update of a durable state; many ranges slow all reads down
+        batch.delete(events, begin);
+      } else {
+        batch.deleteRange(events, begin, end);
+      }
       garbage.deleted(to - first + 1, begin, end);
     }
     changed.put(deleted, to);

@@ -1,6 +1,11 @@
 package dev.troupe.journal;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
@@ -9,6 +14,10 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.EventsByTagQuery;
 import org.apache.pekko.persistence.query.javadsl.PersistenceIdsQuery;
+import org.apache.pekko.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
+import org.apache.pekko.persistence.query.typed.javadsl.EventTimestampQuery;
+import org.apache.pekko.persistence.query.typed.javadsl.EventsBySliceQuery;
+import org.apache.pekko.persistence.query.typed.javadsl.LoadEventQuery;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
@@ -19,6 +28,9 @@ import org.apache.pekko.stream.javadsl.Source;
  * Their offsets are {@link Offset#sequence}, and a query goes on after the offset that it is given.
  * Deleted events are left out. A {@code current} query ends with what was stored when it began to
  * read.
+ *
+ * <p>The same holds for the events of an entity type, by slices. Only those that were stored before
+ * the type's first query come entity by entity, and not in the order in which they were stored.
  */
 public final class TroupeReadJournal
     implements PersistenceIdsQuery,
@@ -26,7 +38,11 @@ public final class TroupeReadJournal
         EventsByPersistenceIdQuery,
         CurrentEventsByPersistenceIdQuery,
         EventsByTagQuery,
-        CurrentEventsByTagQuery {
+        CurrentEventsByTagQuery,
+        EventsBySliceQuery,
+        CurrentEventsBySliceQuery,
+        EventTimestampQuery,
+        LoadEventQuery {
   /** The plugin id of the queries of the local journal. */
   public static final String IDENTIFIER = "troupe.read-journal";
 
@@ -66,5 +82,42 @@ public final class TroupeReadJournal
   @Override
   public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
     return queries.byTag(tag, offset, false);
+  }
+
+  @Override
+  public <E>
+      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
+          String entityType, int minSlice, int maxSlice, Offset offset) {
+    return queries.<E>bySlices(entityType, minSlice, maxSlice, offset, true);
+  }
+
+  @Override
+  public <E>
+      Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed>
+          currentEventsBySlices(String entityType, int minSlice, int maxSlice, Offset offset) {
+    return queries.<E>bySlices(entityType, minSlice, maxSlice, offset, false);
+  }
+
+  @Override
+  public int sliceForPersistenceId(String persistenceId) {
+    return queries.persistence().sliceForPersistenceId(persistenceId);
+  }
+
+  @Override
+  public List<Pair<Integer, Integer>> sliceRanges(int numberOfRanges) {
+    return queries.persistence().getSliceRanges(numberOfRanges);
+  }
+
+  @Override
+  public CompletionStage<Optional<Instant>> timestampOf(String persistenceId, long sequenceNr) {
+    return queries.timestampOf(persistenceId, sequenceNr);
+  }
+
+  /** The envelope has no offset. Fails with NoSuchElementException if there is no such event. */
+  @Override
+  public <E>
+      CompletionStage<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> loadEnvelope(
+          String persistenceId, long sequenceNr) {
+    return queries.load(persistenceId, sequenceNr);
   }
 }

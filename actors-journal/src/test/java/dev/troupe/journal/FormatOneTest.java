@@ -51,6 +51,16 @@ class FormatOneTest {
   }
 
   @Test
+  void itsEventsAreFoundBySlices() {
+    try (TestNode node = new TestNode(dir)) {
+      assertThat(SlicesTest.current(node, ""))
+          .map(event -> event.persistenceId() + event.sequenceNr())
+          .containsExactly(
+              "deleted2", "plain1", "plain2", "plain3", "rejected1", "rejected3", "snapshot3");
+    }
+  }
+
+  @Test
   void itsSnapshotsAreMissedFromItsFirstStartOn() throws IOException {
     new TestNode(dir).close();
     Folders.delete(dir.resolve("snapshots"));

@@ -56,7 +56,7 @@ class SpaceTest {
   }
 
   /** Files that are deleted meanwhile, by the compaction that this waits for, count as nothing. */
-  private static long bytesIn(Path folder) throws IOException {
+  static long bytesIn(Path folder) throws IOException {
     long[] bytes = new long[1];
     Files.walkFileTree(
         folder,

@@ -22,17 +22,18 @@ final class TestStores {
   /** For an ActorSystem whose journal and snapshots are in {@code dir}. */
   static Config config(Path dir) {
     return ConfigFactory.parseMap(
-            Map.of(
-                "troupe.journal.dir", dir.toString(),
-                "troupe.journal.segment-bytes", "1 MiB",
-                "troupe.journal.group-bytes", "256 KiB",
-                "troupe.journal.min-free-bytes", "1 MiB",
-                "troupe.journal.reserve-bytes", "0",
-                "pekko.persistence.journal.plugin", "troupe.journal",
-                "pekko.persistence.snapshot-store.plugin", "troupe.snapshot-store",
-                "pekko.actor.allow-java-serialization", "on",
-                "pekko.actor.warn-about-java-serializer-usage", "off",
-                "pekko.loglevel", "WARNING"))
+            Map.ofEntries(
+                Map.entry("troupe.journal.dir", dir.toString()),
+                Map.entry("troupe.journal.segment-bytes", "1 MiB"),
+                Map.entry("troupe.journal.group-bytes", "256 KiB"),
+                Map.entry("troupe.journal.min-free-bytes", "1 MiB"),
+                Map.entry("troupe.journal.reserve-bytes", "0"),
+                Map.entry("pekko.persistence.journal.plugin", "troupe.journal"),
+                Map.entry("pekko.persistence.snapshot-store.plugin", "troupe.snapshot-store"),
+                Map.entry("pekko.persistence.state.plugin", "troupe.state-store"),
+                Map.entry("pekko.actor.allow-java-serialization", "on"),
+                Map.entry("pekko.actor.warn-about-java-serializer-usage", "off"),
+                Map.entry("pekko.loglevel", "WARNING")))
         .withFallback(ConfigFactory.load());
   }
 

@@ -1,6 +1,8 @@
 package dev.troupe.replicated;
 
 import dev.troupe.journal.EventCodec;
+import dev.troupe.journal.Operation;
+import dev.troupe.journal.SliceIndex;
 import dev.troupe.journal.StreamReader;
 import dev.troupe.journal.Streams;
 import dev.troupe.kryo.KryoMessage;
@@ -10,6 +12,7 @@ import dev.troupe.replicated.GroupMessage.Done;
 import dev.troupe.replicated.GroupMessage.Entries;
 import dev.troupe.replicated.GroupMessage.Event;
 import dev.troupe.replicated.GroupMessage.Events;
+import dev.troupe.replicated.GroupMessage.IndexSlices;
 import dev.troupe.replicated.GroupMessage.OfWriter;
 import dev.troupe.replicated.GroupMessage.ReadEvents;
 import dev.troupe.replicated.GroupMessage.Refused;
@@ -36,6 +39,9 @@ final class EventTable {
 
   /** Each write changes a head, so heads go to the store in bulk. */
   private final Map<ByteBuffer, Head> changed = new HashMap<>();
+
+  /** Null until it is read; spares each write a look into the store. */
+  private Boolean slicesInUse;
 
   EventTable(KeyValueStore store) {
     this.store = store;
@@ -80,9 +86,39 @@ final class EventTable {
           return refused.get();
         }
         put(write, write.first(), head, append.writer());
+        if (areSlicesInUse()) {
+          long last = write.first() + write.entries().size() - 1;
+          putAll(SliceIndex.entriesFor(write.stream(), write.first(), last, this::highest));
+        }
       }
     }
     return new Done();
+  }
+
+  GroupMessage indexSlices(IndexSlices step) {
+    putAll(
+        SliceIndex.build(
+            new SliceIndex.Step(step.entityType(), step.persistenceIds(), step.last()),
+            this::highest));
+    slicesInUse = true;
+    return new Done();
+  }
+
+  private boolean areSlicesInUse() {
+    if (slicesInUse == null) {
+      slicesInUse = SliceIndex.isInUse(this::highest);
+    }
+    return slicesInUse;
+  }
+
+  private long highest(byte[] stream) {
+    return head(stream).highest();
+  }
+
+  private void putAll(List<Operation.Write> numbered) {
+    for (Operation.Write write : numbered) {
+      put(Entries.of(write), write.first(), head(write.id()), "");
+    }
   }
 
   private boolean isStored(Entries write, Head head, String writer) {

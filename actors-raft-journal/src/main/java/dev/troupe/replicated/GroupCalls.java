@@ -60,14 +60,19 @@ final class GroupCalls {
 
   /** Carries out a command of any size. */
   CompletionStage<Void> run(GroupMessage command) {
+    return call(command).thenAccept(done -> {});
+  }
+
+  /** The same, with its answer. */
+  CompletionStage<GroupMessage> call(GroupMessage command) {
     byte[] bytes = Wire.bytes(command);
     if (bytes.length <= settings.partBytes()) {
-      return send(writes::ask, bytes, settings.operationTimeout()).thenAccept(GroupCalls::granted);
+      return send(writes::ask, bytes, settings.operationTimeout()).thenApply(GroupCalls::granted);
     }
     return upload(bytes)
         .thenCompose(
             blob ->
-                run(new RunBlob(blob)).whenComplete((done, failure) -> run(new DropBlob(blob))));
+                call(new RunBlob(blob)).whenComplete((done, failure) -> run(new DropBlob(blob))));
   }
 
   /** One part at a time, so that the small writes of others pass between them. */

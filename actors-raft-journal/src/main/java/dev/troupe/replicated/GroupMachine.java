@@ -12,6 +12,7 @@ import dev.troupe.replicated.GroupMessage.Events;
 import dev.troupe.replicated.GroupMessage.Expire;
 import dev.troupe.replicated.GroupMessage.FindActive;
 import dev.troupe.replicated.GroupMessage.FindSnapshots;
+import dev.troupe.replicated.GroupMessage.IndexSlices;
 import dev.troupe.replicated.GroupMessage.ListLeases;
 import dev.troupe.replicated.GroupMessage.OfWriter;
 import dev.troupe.replicated.GroupMessage.PutPart;
@@ -75,6 +76,8 @@ public final class GroupMachine {
       return events.refusalOf(own).orElseGet(() -> run(own.request(), index, timeMillis));
     } else if (command instanceof DeleteEvents delete) {
       return events.delete(delete);
+    } else if (command instanceof IndexSlices step) {
+      return events.indexSlices(step);
     } else if (command instanceof BeginBlob begin) {
       return blobs.begin(begin, index, timeMillis);
     } else if (command instanceof PutPart put) {

@@ -1,6 +1,8 @@
 package dev.troupe.replicated;
 
+import dev.troupe.journal.Operation;
 import dev.troupe.kryo.KryoMessage;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -29,9 +31,16 @@ sealed interface GroupMessage extends KryoMessage {
   /** Atomic writes of one incarnation of an actor: for each its events, then its index entries. */
   record Append(String writer, List<Entries> writes) implements GroupMessage {}
 
-  /** As {@link dev.troupe.journal.Operation.Write}. */
+  /** As {@link Operation.Write}. */
   record Entries(byte[] stream, long first, long skipped, List<byte[]> entries)
-      implements KryoMessage {}
+      implements KryoMessage {
+
+    static Entries of(Operation.Write write) {
+      List<byte[]> entries = new ArrayList<>(write.events().size());
+      write.events().forEach(event -> entries.add(event.whole()));
+      return new Entries(write.id(), write.first(), write.skipped(), entries);
+    }
+  }
 
   /** A delete of an incarnation; refused once another has written beyond what this one knows. */
   record OfWriter(byte[] stream, String writer, long known, GroupMessage request)
@@ -46,6 +55,10 @@ sealed interface GroupMessage extends KryoMessage {
   record Events(long highest, long deleted, List<Event> events) implements GroupMessage {}
 
   record Event(long sequence, byte[] bytes) implements KryoMessage {}
+
+  /** As {@link dev.troupe.journal.SliceIndex.Step}. Only a group of revision 2 may be sent it. */
+  record IndexSlices(String entityType, List<String> persistenceIds, boolean last)
+      implements GroupMessage {}
 
   // ---- what is too large for one entry of the log
 

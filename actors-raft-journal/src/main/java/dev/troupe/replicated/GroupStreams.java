@@ -2,6 +2,7 @@ package dev.troupe.replicated;
 
 import dev.troupe.journal.KeyedSequencer;
 import dev.troupe.journal.Operation;
+import dev.troupe.journal.SliceIndex;
 import dev.troupe.journal.StoredEvent;
 import dev.troupe.journal.StreamStore;
 import dev.troupe.journal.Streams;
@@ -9,6 +10,7 @@ import dev.troupe.replicated.GroupMessage.Append;
 import dev.troupe.replicated.GroupMessage.DeleteEvents;
 import dev.troupe.replicated.GroupMessage.Entries;
 import dev.troupe.replicated.GroupMessage.Events;
+import dev.troupe.replicated.GroupMessage.IndexSlices;
 import dev.troupe.replicated.GroupMessage.ReadEvents;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,6 +24,8 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
  * The streams of the group, for a journal plugin. Calls for one persistence id keep their order.
  */
 final class GroupStreams implements StreamStore {
+  static final String LARGEST_WRITE_SETTING = "troupe.replicated.max-write-bytes";
+
   private final ReplicatedGroup group;
   private final KeyedSequencer inOrder = new KeyedSequencer();
 
@@ -36,7 +40,7 @@ final class GroupStreams implements StreamStore {
 
   @Override
   public String largestWriteSetting() {
-    return "troupe.replicated.max-write-bytes";
+    return LARGEST_WRITE_SETTING;
   }
 
   @Override
@@ -67,11 +71,7 @@ final class GroupStreams implements StreamStore {
   private CompletionStage<Void> append(
       ActorRef actor, String writer, List<Operation.Write> writes) {
     List<Entries> all = new ArrayList<>(writes.size());
-    for (Operation.Write write : writes) {
-      List<byte[]> entries = new ArrayList<>(write.events().size());
-      write.events().forEach(event -> entries.add(event.whole()));
-      all.add(new Entries(write.id(), write.first(), write.skipped(), entries));
-    }
+    writes.forEach(write -> all.add(Entries.of(write)));
     return group.calls.run(SingletonPaths.withToken(actor.path(), new Append(writer, all)));
   }
 
@@ -112,6 +112,15 @@ final class GroupStreams implements StreamStore {
   @Override
   public CompletionStage<Page> readForRecovery(byte[] stream, long from, long to, int most) {
     return page(new ReadEvents(stream, from, to, most, true));
+  }
+
+  @Override
+  public CompletionStage<Void> indexSlices(SliceIndex.Step step) {
+    IndexSlices command = new IndexSlices(step.entityType(), step.persistenceIds(), step.last());
+    return group
+        .revisions
+        .require("a query by slices")
+        .thenCompose(all -> group.calls.run(command));
   }
 
   private CompletionStage<Page> page(ReadEvents read) {

@@ -37,6 +37,14 @@ public final class RaftSingleton {
             actor -> group.spawn(ProxyActor.create(group, name), actor)));
   }
 
+  /**
+   * For a DurableStateBehavior that is spawned below a singleton: adds the singleton's token to its
+   * writes. The singleton itself needs no such help, nor does any event-sourced actor.
+   */
+  public static <M> Behavior<M> fenced(Behavior<M> child) {
+    return RunningActor.around(child);
+  }
+
   /** The actor below {@code /system} that starts and stops a singleton, and never ends. */
   public static String hostName(String name) {
     return SingletonPaths.host(name);

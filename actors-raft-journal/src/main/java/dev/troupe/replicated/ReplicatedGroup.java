@@ -6,6 +6,7 @@ import dev.troupe.raft.RaftNotice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,6 +28,7 @@ public final class ReplicatedGroup {
   final GroupSetup setup;
   final GroupCalls calls;
   final Incarnations incarnations = new Incarnations();
+  final Revisions revisions = new Revisions(this);
   final Map<String, ActorRef<ProxyActor.Command>> proxies = new ConcurrentHashMap<>();
 
   /** By name, the lease that this node was granted last. */
@@ -34,6 +36,7 @@ public final class ReplicatedGroup {
 
   private final List<Consumer<Leadership>> listeners = new ArrayList<>();
   private Leadership leadership = Leadership.UNKNOWN;
+  private Set<String> members = Set.of();
 
   private ReplicatedGroup(ActorSystem<?> system, GroupSetup setup) {
     if (setup.settings().members().isEmpty()) {
@@ -84,7 +87,16 @@ public final class ReplicatedGroup {
     listener.accept(leadership);
   }
 
+  /** All members, those without a vote too; none unless this node's member leads. */
+  synchronized Set<String> membersIfLeader() {
+    return leadership.term() > 0 ? members : Set.of();
+  }
+
   private synchronized Behavior<RaftNotice> onNotice(RaftNotice notice) {
+    if (notice instanceof RaftNotice.MembersChanged changed
+        && notice.group().equals(settings().group())) {
+      members = changed.configuration().members().keySet();
+    }
     Leadership next = leadership.after(notice);
     if (notice.group().equals(settings().group()) && !next.equals(leadership)) {
       leadership = next;
@@ -141,6 +153,9 @@ public final class ReplicatedGroup {
           group = new ReplicatedGroup(system, setup.get());
           if (group.setup.member().isPresent()) {
             group.spawn(LeaseExpirer.create(group), "replicated-lease-expirer");
+            ActorRef<RevisionAnnouncer.Command> announcer =
+                group.spawn(RevisionAnnouncer.create(group), "replicated-revision-announcer");
+            group.subscribe(leader -> announcer.tell(new RevisionAnnouncer.Look()));
           }
         } catch (RuntimeException e) {
           failure = e;

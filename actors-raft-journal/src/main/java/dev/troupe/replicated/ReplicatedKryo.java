@@ -50,6 +50,7 @@ public final class ReplicatedKryo implements KryoModule {
     table.add(490, GroupMessage.Expire.class);
     table.add(500, GroupMessage.OfWriter.class);
     table.add(501, GroupMessage.Batch.class);
+    table.add(502, GroupMessage.IndexSlices.class);
     table.add(510, EventTable.Head.class);
     table.add(511, BlobTable.Unfinished.class);
     table.add(520, NodeMessage.Forward.class);

@@ -10,6 +10,9 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.typed.EventEnvelope;
+import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
+import org.apache.pekko.projection.javadsl.SourceProvider;
 
 /** Code that the manual quotes, here for the compiler to check. */
 final class Snippets {
@@ -32,5 +35,11 @@ final class Snippets {
         PersistenceQuery.get(system)
             .getReadJournalFor(TroupeReadJournal.class, TroupeReadJournal.IDENTIFIER);
     queries.eventsByTag("orders", Offset.noOffset()).runForeach(System.out::println, system);
+  }
+
+  static SourceProvider<Offset, EventEnvelope<String>> slices(ActorSystem<?> system) {
+    SourceProvider<Offset, EventEnvelope<String>> source =
+        EventSourcedProvider.eventsBySlices(system, TroupeReadJournal.IDENTIFIER, "Cart", 0, 255);
+    return source;
   }
 }

@@ -74,6 +74,11 @@ final class JournalLoad {
     history = state.length() > history.length() ? state : history;
   }
 
+  /** The longest state that an incarnation has had. */
+  String history() {
+    return history;
+  }
+
   /** In the quiet: each node recovers all, and the tag has each event once. */
   void finish() {
     for (SimNode node : world.sim.nodes()) {

@@ -48,6 +48,7 @@ final class SingletonLoad {
   private final Set<Integer> answered = new HashSet<>();
   private final Set<Integer> saidUndelivered = new TreeSet<>();
   private final NavigableSet<Long> tokens = new TreeSet<>(Set.of(0L));
+  private final Set<Long> witnessed = new TreeSet<>();
   private final Map<Long, Run> running = new TreeMap<>();
 
   SingletonLoad(GroupWorld world) {
@@ -75,6 +76,8 @@ final class SingletonLoad {
   private Behavior<String> parent(ActorContext<String> context, Activation activation) {
     long token = activation.token();
     ActorRef<String> witness = context.spawn(new Witness(token), "witness");
+    ActorRef<String> stateWitness =
+        context.spawn(RaftSingleton.fenced(new StateWitness(token)), "state-witness");
     ActorRef<String> counter = context.spawn(new Counter(token), NAME);
     context.watch(counter);
     return Behaviors.receive(String.class)
@@ -83,7 +86,7 @@ final class SingletonLoad {
               if (!command.equals(ON_ITS_OWN)) {
                 counter.tell(command);
               } else if (token < tokens.last()) {
-                actThoughReplaced(activation, witness);
+                actThoughReplaced(activation, List.of(witness, stateWitness));
               }
               return Behaviors.same();
             })
@@ -97,10 +100,11 @@ final class SingletonLoad {
         .build();
   }
 
-  private void actThoughReplaced(Activation activation, ActorRef<String> witness) {
+  private void actThoughReplaced(Activation activation, List<ActorRef<String>> witnesses) {
     world.count("acts of replaced runs");
+    witnessed.add(activation.token());
     String what = "token " + activation.token() + " after " + tokens.last();
-    witness.tell(what);
+    witnesses.forEach(witness -> witness.tell(what));
     activation.whenConfirmed(() -> world.sim.found("a replaced run is not confirmed", what));
   }
 
@@ -152,6 +156,10 @@ final class SingletonLoad {
         () -> hosts().size() == 1 && leads(hosts().get(0)));
     String stale = ReplicatedText.tagged(world, STALE);
     world.require(stale.isEmpty(), "the journal refuses an old token", stale);
+    for (long token : witnessed) {
+      String state = ReplicatedState.stored(world, "witness-" + token);
+      world.require(state.isEmpty(), "the state store refuses an old token", state);
+    }
     saidUndelivered.retainAll(delivered);
     world.require(
         saidUndelivered.isEmpty(),
@@ -186,6 +194,19 @@ final class SingletonLoad {
     @Override
     public CommandHandler<String, String, String> commandHandler() {
       return (state, event) -> Effect().persist(event);
+    }
+  }
+
+  /** The same with a durable state. */
+  private static final class StateWitness extends ReplicatedState {
+    StateWitness(long token) {
+      super("witness-" + token);
+    }
+
+    @Override
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, String>
+        commandHandler() {
+      return (state, next) -> Effect().persist(next);
     }
   }
 

@@ -61,6 +61,8 @@ public final class SingletonSimulation implements Simulation<CountedReport> {
     LeaseLoad lease = new LeaseLoad(world);
     JournalLoad kept = new JournalLoad(world, "kept", false);
     JournalLoad cut = new JournalLoad(world, "cut", true);
+    StateLoad state = new StateLoad(world);
+    SliceLoad slices = new SliceLoad(world);
     world.start(
         (node, system) -> {
           singleton.host(node, system);
@@ -71,7 +73,9 @@ public final class SingletonSimulation implements Simulation<CountedReport> {
             sim.events("loadSingleton", PACE, () -> singleton.call(sim.anyNode())),
             sim.events("loadLease", PACE, lease::step),
             sim.events("loadKept", PACE, kept::step),
-            sim.events("loadCut", PACE, cut::step));
+            sim.events("loadCut", PACE, cut::step),
+            sim.events("loadState", PACE, state::step),
+            sim.events("loadSlices", PACE.multipliedBy(8), slices::step));
     UsualFaults faults = UsualFaults.begin(sim);
     sim.runFor(FAULTS);
     faults.stop();
@@ -80,6 +84,8 @@ public final class SingletonSimulation implements Simulation<CountedReport> {
     kept.finish();
     cut.finish();
     singleton.finish();
+    state.finish();
+    slices.finish("kept", kept.history());
     sim.runFor(Duration.ofMillis(1)); // a finding ends the run at the next step
   }
 }

@@ -24,7 +24,12 @@ class SingletonSimulationTest {
             .reduce(Counts.NONE, Counts::plus);
     assertThat(all.byName())
         .containsKeys(
-            "writers fenced", "leases lost", "unknown outcomes", "times nobody was active");
+            "writers fenced",
+            "states refused",
+            "queries by slices",
+            "leases lost",
+            "unknown outcomes",
+            "times nobody was active");
     assertThat(all.of("runs of the singleton")).isGreaterThan(10);
   }
 
