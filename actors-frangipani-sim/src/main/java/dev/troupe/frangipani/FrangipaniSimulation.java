@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
@@ -70,6 +71,7 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
     Optional<UsualFaults> usual =
         sim.seed() % 2 == 0 ? Optional.empty() : Optional.of(UsualFaults.begin(sim));
     sim.network().usual(LINKS);
+    TwoPaths paths = TwoPaths.begin(sim);
     DiskDamage damage = new DiskDamage(world);
     Cancellable disks = sim.events("disks", Duration.ofMillis(800), damage::strike);
     AimedFaults aimed = new AimedFaults(world, damage);
@@ -79,6 +81,7 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
     strikes.cancel();
     disks.cancel();
     aimed.stop();
+    paths.stop();
     usual.ifPresent(UsualFaults::stop);
   }
 

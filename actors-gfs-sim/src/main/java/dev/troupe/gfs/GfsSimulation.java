@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
@@ -90,12 +91,14 @@ public final class GfsSimulation implements Simulation<CountedReport> {
 
   private static void trouble(Sim sim, ReplicaDamage damage, SimOperator operator) {
     UsualFaults faults = UsualFaults.begin(sim);
+    TwoPaths paths = TwoPaths.begin(sim);
     Cancellable files = sim.events("files", Duration.ofMillis(700), damage::strike);
     Cancellable retirements = sim.events("retirements", Duration.ofSeconds(3), operator::strike);
     sim.runFor(FAULTS);
     retirements.cancel();
     files.cancel();
     faults.stop();
+    paths.stop();
     operator.heal();
   }
 

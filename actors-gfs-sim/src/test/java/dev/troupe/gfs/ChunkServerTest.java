@@ -13,9 +13,11 @@ import dev.troupe.gfs.GfsMessage.RevokeLease;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
 import dev.troupe.gfs.GfsMessage.Written;
 import dev.troupe.gfs.disk.Checksums;
+import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -125,6 +127,26 @@ class ChunkServerTest {
   void aSecondaryThatLacksTheDataGetsThemFromThePrimary() {
     DataId data = world.push(bytes(5_000), "n1");
     assertThat(world.write("n1", 1, data, 0)).isInstanceOf(Written.class);
+    assertOnAll(bytes(5_000), 0);
+  }
+
+  @Test
+  void aPrimaryRepeatsDataOnceThoughItsOrdersOvertakeThem() {
+    DataId data = world.push(bytes(5_000), "n1");
+    TwoPaths.open(world.sim);
+    world.sim.network().impair("n1", "n2", TwoPaths.LANE, Duration.ofMillis(50), 0);
+    List<String> pushes = new ArrayList<>();
+    world.sim.traceTo(
+        line -> {
+          if (line.contains("n1 -> n2") && line.contains("Push")) {
+            pushes.add(line);
+          }
+        });
+
+    assertThat(world.write("n1", 1, data, 0)).isInstanceOf(Written.class);
+    world.sim.runFor(Duration.ofMillis(100));
+
+    assertThat(pushes).hasSize(1);
     assertOnAll(bytes(5_000), 0);
   }
 

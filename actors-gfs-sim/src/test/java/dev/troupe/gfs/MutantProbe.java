@@ -14,7 +14,8 @@ final class MutantProbe {
    */
   public static void main(String[] args) {
     Probe.tests(
-        "dev.troupe.gfs", "(?!.*(RareCases|BadSector|DamagedReplica|LeavingServers)Test).*");
+        "dev.troupe.gfs",
+        "(?!.*(ChunkServer|RareCases|BadSector|DamagedReplica|LeavingServers)Test).*");
     GfsSimulation simulation = new GfsSimulation("./troupe sim gfs --seed {seed}");
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim gfs", seed, simulation::run);

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
@@ -104,6 +105,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     Sim sim = run.sim;
     sim.every(LOOK_EVERY, run.owners::look);
     UsualFaults faults = UsualFaults.begin(sim);
+    TwoPaths paths = TwoPaths.begin(sim);
     List<Cancellable> events =
         List.of(
             sim.events("jobs", JOB_EVERY, () -> submit(run)),
@@ -111,6 +113,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     sim.runFor(FAULTS);
     events.forEach(Cancellable::cancel);
     faults.stop();
+    paths.stop();
     run.world.trouble.heal();
   }
 

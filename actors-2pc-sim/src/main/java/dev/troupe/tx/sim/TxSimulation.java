@@ -1,5 +1,6 @@
 package dev.troupe.tx.sim;
 
+import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.shards.StoreDatabase;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Sim;
@@ -44,8 +45,10 @@ public record TxSimulation(String replay, Optional<Consumer<String>> trace)
       Cancellable operator = sim.events("loadOperator", Duration.ofMillis(400), database::operate);
       sim.runFor(Duration.ofMillis(sim.random().nextInt(2_000)));
       UsualFaults faults = UsualFaults.begin(sim);
+      TwoPaths paths = TwoPaths.begin(sim);
       sim.runFor(FAULTS);
       faults.stop();
+      paths.stop();
       sim.runFor(Duration.ofSeconds(2));
       clients.cancel();
       operator.cancel();

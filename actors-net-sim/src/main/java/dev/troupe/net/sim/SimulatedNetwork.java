@@ -2,13 +2,16 @@ package dev.troupe.net.sim;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.Bulk;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimPath;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * The simulated network and the clocks of one life of a simulated node.
+ * The simulated network and the clocks of one life of a simulated node. All messages take one path,
+ * as on the data lane, unless the run has {@link TwoPaths}.
  *
  * @param world what the simulation gives the node
  */
@@ -40,7 +43,8 @@ public record SimulatedNetwork(SimNodeContext world) implements Network, NodeClo
 
   @Override
   public void send(Address to, KryoMessage message) {
-    world.network().send(to.node(), to.actor(), message);
+    SimPath path = Bulk.is(message) ? TwoPaths.LANE : TwoPaths.REMOTING;
+    world.network().send(to.node(), to.actor(), message, path);
   }
 
   @Override

@@ -39,9 +39,14 @@ public final class SimEndpoint {
    * @throws IllegalArgumentException if there is no node of that name
    */
   public void send(String toNode, String toAddressee, Object message) {
+    send(toNode, toAddressee, message, SimPath.FIRST);
+  }
+
+  /** The same by a path of choice, where the link has it. */
+  public void send(String toNode, String toAddressee, Object message, SimPath path) {
     if (!life.isDead() && !Unwound.isUnderWay()) {
       life.point("sends to " + toNode);
-      network.send(this, toNode, toAddressee, message);
+      network.send(this, toNode, toAddressee, message, path);
     }
   }
 

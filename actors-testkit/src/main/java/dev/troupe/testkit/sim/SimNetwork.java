@@ -1,5 +1,6 @@
 package dev.troupe.testkit.sim;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -51,6 +52,21 @@ public final class SimNetwork {
   /** Sets how one direction of one link behaves until {@link #heal}. */
   public void profile(String from, String to, LinkProfile profile) {
     link(from, to).own = profile;
+  }
+
+  /** Gives one direction of a link its {@link SimPath#SECOND second path}, or takes it away. */
+  public void secondPath(String from, String to, boolean there) {
+    link(from, to).hasSecondPath = there;
+  }
+
+  /**
+   * Makes one path of one direction slower than the link's profile says, and lets it lose more,
+   * until the next call or {@link #heal}.
+   */
+  public void impair(String from, String to, SimPath which, Duration lag, double drop) {
+    Link.Path path = link(from, to).path(which);
+    path.lagNanos = lag.toNanos();
+    path.drop = drop;
   }
 
   /** Nothing gets from one node to the other any more; the other direction is not touched. */
@@ -120,6 +136,10 @@ public final class SimNetwork {
       for (Link link : row.values()) {
         link.cut = false;
         link.own = null;
+        for (SimPath which : SimPath.values()) {
+          link.path(which).lagNanos = 0;
+          link.path(which).drop = 0;
+        }
         release(link);
       }
     }
@@ -146,7 +166,7 @@ public final class SimNetwork {
     open.remove(node);
   }
 
-  void send(SimEndpoint sender, String to, String addressee, Object message) {
+  void send(SimEndpoint sender, String to, String addressee, Object message, SimPath path) {
     if (!known.contains(to)) {
       throw new IllegalArgumentException(
           "there is no node " + to + " to send " + message.getClass().getName() + " to");
@@ -161,7 +181,7 @@ public final class SimNetwork {
     } else if (to.equals(sender.node())) {
       kernel.after(0, null, () -> arrive(parcel));
     } else {
-      dispatch(parcel);
+      dispatch(parcel, path);
     }
   }
 
@@ -175,29 +195,30 @@ public final class SimNetwork {
     return refusal;
   }
 
-  private void dispatch(Parcel parcel) {
+  private void dispatch(Parcel parcel, SimPath wanted) {
     Link link = link(parcel.from(), parcel.to());
     LinkProfile profile = link.own != null ? link.own : common;
+    Link.Path path = link.path(link.hasSecondPath ? wanted : SimPath.FIRST);
     if (link.cut) {
       lose(parcel, "cut");
-    } else if (link.chance(profile.drop())) {
+    } else if (link.chance(profile.drop()) || link.chance(path.drop)) {
       lose(parcel, "dropped");
     } else {
-      transmit(parcel, link, profile);
+      transmit(parcel, link, profile, path);
       if (link.chance(profile.duplicate())) {
-        transmit(parcel, link, profile);
+        transmit(parcel, link, profile, path);
       }
     }
   }
 
-  private void transmit(Parcel parcel, Link link, LinkProfile profile) {
+  private void transmit(Parcel parcel, Link link, LinkProfile profile, Link.Path path) {
     if (link.underWay >= settings.linkCapacity()) {
       lose(parcel, "link full");
       return;
     }
     link.underWay++;
     kernel.after(
-        link.arrival(kernel.now(), profile) - kernel.now(), null, () -> pass(parcel, link));
+        link.arrival(kernel.now(), profile, path) - kernel.now(), null, () -> pass(parcel, link));
   }
 
   private void pass(Parcel parcel, Link link) {
