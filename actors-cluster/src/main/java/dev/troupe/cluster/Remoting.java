@@ -120,7 +120,7 @@ final class Remoting {
     try {
       system.scheduler().scheduleOnce(MemberLink.PROBE_EVERY, task, executor);
     } catch (IllegalStateException systemHasEnded) {
-      links.values().forEach(MemberLink::dropWaiting);
+      // No receipt can come any more.
     }
   }
 }
