@@ -2,10 +2,12 @@ package dev.troupe.net;
 
 import dev.troupe.net.tls.TlsFailure;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -42,11 +44,19 @@ final class LaneConnection extends FrameReader {
             .executor()
             .schedule(
                 () -> refuse(context, "it does not say who it is"), millis, TimeUnit.MILLISECONDS);
-    if (lane.isCrowded()) {
+    if (called == null && !isAllowed(context.channel())) {
+      refuse(context, "it is outside " + LaneLimits.PATH + ".allowed-networks");
+    } else if (lane.isCrowded()) {
       refuse(context, "there are too many connections");
     } else if (lane.tls().isEmpty()) {
       begin(context);
     }
+  }
+
+  private boolean isAllowed(Channel caller) {
+    return caller.remoteAddress() instanceof InetSocketAddress from
+        && caller.localAddress() instanceof InetSocketAddress own
+        && lane.limits().allowedNetworks().admit(from.getAddress(), own.getAddress());
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param connectWithin a connection and its first words
  * @param silentAfter so long without a sign of life
  * @param threads that read and write
+ * @param allowedNetworks whose machines may connect
  */
 record LaneLimits(
     int maxMessageBytes,
@@ -20,7 +21,8 @@ record LaneLimits(
     int maxConnections,
     Duration connectWithin,
     Duration silentAfter,
-    int threads) {
+    int threads,
+    IpNetworks allowedNetworks) {
 
   static final String PATH = "troupe.net";
 
@@ -38,7 +40,9 @@ record LaneLimits(
             (int) within(own, "max-connections", own.getInt("max-connections"), 1, 65536),
             time(own, "connect-within"),
             time(own, "silent-after"),
-            (int) within(own, "threads", own.getInt("threads"), 1, 64));
+            (int) within(own, "threads", own.getInt("threads"), 1, 64),
+            IpNetworks.parse(own.getStringList("allowed-networks"))
+                .orElseThrow(() -> bad("allowed-networks", "must be " + IpNetworks.FORMS)));
     if (limits.maxWaitingBytes < limits.maxMessageBytes) {
       throw bad("max-waiting-bytes", "less than max-message-bytes: no such message would be sent");
     }

@@ -2,6 +2,7 @@ package dev.troupe.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.IpRange;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.AbstractList;

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.net.IpRange;
 import java.util.AbstractList;
 import java.util.Collection;
 import java.util.Comparator;

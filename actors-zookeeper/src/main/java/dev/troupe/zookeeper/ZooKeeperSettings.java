@@ -3,6 +3,7 @@ package dev.troupe.zookeeper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
+import dev.troupe.net.IpNetworks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -171,16 +172,10 @@ public record ZooKeeperSettings(
   }
 
   private static AllowedNetworks allowedNetworks(Config config) {
-    List<Optional<IpRange>> ranges =
-        config.getStringList(PATH + "allowed-networks").stream()
-            .map(AllowedNetworks::parse)
-            .toList();
-    require(
-        config,
-        "allowed-networks",
-        ranges.stream().allMatch(Optional::isPresent),
-        "addresses or networks such as 10.0.0.0/8 and fd00::/8");
-    return new AllowedNetworks(ranges.stream().map(Optional::orElseThrow).toList());
+    Optional<IpNetworks> networks =
+        IpNetworks.parse(config.getStringList(PATH + "allowed-networks"));
+    require(config, "allowed-networks", networks.isPresent(), IpNetworks.FORMS);
+    return new AllowedNetworks(networks.orElseThrow());
   }
 
   private static Duration time(Config config, String key, Duration least, Duration most) {

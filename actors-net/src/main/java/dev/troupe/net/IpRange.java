@@ -1,4 +1,4 @@
-package dev.troupe.zookeeper;
+package dev.troupe.net;
 
 import io.netty.util.NetUtil;
 import java.nio.ByteBuffer;
@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
  * @param high the first 64 bits of the prefix, filled with zeros
  * @param low its other 64
  */
-record IpRange(int width, int bits, long high, long low) implements Comparable<IpRange> {
+public record IpRange(int width, int bits, long high, long low) implements Comparable<IpRange> {
   private static final Pattern BITS = Pattern.compile("[0-9]{1,3}");
 
   /** Reads a range, or an address as the range of itself. No name is looked up. */
-  static Optional<IpRange> parse(String text) {
+  public static Optional<IpRange> parse(String text) {
     return parse(text, NetUtil::createByteArrayFromIpAddressString);
   }
 
@@ -48,7 +48,7 @@ record IpRange(int width, int bits, long high, long low) implements Comparable<I
   }
 
   /** The range of the first {@code fewer} bits. */
-  IpRange widenedTo(int fewer) {
+  public IpRange widenedTo(int fewer) {
     return new IpRange(width, fewer, first(fewer, high), first(fewer - Long.SIZE, low));
   }
 
@@ -56,7 +56,8 @@ record IpRange(int width, int bits, long high, long low) implements Comparable<I
     return bits <= 0 ? 0 : bits >= Long.SIZE ? of : of & (-1L << (Long.SIZE - bits));
   }
 
-  boolean covers(IpRange address) {
+  /** Whether the address lies in this range. */
+  public boolean covers(IpRange address) {
     return equals(address.widenedTo(bits));
   }
 
