@@ -62,12 +62,14 @@ final class RunningNodes {
     this.systems = List.copyOf(systems);
     Config kit = ConfigFactory.load().getConfig("troupe.testkit.cluster");
     limit = kit.getDuration("limit");
-    relayed = names.size() <= MOST_RELAYED && hasSecondLoopbackAddress();
+    boolean many = names.size() > MOST_RELAYED;
+    relayed = !many && hasSecondLoopbackAddress();
     folder = temporaryFolder();
     RealCluster.Builder builder =
         RealCluster.of(folder, names.toArray(String[]::new))
             .config(
                 config
+                    .withFallback(many ? kit.getConfig("many-nodes") : ConfigFactory.empty())
                     .withFallback(kit.getConfig("node"))
                     .withFallback(ConfigFactory.parseResources("troupe-cluster.conf")))
             .configOfNode(

@@ -30,6 +30,8 @@ import org.apache.pekko.cluster.MemberStatus;
  * that the nodes' ActorSystems open.
  */
 public final class RealCluster implements AutoCloseable {
+  private static final int SEEDS = 3;
+
   private final Map<String, RealNode> nodes = new TreeMap<>();
   private final Optional<Relays> relays;
   private final LaneFaults lanes = new LaneFaults();
@@ -109,10 +111,14 @@ public final class RealCluster implements AutoCloseable {
     }
   }
 
-  /** A node joins through one that runs; the first of all joins itself. */
+  /** A node joins through one of the first that run; the first of all joins itself. */
   private List<Address> seeds(String starting) {
     List<Address> seeds = new ArrayList<>();
-    nodes.values().stream().filter(RealNode::isUp).map(RealNode::address).forEach(seeds::add);
+    nodes.values().stream()
+        .filter(RealNode::isUp)
+        .limit(SEEDS)
+        .map(RealNode::address)
+        .forEach(seeds::add);
     return seeds.isEmpty() ? List.of(node(starting).address()) : seeds;
   }
 
@@ -226,6 +232,8 @@ public final class RealCluster implements AutoCloseable {
   @Override
   public void close() throws TimeoutException {
     try {
+      // All at once, as each waits a second for its last messages.
+      nodes.values().stream().filter(RealNode::isUp).forEach(node -> node.system().terminate());
       for (RealNode node : nodes.values()) {
         node.crash();
       }
