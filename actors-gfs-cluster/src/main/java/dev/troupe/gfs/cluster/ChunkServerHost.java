@@ -12,6 +12,8 @@ import dev.troupe.net.NodeClock;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,9 +22,14 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor.SignalTarget;
+import org.apache.pekko.actor.typed.BehaviorSignalInterceptor;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
@@ -38,7 +45,8 @@ final class ChunkServerHost {
 
   private final ClusterNode node;
   private final ActorRef<ChunkServer.Command> server;
-  private final AtomicBoolean stopped = new AtomicBoolean();
+  private final AtomicBoolean draining = new AtomicBoolean();
+  private final CompletableFuture<Done> ended = new CompletableFuture<>();
   private volatile ChunkServerStatus status = ChunkServerStatus.STARTING;
 
   ChunkServerHost(ClusterNode node) throws IOException {
@@ -59,10 +67,10 @@ final class ChunkServerHost {
     this.server =
         system.systemActorOf(
             // A message that makes no sense costs no more than itself.
-            Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
+            Behaviors.supervise(Behaviors.intercept(EndWatch::new, behavior))
+                .onFailure(SupervisorStrategy.resume()),
             GfsActors.CHUNK_SERVER,
             Props.empty());
-    system.classicSystem().registerOnTermination(() -> stopped.set(true));
     node.announce(GfsNode.ROLE);
   }
 
@@ -76,18 +84,34 @@ final class ChunkServerHost {
 
   /** Ends what others wait for, so that they need not find out that this node is gone. */
   void drain() {
-    if (stopped.getAndSet(true)) {
+    if (draining.getAndSet(true) || ended.isDone()) {
       return;
     }
+    CompletionStage<Done> drained =
+        AskPattern.ask(server, ChunkServer.Drain::new, GRACE, node.system().scheduler());
     try {
-      AskPattern.<ChunkServer.Command, Done>ask(
-              server, ChunkServer.Drain::new, GRACE, node.system().scheduler())
-          .toCompletableFuture()
+      CompletableFuture.anyOf(drained.toCompletableFuture(), ended)
           .get(2 * GRACE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("the chunkserver did not end its work in time", e);
+      if (!ended.isDone()) {
+        LOG.warn("the chunkserver did not end its work in time", e);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** An ActorSystem that is terminated stops its actors before the orderly stop comes. */
+  private final class EndWatch extends BehaviorSignalInterceptor<ChunkServer.Command> {
+    @Override
+    public Behavior<ChunkServer.Command> aroundSignal(
+        TypedActorContext<ChunkServer.Command> context,
+        Signal signal,
+        SignalTarget<ChunkServer.Command> target) {
+      if (signal instanceof PostStop) {
+        ended.complete(Done.done());
+      }
+      return target.apply(context, signal);
     }
   }
 }

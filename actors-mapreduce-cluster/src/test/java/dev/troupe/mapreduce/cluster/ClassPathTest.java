@@ -1,0 +1,25 @@
+package dev.troupe.mapreduce.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClassPathTest {
+  @Test
+  void hasTheFilesOfAllLoadersInTheOrderOfTheirSearch(@TempDir Path folder) throws IOException {
+    Path library = folder.resolve("a library.jar");
+    Path classes = folder.resolve("classes");
+    URL nested = URI.create("jar:" + library.toUri() + "!/inner/").toURL();
+    try (URLClassLoader parent = new URLClassLoader(new URL[] {library.toUri().toURL()}, null);
+        URLClassLoader child =
+            new URLClassLoader(new URL[] {nested, classes.toUri().toURL()}, parent)) {
+      assertThat(ClassPath.of(child)).containsExactly(library, classes);
+    }
+  }
+}
