@@ -1,5 +1,7 @@
 package dev.troupe.frangipani.cluster;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.petal.FolderStore;
@@ -31,8 +33,7 @@ final class NodeServer {
   private final ClusterNode node;
   private final Hints hints;
   private final Consumer<PetalStatus> watcher;
-  private final CompletableFuture<Void> retired = new CompletableFuture<>();
-  private volatile boolean retiring;
+  private final Set<CompletableFuture<Void>> awaitingEmpty = ConcurrentHashMap.newKeySet();
   private volatile PetalStatus status = PetalStatus.STARTING;
 
   NodeServer(ClusterNode node, FrangipaniNode.Setup setup, Hints hints) {
@@ -74,8 +75,8 @@ final class NodeServer {
   private void onStatus(PetalStatus now) {
     watcher.accept(now);
     status = now;
-    if (retiring && now.map().epoch() > 0 && partitions(now.map()) == 0) {
-      retired.completeAsync(() -> null, node.system().executionContext());
+    if (!awaitingEmpty.isEmpty() && now.map().epoch() > 0 && partitions(now.map()) == 0) {
+      awaitingEmpty.forEach(it -> it.completeAsync(() -> null, node.system().executionContext()));
     }
   }
 
@@ -84,11 +85,12 @@ final class NodeServer {
   }
 
   CompletionStage<Void> retire(Duration limit) {
-    retiring = true;
+    CompletableFuture<Void> empty = new CompletableFuture<>();
+    awaitingEmpty.add(empty);
     node.announce(AnnouncedRoster.RETIRING);
-    return retired
-        .copy()
+    return empty
         .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((done, late) -> awaitingEmpty.remove(empty))
         .exceptionallyCompose(
             late -> CompletableFuture.failedFuture(new TimeoutException(progress())));
   }

@@ -94,10 +94,14 @@ class FrangipaniNodeTest {
     for (String node : List.of("w1", "n1")) {
       assertThat(on(node).retire(Eventually.LIMIT)).succeedsWithin(Eventually.LIMIT);
     }
-    assertThat(on("w2").retire(Duration.ofSeconds(1)))
+    assertThat(on("w2").retire(Duration.ofSeconds(3)))
         .failsWithin(Eventually.LIMIT)
         .withThrowableThat()
         .withMessageContaining("2 must stay");
+    PetalMap map = on("w3").petal().orElseThrow().map();
+    assertThat(map.partitions().stream().flatMap(it -> map.up(it.targets()).stream()))
+        .as("those that have retired stay empty")
+        .allMatch(server -> List.of("w2", "w3").contains(server.address().node()));
     cluster.crash("w1");
     for (int i = 0; i < 20; i++) {
       assertThat(Files.readString(path("w3", "/" + i))).isEqualTo("file " + i);

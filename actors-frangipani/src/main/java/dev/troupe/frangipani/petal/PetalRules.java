@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.petal;
 
+import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +42,7 @@ final class PetalRules {
             .filter(server -> leaves.test(server.address().node()))
             .map(Server::disk)
             .toList();
-    List<Long> drained = without(up, leaving).size() >= least ? leaving : List.of();
+    List<Long> drained = drained(map, up, leaving, least);
     List<List<Long>> targets =
         PlacementRules.targets(
             map.partitions(),
@@ -63,6 +64,15 @@ final class PetalRules {
             .toList();
     return map.with(least, needed(servers, staying, partitions), partitions)
         .with(snapshots(map, heard));
+  }
+
+  /** If too many want to leave, those that are empty stay so: they may have been told to go. */
+  private static List<Long> drained(PetalMap map, List<Long> up, List<Long> leaving, int least) {
+    List<Long> holders = map.partitions().stream().flatMap(it -> it.replicas().stream()).toList();
+    return Stream.of(leaving, without(leaving, holders))
+        .filter(disks -> without(up, disks).size() >= least)
+        .findFirst()
+        .orElse(List.of());
   }
 
   private static List<Server> needed(
