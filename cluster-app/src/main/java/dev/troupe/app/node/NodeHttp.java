@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.ClusterView;
@@ -41,7 +42,8 @@ import org.slf4j.LoggerFactory;
  * stand, as JSON. {@code GET /health}: 200 if the node can serve its clients, else 503; {@code
  * /health/NAME}: the same of one service. {@code GET /metrics}: what it measures, for Prometheus.
  * {@code GET /nodes}: how all nodes of the cluster stand. {@code POST /members} and {@code
- * /shards}: see {@link MembersHttp}. Services add routes of their own.
+ * /shards}: see {@link MembersHttp}. Services add routes of their own. A {@link MonitoringPort} shows
+ * health and meters to other machines.
  */
 final class NodeHttp {
 
@@ -51,6 +53,7 @@ final class NodeHttp {
   private static final Logger LOG = LoggerFactory.getLogger(NodeHttp.class);
 
   private static final String HEALTH_OF = "/health/";
+  private static final List<HttpMethod> READING = List.of(HttpMethods.GET, HttpMethods.HEAD);
   private static final ContentType METRICS = ContentTypes.parse(NodeMetrics.CONTENT_TYPE);
 
   private final NodeSystem node;
@@ -62,7 +65,7 @@ final class NodeHttp {
   private final Map<String, Function<NodeStatus, HttpResponse>> pages =
       Map.of("/status", this::status, "/health", NodeHttp::health, "/metrics", this::metrics);
 
-  private ServerBinding binding;
+  private final List<ServerBinding> bindings = new ArrayList<>();
 
   private NodeHttp(NodeSystem node, Map<String, NodeService.Route> routes) {
     // The service's own routes replace those that tell of its absence.
@@ -83,17 +86,24 @@ final class NodeHttp {
       throws Exception {
     NodeHttp http = new NodeHttp(node, routes);
     int port = node.settings().httpPort();
+    var own = Http.get(node.system()).newServerAt(HOST, port).bind(http::answer);
+    http.await(own, "port %s (troupe.node.ports.http)".formatted(port), limit);
+    var monitoring = MonitoringSettings.of(node.system().settings().config(), node.settings());
+    if (monitoring.isPresent()) {
+      String where = Member.withPort(monitoring.get().host(), monitoring.get().port());
+      var open = MonitoringPort.bind(node.system(), monitoring.get(), http::answerMonitor);
+      http.await(open, where + " (troupe.node.monitoring)", limit);
+      LOG.info("/health and /metrics are open at {}", where);
+    }
+    return http;
+  }
+
+  private void await(CompletionStage<ServerBinding> binding, String where, Duration limit)
+      throws BindException, InterruptedException, TimeoutException {
     try {
-      http.binding =
-          Http.get(node.system())
-              .newServerAt(HOST, port)
-              .bind(http::answer)
-              .toCompletableFuture()
-              .get(limit.toMillis(), TimeUnit.MILLISECONDS);
-      return http;
+      bindings.add(binding.toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException e) {
-      BindException failure =
-          new BindException("cannot listen at port %s (troupe.node.ports.http)".formatted(port));
+      BindException failure = new BindException("cannot listen at " + where);
       failure.initCause(e.getCause());
       throw failure;
     }
@@ -101,12 +111,32 @@ final class NodeHttp {
 
   void unbind(Duration limit) {
     try {
-      binding.unbind().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      for (ServerBinding binding : bindings) {
+        binding.unbind().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      }
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("the HTTP port was not closed in good order", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** All that other machines reach. It knows no route of a service, and takes any host's name. */
+  private CompletionStage<HttpResponse> answerMonitor(HttpRequest request) {
+    String path = request.getUri().path();
+    if (!path.equals("/health") && !path.startsWith(HEALTH_OF) && !path.equals("/metrics")) {
+      return reject(request, HttpResponse.create().withStatus(StatusCodes.NOT_FOUND));
+    } else if (!READING.contains(request.method())) {
+      return reject(request, onlyBy(READING));
+    }
+    request.discardEntityBytes(node.system());
+    return node.status().thenApply(page(path));
+  }
+
+  private static HttpResponse onlyBy(List<HttpMethod> allowed) {
+    return HttpResponse.create()
+        .withStatus(StatusCodes.METHOD_NOT_ALLOWED)
+        .addHeader(Allow.create(allowed.toArray(HttpMethod[]::new)));
   }
 
   private CompletionStage<HttpResponse> answer(HttpRequest request) {
@@ -124,13 +154,9 @@ final class NodeHttp {
       return reject(request, HttpResponse.create().withStatus(StatusCodes.NOT_FOUND));
     }
     List<HttpMethod> allowed =
-        changes ? List.of(HttpMethods.POST) : List.of(HttpMethods.GET, HttpMethods.HEAD);
+        changes ? List.of(HttpMethods.POST) : READING;
     if (!allowed.contains(request.method())) {
-      return reject(
-          request,
-          HttpResponse.create()
-              .withStatus(StatusCodes.METHOD_NOT_ALLOWED)
-              .addHeader(Allow.create(allowed.toArray(HttpMethod[]::new))));
+      return reject(request, onlyBy(allowed));
     }
     if (changes) {
       return members.answer(request);

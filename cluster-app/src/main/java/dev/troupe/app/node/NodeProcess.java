@@ -43,6 +43,7 @@ public final class NodeProcess {
                   ConfigValueFactory.fromAnyRef(
                       configFile.toAbsolutePath().normalize().toString()));
       settings = NodeSettings.of(config);
+      MonitoringSettings.of(config, settings);
       NodeConfig.checkParts(NodeConfig.complete(config, settings));
     } catch (BadSetting e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
