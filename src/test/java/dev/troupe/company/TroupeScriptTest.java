@@ -2,6 +2,8 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.troupe.company.Cli.Outcome;
 import java.io.File;
 import java.io.IOException;
@@ -101,6 +103,32 @@ class TroupeScriptTest {
     assertThat(second.out())
         .contains("<" + top.toRealPath() + "/cluster-app/target/cluster-app.jar>");
     assertThat(builds()).isEqualTo(1);
+  }
+
+  /** A real JVM reads the script's options, on a machine of the given size. */
+  @ParameterizedTest
+  @CsvSource({
+    "1g, HOME, /, 512",
+    "3g, HOME, /, 768",
+    "64g, HOME, /, 1024",
+    "6g, TROUPE_NODES_ON_MACHINE, 2, 768",
+    "64g, TROUPE_JAVA_OPTIONS, -Xms300m -Xmx300m, 300",
+    "64g, JAVA_TOOL_OPTIONS, -Xmx256m, 512"
+  })
+  void aNodesHeapFollowsItsMachine(String memory, String variable, String value, long megabytes) {
+    ProcessBuilder script = builder(top.resolve("troupe"), "node");
+    script.environment().remove("JAVA_TOOL_OPTIONS");
+    script.environment().put(variable, value);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    Cli.start(script).await().expect(0).out().lines()
+        .map(word -> word.substring(1, word.length() - 1))
+        .takeWhile(word -> !word.equals("-cp"))
+        .forEach(command::add);
+    command.addAll(List.of("-XX:MaxRAM=" + memory, "-XX:+PrintFlagsFinal", "-version"));
+    assertThat(Cli.start(script.command(command)).await().expect(0).out())
+        .containsPattern(" MaxHeapSize += " + (megabytes << 20) + " ")
+        .containsPattern(" InitialHeapSize += " + (megabytes << 20) + " ");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.troupe.app.cli;
 
-import dev.troupe.app.ops.NodeLauncher;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -12,9 +11,7 @@ final class JavaOptions {
       paramLabel = "OPTIONS",
       description =
           "Options for the nodes' JVMs, in place of the default (default: the folder's last "
-              + "value, at first "
-              + NodeLauncher.DEFAULT_JAVA_OPTIONS
-              + ").")
+              + "value, at first SerialGC and a heap of up to 1 GiB, by the machine's memory).")
   private String text;
 
   /** What was given, if anything was. */

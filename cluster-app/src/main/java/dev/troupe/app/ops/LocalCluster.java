@@ -84,7 +84,7 @@ public final class LocalCluster {
         NodeConfigWriter.writeForJointStart(cluster, place);
       }
       ours.add(place);
-      started.put(place, launcher.start(place));
+      started.put(place, launcher.start(place, cluster));
     }
     return started;
   }

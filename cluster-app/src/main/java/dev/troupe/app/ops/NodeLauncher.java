@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import java.util.stream.Stream;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import java.io.File;
@@ -14,7 +15,7 @@ import java.util.Optional;
 public final class NodeLauncher {
 
   /**
-   * For nodes that share a machine: a small heap, and the collector that needs no processor of its
+   * What a voter gets where memory is short: a small heap, and the collector that needs no processor of its
    * own. The heap has its size from the start, as one that grows is collected as a whole time and
    * again before it has; what is never used of it takes no memory.
    */
@@ -59,21 +60,36 @@ public final class NodeLauncher {
 
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
-  private final List<String> javaOptions;
+  private final Optional<String> javaOptions;
 
   /**
    * @param javaOptions options of the nodes' JVMs, separated by blanks; else the defaults
    */
   public NodeLauncher(Optional<String> javaOptions) {
-    this.javaOptions = List.of(javaOptions.orElse(DEFAULT_JAVA_OPTIONS).trim().split("\\s+"));
+    this.javaOptions = javaOptions;
   }
 
   /** Starts a node whose configuration is written, and writes down its pid. */
   public Process start(Place place) {
+    return start(place, javaOptions.orElse(DEFAULT_JAVA_OPTIONS));
+  }
+
+  /** The same, with a default heap that follows the machine and the cluster's size. */
+  Process start(Place place, ClusterFile cluster) {
+    return start(place, javaOptions.orElseGet(() -> defaultOptions(place, cluster)));
+  }
+
+  private static String defaultOptions(Place place, ClusterFile cluster) {
+    DefaultHeap heap = DefaultHeap.onThisMachine(cluster.data(), cluster.places().size());
+    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC"
+        .formatted(heap.voter());
+  }
+
+  private static Process start(Place place, String options) {
     try {
       Files.createDirectories(place.stderrFile().getParent());
       Process process =
-          new ProcessBuilder(command(place))
+          new ProcessBuilder(command(place, options))
               .redirectInput(new File("/dev/null"))
               .redirectOutput(ProcessBuilder.Redirect.to(place.stderrFile().toFile()))
               .redirectErrorStream(true)
@@ -86,7 +102,7 @@ public final class NodeLauncher {
     }
   }
 
-  private List<String> command(Place place) {
+  private static List<String> command(Place place, String options) {
     List<String> command = new ArrayList<>();
     if (Files.isExecutable(SETSID)) {
       // Ctrl-C at the terminal is for the command that runs there, not for its nodes. As a child is
@@ -97,7 +113,7 @@ public final class NodeLauncher {
     command.addAll(OF_ALL);
     command.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
     command.addAll(OF_G1);
-    javaOptions.stream().filter(option -> !option.isEmpty()).forEach(command::add);
+    Stream.of(options.split("\\s+")).filter(option -> !option.isEmpty()).forEach(command::add);
     command.addAll(OPENED);
     command.addAll(classArchive());
     command.add("-cp");

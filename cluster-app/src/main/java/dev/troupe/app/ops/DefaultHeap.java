@@ -1,0 +1,46 @@
+package dev.troupe.app.ops;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The heaps, in MiB, of the nodes of one machine whose operator has given no options. They share a
+ * quarter of its memory. The script has the same rule for {@code troupe node}.
+ */
+record DefaultHeap(long voter, long worker) {
+  static final String FILE = "default-heap";
+
+  /** The roles' default settings need so much, and so does a store that fd3f04f6 has filled. */
+  private static final long LEAST_OF_VOTER = 512;
+
+  private static final long LEAST_OF_WORKER = 256;
+
+  /** SerialGC pauses for seconds with more. */
+  private static final long MOST = 1024;
+
+  /** The JVM tells its cgroup's limit as the machine's memory. */
+  static DefaultHeap onThisMachine(Path data, int nodes) {
+    var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    return of(data, nodes, machine.getTotalMemorySize());
+  }
+
+  /** The store may have filled the voters' heap, so the cluster's folder keeps it from shrinking. */
+  static DefaultHeap of(Path data, int nodes, long memoryBytes) {
+    long share = Math.min(MOST, (memoryBytes >> 20) / 4 / Math.max(1, nodes));
+    Path file = data.resolve(FILE);
+    try {
+      String noted = Files.exists(file) ? Files.readString(file).strip() : "";
+      long least = Math.max(LEAST_OF_VOTER, noted.matches("\\d{1,7}") ? Long.parseLong(noted) : 0);
+      if (share > least) {
+        Disk.replace(file, share + "\n");
+      }
+      return new DefaultHeap(Math.max(least, share), Math.max(LEAST_OF_WORKER, share));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.troupe.app.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DefaultHeapTest {
+  @TempDir Path data;
+
+  @ParameterizedTest
+  @CsvSource({"2, 3, 512, 256", "8, 3, 682, 682", "8, 7, 512, 292", "64, 3, 1024, 1024"})
+  void followsTheMemoryAndTheNodes(long gigabytes, int nodes, long voter, long worker) {
+    assertThat(DefaultHeap.of(data, nodes, gigabytes << 30)).isEqualTo(new DefaultHeap(voter, worker));
+  }
+
+  @Test
+  void theVotersKeepTheirHeapWhenWorkersCome() {
+    DefaultHeap.of(data, 3, 8L << 30);
+    assertThat(DefaultHeap.of(data, 7, 8L << 30)).isEqualTo(new DefaultHeap(682, 292));
+    assertThat(DefaultHeap.of(data, 7, 32L << 30).voter()).isEqualTo(1024);
+    assertThat(DefaultHeap.of(data, 7, 8L << 30).voter()).isEqualTo(1024);
+  }
+
+  @Test
+  void aDamagedNoteCountsAsNone() throws IOException {
+    Files.writeString(data.resolve(DefaultHeap.FILE), "much");
+    assertThat(DefaultHeap.of(data, 3, 8L << 30).voter()).isEqualTo(682);
+  }
+}
