@@ -2,8 +2,6 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.troupe.company.Cli.Outcome;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script {@code troupe} in a project of its own, with a java and a mvn that tell on it. */
 class TroupeScriptTest {
@@ -121,7 +121,11 @@ class TroupeScriptTest {
     script.environment().put(variable, value);
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    Cli.start(script).await().expect(0).out().lines()
+    Cli.start(script)
+        .await()
+        .expect(0)
+        .out()
+        .lines()
         .map(word -> word.substring(1, word.length() - 1))
         .takeWhile(word -> !word.equals("-cp"))
         .forEach(command::add);

@@ -1,7 +1,5 @@
 package dev.troupe.frangipani.cluster;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.petal.FolderStore;
@@ -18,8 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ final class NodeServer {
   private final ClusterNode node;
   private final Hints hints;
   private final Consumer<PetalStatus> watcher;
-  private final Set<CompletableFuture<Void>> awaitingEmpty = ConcurrentHashMap.newKeySet();
+  private final Queue<CompletableFuture<Void>> awaitingEmpty = new ConcurrentLinkedQueue<>();
   private volatile PetalStatus status = PetalStatus.STARTING;
 
   NodeServer(ClusterNode node, FrangipaniNode.Setup setup, Hints hints) {
@@ -90,7 +90,7 @@ final class NodeServer {
     node.announce(AnnouncedRoster.RETIRING);
     return empty
         .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((done, late) -> awaitingEmpty.remove(empty))
+        .whenComplete((done, late) -> awaitingEmpty.removeIf(CompletableFuture::isDone))
         .exceptionallyCompose(
             late -> CompletableFuture.failedFuture(new TimeoutException(progress())));
   }

@@ -1,6 +1,5 @@
 package dev.troupe.frangipani.petal;
 
-import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the map should be, given what the servers say. */
 final class PetalRules {

@@ -1,6 +1,5 @@
 package dev.troupe.app.node;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.ClusterView;
@@ -9,6 +8,7 @@ import dev.troupe.app.zookeeper.TreeRoutes;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * stand, as JSON. {@code GET /health}: 200 if the node can serve its clients, else 503; {@code
  * /health/NAME}: the same of one service. {@code GET /metrics}: what it measures, for Prometheus.
  * {@code GET /nodes}: how all nodes of the cluster stand. {@code POST /members} and {@code
- * /shards}: see {@link MembersHttp}. Services add routes of their own. A {@link MonitoringPort} shows
- * health and meters to other machines.
+ * /shards}: see {@link MembersHttp}. Services add routes of their own. A {@link MonitoringPort}
+ * shows health and meters to other machines.
  */
 final class NodeHttp {
 
@@ -153,8 +153,7 @@ final class NodeHttp {
     if (page == null && !changes && !path.equals("/nodes")) {
       return reject(request, HttpResponse.create().withStatus(StatusCodes.NOT_FOUND));
     }
-    List<HttpMethod> allowed =
-        changes ? List.of(HttpMethods.POST) : READING;
+    List<HttpMethod> allowed = changes ? List.of(HttpMethods.POST) : READING;
     if (!allowed.contains(request.method())) {
       return reject(request, onlyBy(allowed));
     }

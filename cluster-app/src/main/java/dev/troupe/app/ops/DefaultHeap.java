@@ -28,7 +28,9 @@ record DefaultHeap(long voter, long worker) {
     return of(data, nodes, machine.getTotalMemorySize());
   }
 
-  /** The store may have filled the voters' heap, so the cluster's folder keeps it from shrinking. */
+  /**
+   * The store may have filled the voters' heap, so the cluster's folder keeps it from shrinking.
+   */
   static DefaultHeap of(Path data, int nodes, long memoryBytes) {
     long share = Math.min(MOST, (memoryBytes >> 20) / 4 / Math.max(1, nodes));
     Path file = data.resolve(FILE);

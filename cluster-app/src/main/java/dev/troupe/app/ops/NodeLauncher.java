@@ -1,6 +1,5 @@
 package dev.troupe.app.ops;
 
-import java.util.stream.Stream;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import java.io.File;
@@ -10,14 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Starts the JVM of a node, in a session of its own where the system can. */
 public final class NodeLauncher {
 
   /**
-   * What a voter gets where memory is short: a small heap, and the collector that needs no processor of its
-   * own. The heap has its size from the start, as one that grows is collected as a whole time and
-   * again before it has; what is never used of it takes no memory.
+   * What a voter gets where memory is short: a small heap, and the collector that needs no
+   * processor of its own. The heap has its size from the start, as one that grows is collected as a
+   * whole time and again before it has; what is never used of it takes no memory.
    */
   public static final String DEFAULT_JAVA_OPTIONS = "-Xms512m -Xmx512m -XX:+UseSerialGC";
 
@@ -81,8 +81,7 @@ public final class NodeLauncher {
 
   private static String defaultOptions(Place place, ClusterFile cluster) {
     DefaultHeap heap = DefaultHeap.onThisMachine(cluster.data(), cluster.places().size());
-    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC"
-        .formatted(heap.voter());
+    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC".formatted(heap.voter());
   }
 
   private static Process start(Place place, String options) {

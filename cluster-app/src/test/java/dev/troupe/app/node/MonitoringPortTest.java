@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -65,7 +66,14 @@ class MonitoringPortTest {
   @Test
   void hasNothingElseOfTheHttpPort() throws IOException {
     for (String path :
-        List.of("/status", "/nodes", "/members", "/shards", "/commands", "/tree", "/health/../status")) {
+        List.of(
+            "/status",
+            "/nodes",
+            "/members",
+            "/shards",
+            "/commands",
+            "/tree",
+            "/health/../status")) {
       assertThat(ask("GET " + path)).as(path).startsWith("HTTP/1.1 404");
       assertThat(ask("POST " + path)).as(path).startsWith("HTTP/1.1 404");
     }
@@ -94,7 +102,8 @@ class MonitoringPortTest {
       dripping.setSoTimeout(200);
       boolean open = true;
       while (open) {
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(TIME_LIMIT.multipliedBy(5));
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+            .isLessThan(TIME_LIMIT.multipliedBy(5));
         boolean answered = third.getInputStream().available() > 0;
         assertThat(answered && System.nanoTime() - start < TIME_LIMIT.toNanos()).isFalse();
         open = drip(dripping);
@@ -153,7 +162,7 @@ class MonitoringPortTest {
   private static Socket connect(String from) throws IOException {
     Socket socket = new Socket();
     socket.bind(new InetSocketAddress(from, 0));
-    socket.connect(new InetSocketAddress("127.0.0.1", port));
+    socket.connect(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], port));
     socket.setSoTimeout(60_000);
     return socket;
   }

@@ -16,7 +16,8 @@ class DefaultHeapTest {
   @ParameterizedTest
   @CsvSource({"2, 3, 512, 256", "8, 3, 682, 682", "8, 7, 512, 292", "64, 3, 1024, 1024"})
   void followsTheMemoryAndTheNodes(long gigabytes, int nodes, long voter, long worker) {
-    assertThat(DefaultHeap.of(data, nodes, gigabytes << 30)).isEqualTo(new DefaultHeap(voter, worker));
+    assertThat(DefaultHeap.of(data, nodes, gigabytes << 30))
+        .isEqualTo(new DefaultHeap(voter, worker));
   }
 
   @Test
