@@ -152,8 +152,16 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public void toClient(String node, Object message) {
     if (!byLane(node, clientName(), message)) {
-      tell(clients.get(node), message);
+      tell(client(node), message);
     }
+  }
+
+  /** A {@link RemoteGroup} goes by its address. Pekko caches the references, within a bound. */
+  private ActorRef<Object> client(String node) {
+    ActorRef<Object> ofMember = clients.get(node);
+    return ofMember == null && node.startsWith("pekko://")
+        ? resolver.resolveActorRef(node + "/system/" + clientName())
+        : ofMember;
   }
 
   private static void tell(ActorRef<Object> ref, Object message) {

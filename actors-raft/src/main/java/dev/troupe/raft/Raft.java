@@ -66,6 +66,8 @@ public final class Raft implements Extension {
   private final SecureRandom seeds = new SecureRandom();
   private final SortedMap<String, Started> groups = new ConcurrentSkipListMap<>();
 
+  private final Map<String, RemoteGroup> remote = new ConcurrentSkipListMap<>();
+
   /** The groups whose member has stopped for good. */
   private final Set<String> stopped = new ConcurrentSkipListSet<>();
 
@@ -107,11 +109,7 @@ public final class Raft implements Extension {
     ClientSetup clientSetup =
         new ClientSetup(
             spec.group(), spec.self(), settings, RaftClock.system(), random(), network, bounds);
-    ActorRef<RaftClient.Command> client =
-        system.systemActorOf(
-            RaftClient.create(clientSetup),
-            network.clientName(),
-            DispatcherSelector.fromConfig(DISPATCHER));
+    ActorRef<RaftClient.Command> client = startClient(clientSetup);
     ActorRef<RaftNode.Command> member =
         system.systemActorOf(
             supervised(memberSetup(spec, network, client), settings),
@@ -121,6 +119,37 @@ public final class Raft implements Extension {
     GroupClient calls = spec.checked(new LocalGroupClient(spec.group(), client, bounds));
     groups.put(spec.group(), new Started(spec.self(), member, bounds, calls));
     return calls;
+  }
+
+  /**
+   * Starts the client of a group of which this node has no member; a second call returns the same
+   * one. Members of {@code fd3f04f6} and earlier do not answer it.
+   *
+   * @throws IllegalStateException if this node has a member
+   * @throws ConfigException as {@link #start} does
+   */
+  public synchronized RemoteGroup connect(String group) {
+    if (groups.containsKey(group)) {
+      throw new IllegalStateException("this node has a member of the group " + group);
+    }
+    return remote.computeIfAbsent(group, this::startRemote);
+  }
+
+  private RemoteGroup startRemote(String group) {
+    requireRefCompressionOff();
+    requireFrames();
+    RemoteGroup.Links links = new RemoteGroup.Links(system, group);
+    ClientBounds bounds = new ClientBounds(settings.client());
+    ClientSetup setup =
+        new ClientSetup(group, links.self(), settings, RaftClock.system(), random(), links, bounds);
+    return new RemoteGroup(links, startClient(setup), bounds);
+  }
+
+  private ActorRef<RaftClient.Command> startClient(ClientSetup setup) {
+    return system.systemActorOf(
+        RaftClient.create(setup),
+        PekkoNetwork.clientName(setup.group()),
+        DispatcherSelector.fromConfig(DISPATCHER));
   }
 
   /**
@@ -250,11 +279,16 @@ public final class Raft implements Extension {
 
   /** The actors below {@code /system} without which a started group serves nobody on this node. */
   public List<String> actorNames(String group) {
-    return List.of(PekkoNetwork.memberName(group), PekkoNetwork.clientName(group), PekkoHub.NAME);
+    return remote.containsKey(group)
+        ? List.of(PekkoNetwork.clientName(group))
+        : List.of(PekkoNetwork.memberName(group), PekkoNetwork.clientName(group), PekkoHub.NAME);
   }
 
   /** What waits in this node's client of a group; nothing, if the group was not started here. */
   public ClientQueue clientQueue(String group) {
+    if (remote.containsKey(group)) {
+      return remote.get(group).queue();
+    }
     Started started = groups.get(group);
     return started == null ? new ClientQueue(0, 0) : started.bounds().queue();
   }

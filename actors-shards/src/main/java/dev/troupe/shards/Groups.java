@@ -50,14 +50,14 @@ final class Groups {
     }
     clients.put(group, setup.members().start(group, founders, machineOf(group)));
     if (!group.equals(Shards.FIRST_GROUP)) {
-      LOG.info("this node has a member of the store's group {}", group);
+      LOG.info("this node serves the store's group {}", group);
       noteSharded();
     }
   }
 
   private Supplier<StateMachine> machineOf(String group) {
     if (group.equals(Shards.CONTROLLER)) {
-      return () -> new ShardController(this::onPlacement);
+      return () -> new ShardController(this::place);
     }
     KvUsage ofKeys = group.equals(Shards.FIRST_GROUP) ? setup.usage() : setup.usage().newPart();
     KvUsage ofSessions = setup.usage().newPart();
@@ -72,7 +72,8 @@ final class Groups {
     }
   }
 
-  private void onPlacement(Placement now) {
+  /** Takes what the controller says. */
+  void place(Placement now) {
     placement = now;
     now.founders().forEach(this::startSoon);
     for (int shard = 0; shard < Shards.COUNT; shard++) {
@@ -141,8 +142,14 @@ final class Groups {
   }
 
   boolean leads(String group) {
-    RaftNotice.RoleTaken last = roles.get(group);
-    return last != null && last.role() == RaftStatus.RoleName.LEADER;
+    return termOfLead(group).isPresent();
+  }
+
+  /** Empty unless this node's member leads. */
+  Optional<Long> termOfLead(String group) {
+    return Optional.ofNullable(roles.get(group))
+        .filter(last -> last.role() == RaftStatus.RoleName.LEADER)
+        .map(RaftNotice.RoleTaken::term);
   }
 
   Optional<String> leader(String group) {

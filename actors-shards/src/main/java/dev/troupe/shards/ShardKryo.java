@@ -13,7 +13,7 @@ final class ShardKryo implements KryoModule {
 
   @Override
   public int lastId() {
-    return 699;
+    return 694;
   }
 
   @Override

@@ -115,11 +115,15 @@ public final class ShardedStore implements GroupClient {
     return groups.isSharded();
   }
 
+  Groups known() {
+    return groups;
+  }
+
   public ShardAdmin admin() {
     return admin;
   }
 
-  /** The groups of which this node has a member, the controller's too. */
+  /** The groups that this node has started, the controller's too. */
   public List<String> groups() {
     return groups.started();
   }

@@ -1,5 +1,7 @@
 package dev.troupe.raft.kv;
 
+import dev.troupe.kryo.Growing;
+import dev.troupe.kryo.KryoMessage;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +16,12 @@ import java.util.function.ToLongFunction;
  */
 public final class KvUsage {
 
+  /** What a member holds and may hold, for the front of a node that has none. */
+  @Growing
+  public record Figures(
+      long bytes, long peakBytes, long maxBytes, long expiring, long expired, long scripts)
+      implements KryoMessage {}
+
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong peakBytes = new AtomicLong();
   private final AtomicReference<ExpiringKeys> expiring = new AtomicReference<>(new ExpiringKeys());
@@ -22,6 +30,27 @@ public final class KvUsage {
   private final AtomicLong expired = new AtomicLong();
   private final AtomicLong scripts = new AtomicLong();
   private final List<KvUsage> parts = new CopyOnWriteArrayList<>();
+  private volatile Figures mirrored;
+
+  /** As they are now, with this node's limit. */
+  public Figures figures(long maxBytes) {
+    return new Figures(bytes(), peakBytes(), maxBytes, expiring(), expired(), scripts());
+  }
+
+  /** On a node without a member: shows another node's figures from now on. */
+  public void mirror(Figures told) {
+    mirrored = told;
+    bytes.set(told.bytes());
+    peakBytes.set(told.peakBytes());
+    expired.set(told.expired());
+    scripts.set(told.scripts());
+  }
+
+  /** The limit of the node that holds the keys, given this node's own. */
+  public long maxBytes(long own) {
+    Figures told = mirrored;
+    return told == null ? own : told.maxBytes();
+  }
 
   /** For another machine of this node, whose keys count here, too. */
   public KvUsage newPart() {
@@ -58,7 +87,10 @@ public final class KvUsage {
 
   /** The same of some shards: of each 256 slots whose first one is wanted. */
   public long expiring(IntPredicate slots) {
-    return expiring.get().in(slots) + ofParts(part -> part.expiring(slots));
+    Figures told = mirrored;
+    return told == null
+        ? expiring.get().in(slots) + ofParts(part -> part.expiring(slots))
+        : told.expiring();
   }
 
   /** Keys that reads have found at this member. */

@@ -91,7 +91,11 @@ final class Front {
 
   /** True if the store has no room for what may make it grow. */
   boolean isFull() {
-    return usage.bytes() > limits.maxBytes();
+    return usage.bytes() > maxBytes();
+  }
+
+  long maxBytes() {
+    return usage.maxBytes(limits.maxBytes());
   }
 
   /** The revision of commands that all members are known to apply. */

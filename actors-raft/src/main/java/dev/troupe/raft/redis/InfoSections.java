@@ -81,7 +81,7 @@ final class InfoSections {
     bytes("used_memory", front.usage.bytes());
     bytes("used_memory_rss", ProcessUsage.residentBytes());
     bytes("used_memory_peak", front.usage.peakBytes());
-    bytes("maxmemory", front.limits.maxBytes());
+    bytes("maxmemory", front.maxBytes());
     line("maxmemory_policy", "noeviction");
     line("number_of_cached_scripts", front.usage.scripts());
   }

@@ -129,7 +129,7 @@ final class ServerCommands {
     all.put("appendonly", "yes");
     all.put("databases", 1);
     all.put("appendfsync", "always");
-    all.put("maxmemory", front.limits.maxBytes());
+    all.put("maxmemory", front.maxBytes());
     all.put("maxmemory-policy", "noeviction");
     all.put("maxclients", front.settings.maxConnections());
     all.put("proto-max-bulk-len", front.limits.maxValueBytes());

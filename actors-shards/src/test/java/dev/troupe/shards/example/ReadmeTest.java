@@ -2,26 +2,14 @@ package dev.troupe.shards.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.raft.GroupSpec;
-import dev.troupe.raft.Raft;
-import dev.troupe.raft.RaftClock;
-import dev.troupe.raft.kv.KvSettings;
-import dev.troupe.raft.kv.KvUsage;
-import dev.troupe.raft.redis.RedisServer;
-import dev.troupe.raft.redis.RedisSettings;
-import dev.troupe.shards.ShardSettings;
-import dev.troupe.shards.ShardSetup;
-import dev.troupe.shards.ShardedStore;
-import dev.troupe.shards.Shards;
+import dev.troupe.shards.StoreNode;
+import dev.troupe.testkit.process.FreePorts;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
@@ -29,61 +17,40 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** The README's code, on one real node. */
+/** The README's code and settings, in an application with a cluster of one node. */
 @Timeout(120)
 class ReadmeTest {
-  private static final String SETTINGS =
-      """
-      pekko.actor.provider = remote
-      pekko.remote.artery {
-        canonical { hostname = "127.0.0.1", port = 0 }
-        advanced { maximum-frame-size = 2 MiB, compression.actor-refs.max = off }
-      }
-      troupe.redis { port = 0, request-timeout = 30s }
-      troupe.raft.client.request-timeout = 30s
-      troupe.shards.transfer-pause = 1ms
-      """;
-
   @Test
-  void anEmbeddedStoreGrowsAndWritesOverItsGroups(@TempDir Path folder) throws Exception {
-    Map<String, String> folders =
+  void anApplicationServesRedisClients(@TempDir Path folder) throws Exception {
+    String page = Files.readString(Path.of("README.md"));
+    String settings = page.split("```hocon\n", -1)[1].split("```", -1)[0];
+    int remoting = FreePorts.find(1).get(0);
+    var own =
         Map.of(
-            "troupe.journal.dir",
-            folder.resolve("journal").toString(),
-            "troupe.raft.snapshot-dir",
-            folder.resolve("snapshots").toString());
-    Config config =
-        ConfigFactory.load(
-            ConfigFactory.parseString(SETTINGS).withFallback(ConfigFactory.parseMap(folders)));
-    ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "app", config);
+            "pekko.remote.artery.canonical.hostname",
+            "127.0.0.1",
+            "pekko.remote.artery.canonical.port",
+            remoting,
+            "pekko.cluster.seed-nodes",
+            List.of("pekko://app@127.0.0.1:" + remoting),
+            "troupe.cluster.data",
+            folder.toString(),
+            "troupe.redis.port",
+            0,
+            "troupe.redis.request-timeout",
+            "30s");
+    var config = ConfigFactory.parseMap(own).withFallback(ConfigFactory.parseString(settings));
+    ActorSystem<Void> system =
+        ActorSystem.create(Behaviors.empty(), "app", ConfigFactory.load(config));
     try {
-      Map<String, String> nodes = Map.of("n1", system.address().toString());
-      ShardSettings settings = ShardSettings.of(config);
-      RedisSettings redis = RedisSettings.of(config);
+      StoreNode store = StoreNode.get(system);
+      store.whenReady(Duration.ofSeconds(60)).toCompletableFuture().join();
+      int port = store.port();
 
-      Raft raft = Raft.get(system);
-      ShardSetup.Members own =
-          (group, founders, machine) -> raft.start(new GroupSpec(group, "n1", founders, machine));
-      var first = Map.of(Shards.FIRST_GROUP, nodes);
-      var usage = new KvUsage();
-      var setup =
-          new ShardSetup(settings, RaftClock.system(), new SecureRandom(), usage, first, own);
-      ShardedStore store = ShardedStore.start(system, setup);
-      var port =
-          RedisServer.bind(system, store, redis, KvSettings.of(config), usage, Optional::empty);
-      var joined = store.admin().join(List.of("kv2"), nodes); // at any one node
-
-      assertThat(joined.toCompletableFuture().get().groups()).containsExactly("kv", "kv2");
-      int ofA = Shards.of(new byte[] {'a'});
-      TestProbe.create(system)
-          .awaitAssert(Duration.ofMinutes(1), () -> assertThat(store.owner(ofA)).isEqualTo("kv2"));
-      assertThat(store.owner(Shards.of(new byte[] {'b'}))).isEqualTo("kv");
-      RedisServer.Bound server = port.toCompletableFuture().get();
-      try (Jedis client = new Jedis("127.0.0.1", server.port(), 60_000)) {
-        client.mset("a", "1", "b", "2");
-        assertThat(client.mget("a", "b")).containsExactly("1", "2");
-      } finally {
-        server.close(Duration.ZERO).toCompletableFuture().get();
+      try (Jedis client = new Jedis("127.0.0.1", port, 60_000)) {
+        client.set("greeting", "hello");
+        assertThat(client.eval("return redis.call('get', KEYS[1])", 1, "greeting"))
+            .isEqualTo("hello");
       }
     } finally {
       system.terminate();

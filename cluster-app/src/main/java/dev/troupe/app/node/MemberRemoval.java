@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
+import dev.troupe.shards.StoreNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -146,8 +147,8 @@ final class MemberRemoval {
   private boolean followsTheStore(String group) {
     return RoleVoters.keep(group)
         || (!group.equals(ClusterView.STORE)
-            && StoreGroups.of(system)
-                .filter(own -> own.store().groups().contains(group))
+            && StoreNode.ifStarted(system)
+                .filter(own -> own.client().groups().contains(group))
                 .isPresent());
   }
 }

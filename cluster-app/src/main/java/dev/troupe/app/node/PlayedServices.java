@@ -12,6 +12,7 @@ import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.shards.StoreNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.BindException;
 import java.time.Duration;
@@ -192,7 +193,8 @@ final class PlayedServices implements NodeServices {
 
   @Override
   public boolean ready(List<RaftStatus> members) {
-    return !running.containsKey(StoreService.NAME) || StoreService.hasLeader(members);
+    return StoreService.hasLeader(members)
+        || StoreNode.ifStarted(system).flatMap(StoreNode::problem).isEmpty();
   }
 
   @Override

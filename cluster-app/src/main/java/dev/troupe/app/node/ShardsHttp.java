@@ -5,6 +5,7 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.shards.InDoubt;
 import dev.troupe.shards.ShardAdmin;
 import dev.troupe.shards.ShardException;
+import dev.troupe.shards.StoreNode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -16,21 +17,21 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 record ShardsHttp(ActorSystem<?> system) {
 
   CompletionStage<HttpResponse> carryOut(JsonNode wish) {
-    StoreGroups groups =
-        StoreGroups.of(system)
+    StoreNode store =
+        StoreNode.ifStarted(system)
             .orElseThrow(() -> new IllegalArgumentException("this node does not play the store"));
-    return answer(groups, wish)
+    return answer(store, wish)
         .thenApply(answer -> MembersHttp.json(StatusCodes.OK, Json.MAPPER.valueToTree(answer)))
         .exceptionally(ShardsHttp::failed);
   }
 
-  private static CompletionStage<?> answer(StoreGroups groups, JsonNode wish) {
-    ShardAdmin admin = groups.store().admin();
+  private static CompletionStage<?> answer(StoreNode store, JsonNode wish) {
+    ShardAdmin admin = store.client().admin();
     List<String> names = wish.path("groups").valueStream().map(JsonNode::asText).toList();
     return switch (wish.path("ask").asText()) {
       case "placement" -> admin.placement();
       case "query" -> admin.query(wish.path("number").asInt(-1));
-      case "join" -> groups.join(names);
+      case "join" -> store.join(names);
       case "leave" -> admin.leave(names);
       case "move" -> admin.move(wish.path("shard").asInt(-1), wish.path("group").asText());
       case "rebalance" -> admin.rebalance();

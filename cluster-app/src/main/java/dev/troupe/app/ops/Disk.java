@@ -1,16 +1,11 @@
 package dev.troupe.app.ops;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.DSYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import dev.troupe.cluster.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,11 +17,7 @@ public final class Disk {
 
   /** Replaces a file's text by way of a neighbour that is moved over it, durably. */
   public static void replace(Path file, String text) throws IOException {
-    Path folder = createFolders(file.toAbsolutePath().getParent());
-    Path next = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(next, text, StandardCharsets.UTF_8, CREATE, TRUNCATE_EXISTING, WRITE, DSYNC);
-    Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-    dev.troupe.journal.Disk.real().syncFolder(folder);
+    TextFile.replace(file, text);
   }
 
   /** Syncs the parent of each new folder, or a power failure could take it with all its files. */

@@ -1,14 +1,14 @@
-package dev.troupe.app.node;
+package dev.troupe.shards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.raft.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +16,8 @@ class StoreRevisionTest {
 
   private static final Configuration THREE =
       Configuration.of(Map.of("n1", "a", "n2", "b", "n3", "c"));
+  private static final StoreVersion WITHOUT_REVISIONS =
+      new StoreVersion(0, 0, Optional.empty(), false);
 
   @TempDir Path folder;
 
@@ -26,10 +28,8 @@ class StoreRevisionTest {
     return node;
   }
 
-  private static ObjectNode status(StoreRevision node) {
-    ObjectNode status = ServiceStatus.ready().json();
-    node.tell(status);
-    return status;
+  private static StoreVersion status(StoreRevision node) {
+    return node.version();
   }
 
   @Test
@@ -37,7 +37,7 @@ class StoreRevisionTest {
     StoreRevision n1 = node("n1", 9);
     n1.heard("n2", status(node("n2", 9)));
     assertThat(n1.get()).isEqualTo(1);
-    n1.heard("n3", ServiceStatus.ready().json());
+    n1.heard("n3", WITHOUT_REVISIONS);
     assertThat(n1.get()).isEqualTo(1);
     n1.heard("n3", status(node("n3", 9)));
     assertThat(node("n1", 9).get()).isEqualTo(3);
@@ -53,12 +53,8 @@ class StoreRevisionTest {
     assertThat(List.of(n1.get(), late.get())).containsOnly(3);
   }
 
-  private static ObjectNode statusOfRevision2(int used, boolean founding) {
-    return ServiceStatus.ready()
-        .json()
-        .put("supportedRevision", 2)
-        .put("revision", used)
-        .put("founding", founding);
+  private static StoreVersion statusOfRevision2(int used, boolean founding) {
+    return new StoreVersion(2, used, Optional.of(founding), false);
   }
 
   @Test
@@ -85,7 +81,7 @@ class StoreRevisionTest {
   @Test
   void replacedDisksMakeNoNewGroup() throws IOException {
     StoreRevision n1 = node("n1", 0);
-    n1.heard("n3", ServiceStatus.ready().json());
+    n1.heard("n3", WITHOUT_REVISIONS);
     n1.heard("n2", status(node("n2", 0)));
     assertThat(n1.get()).isEqualTo(1);
     assertThat(n1.isFounding()).isFalse();

@@ -1,9 +1,6 @@
-package dev.troupe.app.node;
+package dev.troupe.shards;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.app.ops.Disk;
+import dev.troupe.cluster.TextFile;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.kv.KvCommand;
 import java.io.IOException;
@@ -21,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The revision of the store's commands that this node may propose. A member of an older version
- * would apply a newer one differently. So the node goes on to a revision only when statuses show
+ * would apply a newer one differently. So the node goes on to a revision only when the members tell
  * that
  *
  * <ul>
@@ -35,14 +32,13 @@ import org.slf4j.LoggerFactory;
  */
 final class StoreRevision {
 
+  static final String FOUNDING = "the other members have not told their versions yet";
+
   private static final Logger LOG = LoggerFactory.getLogger(StoreRevision.class);
-  private static final String SUPPORTED = "supportedRevision";
-  private static final String USED = "revision";
-  private static final String FOUNDING = "founding";
 
   private final String self;
   private final Path data;
-  private final Map<String, JsonNode> told = new HashMap<>();
+  private final Map<String, StoreVersion> told = new HashMap<>();
   private Configuration members = Configuration.NONE;
   private boolean started;
   private boolean founding;
@@ -73,9 +69,7 @@ final class StoreRevision {
 
   /** A new node is not ready before it can serve all commands. */
   Optional<String> problem() {
-    return isFounding()
-        ? Optional.of("the other members have not told their versions yet")
-        : Optional.empty();
+    return isFounding() ? Optional.of(FOUNDING) : Optional.empty();
   }
 
   /** Takes the status of this node's member. */
@@ -91,7 +85,7 @@ final class StoreRevision {
     decide();
   }
 
-  /** The members whose status is still needed, with their addresses. */
+  /** The members whose version is still needed, with their addresses. */
   synchronized Map<String, String> toAsk() {
     Map<String, String> others =
         new TreeMap<>(used == KvCommand.REVISION ? Map.of() : members.members());
@@ -99,22 +93,16 @@ final class StoreRevision {
     return others;
   }
 
-  /** Takes the store's part of another node's status. */
-  synchronized void heard(String member, JsonNode store) {
-    if (store.has("ready")) { // else its store has not started
-      told.put(member, store);
-      boolean undecided = store.has(SUPPORTED) && !store.has(FOUNDING);
-      founding &= undecided || store.path(FOUNDING).asBoolean();
-      decide();
-    }
+  synchronized void heard(String member, StoreVersion version) {
+    told.put(member, version);
+    founding &= version.founding().orElse(version.supported() > 0);
+    decide();
   }
 
-  /** Adds what the others need to this node's status. */
-  synchronized void tell(ObjectNode store) {
-    store.put(SUPPORTED, KvCommand.REVISION).put(USED, get());
-    if (started) {
-      store.put(FOUNDING, isFounding());
-    }
+  /** What the others need to know. */
+  synchronized StoreVersion version() {
+    return new StoreVersion(
+        KvCommand.REVISION, used, started ? Optional.of(isFounding()) : Optional.empty(), true);
   }
 
   private void decide() {
@@ -125,16 +113,16 @@ final class StoreRevision {
 
   private boolean isSafe(int revision) {
     Set<String> names = members.members().keySet();
-    Predicate<String> has = name -> name.equals(self) || said(name, SUPPORTED).asInt() >= revision;
+    Predicate<String> has = name -> name.equals(self) || said(name).supported() >= revision;
     return names.stream().allMatch(has)
-        || names.stream().anyMatch(name -> said(name, USED).asInt() >= revision)
-        || isFounding()
+        || names.stream().anyMatch(name -> said(name).used() >= revision)
+        || (isFounding()
             && told.keySet().stream().allMatch(has)
-            && members.isQuorum(name -> name.equals(self) || said(name, FOUNDING).asBoolean());
+            && members.isQuorum(name -> name.equals(self) || said(name).isFounding()));
   }
 
-  private JsonNode said(String member, String field) {
-    return told.getOrDefault(member, MissingNode.getInstance()).path(field);
+  private StoreVersion said(String member) {
+    return told.getOrDefault(member, new StoreVersion(0, 0, Optional.empty(), false));
   }
 
   private void use(int revision) {
@@ -142,7 +130,8 @@ final class StoreRevision {
     LOG.info("the store serves the commands of revision {}", revision);
     Path file = file(revision);
     try {
-      Disk.replace(file, "All members of the store's group have this revision of its commands.\n");
+      TextFile.replace(
+          file, "All members of the store's group have this revision of its commands.\n");
     } catch (IOException e) {
       LOG.warn("cannot write {}: after a restart this node asks the others again", file, e);
     }

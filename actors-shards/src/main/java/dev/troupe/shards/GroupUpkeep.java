@@ -1,11 +1,11 @@
-package dev.troupe.app.node;
+package dev.troupe.shards;
 
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
+import dev.troupe.raft.MemberAddresses;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
-import dev.troupe.shards.Shards;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,28 +30,25 @@ final class GroupUpkeep {
   private static final long MOST_LAG = 1_000;
 
   private final Raft raft;
-  private final NodeSettings node;
+  private final String self;
+  private final MemberAddresses addresses;
   private final boolean spreads;
-  private final Relocation relocation;
   private final Set<String> changing = ConcurrentHashMap.newKeySet();
   private Optional<Handover> planned = Optional.empty();
   private long plannedAt;
 
   private record Handover(String group, String to) {}
 
-  GroupUpkeep(ActorSystem<?> system, NodeSettings node, boolean spreads) {
-    this.raft = Raft.get(system);
-    this.node = node;
+  GroupUpkeep(Raft raft, String self, MemberAddresses addresses, boolean spreads) {
+    this.raft = raft;
+    this.self = self;
+    this.addresses = addresses;
     this.spreads = spreads;
-    this.relocation = new Relocation(system, node);
   }
 
   /** {@code joined} are the groups that have shards. */
   synchronized void step(RaftStatus first, List<RaftStatus> others, List<String> joined) {
-    for (RaftStatus own : others) {
-      relocation.step(own);
-      follow(first, own);
-    }
+    others.forEach(own -> follow(first, own));
     Optional<Handover> wanted =
         handover(
             Stream.concat(Stream.of(first), others.stream())
@@ -80,14 +76,11 @@ final class GroupUpkeep {
     boolean decides =
         first
             .leader()
-            .map(
-                name ->
-                    now.isVoter(name) ? name.equals(node.name()) : own.role() == RoleName.LEADER)
+            .map(name -> now.isVoter(name) ? name.equals(self) : own.role() == RoleName.LEADER)
             .orElse(false);
     boolean settled =
         Stream.of(wanted, now)
-            .noneMatch(
-                one -> one.isEmpty() || one.isJoint() || node.addresses().hasMoved(one.members()));
+            .noneMatch(one -> one.isEmpty() || one.isJoint() || addresses.hasMoved(one.members()));
     if (decides && settled && own.leader().isPresent() && !now.voters().equals(wanted.voters())) {
       change(
           own.group(),
@@ -99,7 +92,7 @@ final class GroupUpkeep {
   /** The first group stays where it is, as an operator may have put it there. */
   private Optional<Handover> handover(List<RaftStatus> groups) {
     List<String> leaders = groups.stream().flatMap(own -> own.leader().stream()).toList();
-    int here = Collections.frequency(leaders, node.name());
+    int here = Collections.frequency(leaders, self);
     return groups.stream()
         .filter(own -> leaders.size() == groups.size() && !own.group().equals(Shards.FIRST_GROUP))
         .flatMap(own -> upToDate(own).map(name -> new Handover(own.group(), name)))

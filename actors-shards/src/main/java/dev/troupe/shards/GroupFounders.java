@@ -1,13 +1,18 @@
-package dev.troupe.app.node;
+package dev.troupe.shards;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.Json;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.cluster.ClusterSettings;
+import dev.troupe.cluster.TextFile;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
-import dev.troupe.shards.Shards;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,13 +33,16 @@ final class GroupFounders {
 
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
 
-  private final NodeSettings node;
+  private final ClusterSettings node;
+  private final Map<String, String> addresses;
   private final Raft raft;
 
   /** A group has no founders here once they count no more. */
   private final Map<String, Map<String, String>> known;
 
-  GroupFounders(NodeSettings node, Raft raft) {
+  /** With the addresses that the settings have, by name. */
+  GroupFounders(ClusterSettings node, Map<String, String> addresses, Raft raft) {
+    this.addresses = addresses;
     this.node = node;
     this.raft = raft;
     this.known = new ConcurrentSkipListMap<>(read());
@@ -50,10 +58,19 @@ final class GroupFounders {
 
   private Map<String, Map<String, String>> read() {
     try {
-      return Files.exists(file())
-          ? Json.MAPPER.readValue(file().toFile(), new TypeReference<>() {})
-          : new TreeMap<>();
-    } catch (IOException e) {
+      var json = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON);
+      Config noted = ConfigFactory.parseFile(file().toFile(), json); // empty if there is none
+      Map<String, Map<String, String>> groups = new TreeMap<>();
+      for (String group : noted.root().keySet()) {
+        Map<String, String> founders = new TreeMap<>();
+        noted
+            .getObject(ConfigUtil.quoteString(group))
+            .unwrapped()
+            .forEach((name, at) -> founders.put(name, at.toString()));
+        groups.put(group, founders);
+      }
+      return groups;
+    } catch (ConfigException e) {
       LOG.warn("cannot read {}: this node finds its groups in the logs", file(), e);
       return new TreeMap<>();
     }
@@ -66,10 +83,10 @@ final class GroupFounders {
       boolean outgrown = founders.keySet().equals(Set.of(node.name())) && hasCompany();
       remember(group, outgrown ? Map.of() : founders);
     }
-    SortedMap<String, String> members =
-        node.addresses().asConfigured(new TreeMap<>(known.get(group)));
+    SortedMap<String, String> members = new TreeMap<>(known.get(group));
+    members.replaceAll(addresses::getOrDefault);
     if (joins(group)) { // only where to find the others
-      node.members().forEach((name, member) -> members.put(name, member.address()));
+      members.putAll(addresses);
     }
     return members;
   }
@@ -79,9 +96,7 @@ final class GroupFounders {
   }
 
   private boolean hasCompany() {
-    RaftStatus first =
-        RoleGroup.find(raft.status(STATUS_LIMIT).toCompletableFuture().join(), Shards.FIRST_GROUP)
-            .orElseThrow();
+    RaftStatus first = StoreMembers.first(raft.status(STATUS_LIMIT).toCompletableFuture().join());
     return Stream.concat(first.leader().stream(), first.configuration().voters().keySet().stream())
         .anyMatch(name -> !name.equals(node.name()));
   }
@@ -99,7 +114,8 @@ final class GroupFounders {
   private synchronized void remember(String group, Map<String, String> founders) {
     known.put(group, founders);
     try {
-      Disk.replace(file(), Json.MAPPER.writeValueAsString(known) + "\n");
+      String json = ConfigValueFactory.fromMap(known).render(ConfigRenderOptions.concise());
+      TextFile.replace(file(), json + "\n");
     } catch (IOException e) {
       LOG.warn("cannot write {}", file(), e);
     }

@@ -1,0 +1,109 @@
+package dev.troupe.raft;
+
+import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.lane.RemotingWatch;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The way into a group from a node that has no member of it. It is the client that members have, so
+ * calls keep their order and run once (§8); but somebody has to tell it who leads.
+ */
+public final class RemoteGroup implements GroupClient {
+  private final Links links;
+  private final ActorRef<RaftClient.Command> actor;
+  private final LocalGroupClient calls;
+
+  RemoteGroup(Links links, ActorRef<RaftClient.Command> actor, ClientBounds bounds) {
+    this.links = links;
+    this.actor = actor;
+    this.calls = new LocalGroupClient(links.group, actor, bounds);
+  }
+
+  /**
+   * Tells who leads, as far as this node knows. A wrong leader costs time and nothing else. Call it
+   * from one thread at a time.
+   *
+   * @param members the addresses of their ActorSystems, by name; the leader's at least
+   */
+  public void follow(String leader, long term, Map<String, String> members) {
+    links.use(leader, members);
+    actor.tell(new RaftNode.RoleChanged(links.self, RoleName.LEARNER, term, Optional.of(leader)));
+  }
+
+  /** Nobody is known to lead: calls wait, and certainly are not executed when their time ends. */
+  public void followNobody() {
+    // The client may have heard of a later term than its caller, and would take this for old news.
+    actor.tell(
+        new RaftNode.RoleChanged(links.self, RoleName.LEARNER, Long.MAX_VALUE, Optional.empty()));
+  }
+
+  @Override
+  public String group() {
+    return calls.group();
+  }
+
+  @Override
+  public void submit(List<? extends Call> some) {
+    calls.submit(some);
+  }
+
+  Raft.ClientQueue queue() {
+    return calls.bounds().queue();
+  }
+
+  /** Through Pekko's remoting. The client's name is its address, where members send replies. */
+  static final class Links implements RaftNetwork {
+    private final String group;
+    private final String self;
+    private final ActorRefResolver resolver;
+    private final RemotingWatch remoting;
+    private Map<String, String> addresses = Map.of();
+    private volatile Map<String, ActorRef<Object>> members = Map.of();
+    private volatile String leader = "";
+
+    Links(ActorSystem<?> system, String group) {
+      this.group = group;
+      this.self = system.address().toString();
+      this.resolver = ActorRefResolver.get(system);
+      this.remoting = RemotingWatch.of(system);
+    }
+
+    String self() {
+      return self;
+    }
+
+    private void use(String newLeader, Map<String, String> now) {
+      if (!now.equals(addresses)) {
+        addresses = Map.copyOf(now);
+        String path = "/system/" + PekkoNetwork.memberName(group);
+        members =
+            now.keySet().stream()
+                .collect(
+                    Collectors.toMap(
+                        name -> name, name -> resolver.resolveActorRef(now.get(name) + path)));
+        remoting.watch(group, addresses.values());
+      }
+      leader = newLeader;
+    }
+
+    /** What a client would ask its own member goes to the leader. */
+    @Override
+    public void toMember(String node, Object message) {
+      ActorRef<Object> member = members.get(node.equals(self) ? leader : node);
+      if (member != null) {
+        member.tell(message);
+      }
+    }
+
+    @Override
+    public void toClient(String node, Object message) {
+      throw new UnsupportedOperationException("only members answer clients");
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package dev.troupe.shards;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.raft.Configuration;
+import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftClock;
+import dev.troupe.raft.RaftNotice;
+import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvUsage;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * The store on a node without a vote. It has the router and the Raft clients of a voter, and sends
+ * its calls straight to the groups' leaders. It asks the voters what members would know.
+ */
+final class StoreForwarding implements StorePart {
+  private static final String NAME = "store-forwarding";
+
+  /** A failover takes this much longer here than at a voter, at most. */
+  private static final Duration ASK_AGAIN = Duration.ofMillis(200);
+
+  private final ClusterNode node;
+  private final StoreHost host;
+  private final Raft raft;
+  private final ShardSetup setup;
+  private final ShardedStore store;
+  private volatile Configuration members = Configuration.NONE;
+  private volatile Optional<String> problem = new VoterReports().problem(Stream.of());
+  private volatile int revision = 1;
+
+  private StoreForwarding(ClusterNode node, StoreHost host, KvUsage usage) {
+    ActorSystem<?> system = node.system();
+    Raft clients = Raft.get(system);
+    this.node = node;
+    this.host = host;
+    this.raft = clients;
+    this.setup =
+        new ShardSetup(
+            ShardSettings.of(system.settings().config()),
+            RaftClock.system(),
+            new SecureRandom(),
+            usage,
+            Map.of(Shards.FIRST_GROUP, Map.of()),
+            (group, founders, machine) -> clients.connect(group));
+    this.store = ShardedStore.start(system, setup);
+  }
+
+  static StoreForwarding start(ClusterNode node, StoreHost host, KvUsage usage) {
+    StoreForwarding part = new StoreForwarding(node, host, usage);
+    Directory directory = node.directory();
+    Behavior<Command> follower =
+        Behaviors.withTimers(
+            timers -> {
+              timers.startTimerWithFixedDelay(Tick.INSTANCE, Duration.ZERO, ASK_AGAIN);
+              return Behaviors.setup(context -> part.new Follower(context, directory));
+            });
+    node.system().systemActorOf(follower, NAME, Props.empty());
+    return part;
+  }
+
+  @Override
+  public ShardedStore store() {
+    return store;
+  }
+
+  @Override
+  public Configuration members() {
+    return members;
+  }
+
+  @Override
+  public StoreVersion version() {
+    return new StoreVersion(KvCommand.REVISION, revision, Optional.of(false), true);
+  }
+
+  @Override
+  public int revision() {
+    return revision;
+  }
+
+  @Override
+  public Optional<String> problem() {
+    return problem;
+  }
+
+  @Override
+  public String actor() {
+    return NAME;
+  }
+
+  private sealed interface Command {}
+
+  private enum Tick implements Command {
+    INSTANCE
+  }
+
+  private record Reported(StoreReport report) implements Command {}
+
+  /** Asks the voters, and passes on what changes. */
+  private final class Follower extends AbstractBehavior<Command> {
+    private final Directory directory;
+    private final ActorRef<StoreReport> replyTo;
+    private final VoterReports reports = new VoterReports();
+
+    Follower(ActorContext<Command> context, Directory directory) {
+      super(context);
+      this.directory = directory;
+      this.replyTo = context.messageAdapter(StoreReport.class, Reported::new);
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+      return newReceiveBuilder()
+          .onMessage(Tick.class, tick -> onTick())
+          .onMessage(Reported.class, reported -> onReport(reported.report()))
+          .build();
+    }
+
+    private Behavior<Command> onTick() {
+      reports.forgetOld(setup.clock().monotonicNanos());
+      conclude();
+      Stream.concat(members.members().values().stream(), furtherAddresses())
+          .distinct()
+          .map(address -> StoreReport.reporterAt(node.system(), address))
+          .forEach(voter -> voter.tell(new StoreReport.Ask(replyTo)));
+      return this;
+    }
+
+    /** Without a leader the voters may all be others than this node knows. */
+    private Stream<String> furtherAddresses() {
+      if (reports.leader(Shards.FIRST_GROUP).isPresent()) {
+        return Stream.of();
+      }
+      Stream<String> announced =
+          directory.playing(StoreNode.ROLE).stream()
+              .filter(other -> !other.roles().contains(Directory.NO_VOTE))
+              .map(other -> other.system().toString());
+      return Stream.of(host.firstVoters().values().stream(), announced, reports.namedAddresses())
+          .flatMap(some -> some);
+    }
+
+    private Behavior<Command> onReport(StoreReport report) {
+      reports.add(report, setup.clock().monotonicNanos());
+      conclude();
+      return this;
+    }
+
+    private void conclude() {
+      Groups groups = store.known();
+      reports.leader(Shards.FIRST_GROUP).ifPresent(leader -> members = leader.members());
+      reports
+          .leader(Shards.CONTROLLER)
+          .flatMap(StoreReport::placement)
+          .ifPresent(bytes -> groups.place(Wire.read(Placement.class, bytes)));
+      reports.groups().forEach(group -> groups.start(group, Map.of()));
+      reports.usage().ifPresent(setup.usage()::mirror);
+      revision = Math.max(revision, Math.min(reports.revision(), KvCommand.REVISION));
+      store.groups().forEach(this::follow);
+      problem = reports.problem(store.groups().stream());
+    }
+
+    private void follow(String group) {
+      Optional<StoreReport> leader = reports.leader(group);
+      long term = leader.map(report -> report.leads().get(group)).orElse(0L);
+      if (leader.isPresent()) {
+        Map<String, String> addresses = new HashMap<>(members.members());
+        addresses.putAll(reports.addresses());
+        raft.connect(group).follow(leader.get().name(), term, addresses);
+      } else {
+        raft.connect(group).followNobody();
+      }
+      Optional<String> name = leader.map(StoreReport::name);
+      store.known().on(new RaftNotice.RoleTaken(group, node.name(), RoleName.LEARNER, term, name));
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.RaftStatus;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+
+/** What a program that manages the voters itself gives to {@link StoreNode#start}. */
+public interface StoreHost {
+  /** The addresses of the store's first voters, by name. A node that is not among them forwards. */
+  SortedMap<String, String> firstVoters();
+
+  /** Where the settings have these and any further nodes. */
+  SortedMap<String, String> addresses();
+
+  /** Whether this node waits to be added to a store that exists. */
+  boolean joins();
+
+  /** Asks the node at an address; empty if it does not answer within seconds, or has no store. */
+  CompletionStage<Optional<StoreVersion>> askVersion(String address);
+
+  /** Is told how each of this node's members of the store stands, twice a second. */
+  default void onStatus(RaftStatus member) {}
+
+  /** True once this node has left the store, which its clients are then told. Must be quick. */
+  default boolean isRemoved() {
+    return false;
+  }
+}

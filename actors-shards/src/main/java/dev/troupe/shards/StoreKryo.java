@@ -1,0 +1,26 @@
+package dev.troupe.shards;
+
+import dev.troupe.kryo.KryoModule;
+import dev.troupe.kryo.KryoTable;
+import dev.troupe.raft.kv.KvUsage;
+
+/** The numbers of what the store's nodes tell each other beside Raft, each for life. */
+public final class StoreKryo implements KryoModule {
+  @Override
+  public int firstId() {
+    return 695;
+  }
+
+  @Override
+  public int lastId() {
+    return 699;
+  }
+
+  @Override
+  public void register(KryoTable table) {
+    table.add(695, StoreReport.Ask.class);
+    table.add(696, StoreReport.class);
+    table.add(697, StoreVersion.class);
+    table.add(698, KvUsage.Figures.class);
+  }
+}

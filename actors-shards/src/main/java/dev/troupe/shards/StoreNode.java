@@ -1,0 +1,241 @@
+package dev.troupe.shards;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.raft.Configuration;
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftSettings;
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.kv.KvSettings;
+import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.redis.RedisServer;
+import dev.troupe.raft.redis.RedisSettings;
+import io.netty.channel.ChannelPipeline;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.BindException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The store on a member of a Pekko cluster, and its Redis port. A voter has a member of each of the
+ * store's groups; any other node forwards to the voters, with the same guarantees.
+ */
+public final class StoreNode implements Extension {
+  /** Its role in the cluster's directory. */
+  public static final String ROLE = "store";
+
+  private static final NodeExtensionId<StoreNode> ID =
+      new NodeExtensionId<>(system -> configured(ClusterNode.get(system)));
+
+  private static final Duration BIND_LIMIT = Duration.ofSeconds(10);
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+
+  /**
+   * For answers that are under way when the node is told to stop. Above the default request
+   * timeout: client libraries send again what a closed connection left unanswered.
+   */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  private final ClusterNode node;
+  private final StoreHost host;
+  private final Config config;
+  private final KvUsage usage = new KvUsage();
+  private final StorePart part;
+  private final AtomicReference<RedisServer.Bound> port = new AtomicReference<>();
+
+  private StoreNode(ClusterNode node, StoreHost host) {
+    this.node = node;
+    this.host = host;
+    this.config = node.system().settings().config();
+    check(config);
+    if (host.firstVoters().containsKey(node.name())) {
+      part = StoreMembers.start(node, host, usage, RedisSettings.of(config).onMembersThread());
+      node.announce(ROLE);
+    } else {
+      part = StoreForwarding.start(node, host, usage);
+    }
+  }
+
+  /**
+   * The one of this ActorSystem. The first call starts it and opens the port of {@code
+   * troupe.redis}; it does not wait for a leader.
+   *
+   * @throws java.io.UncheckedIOException if the port is taken
+   */
+  public static StoreNode get(ClassicActorSystemProvider system) {
+    return ID.of(system);
+  }
+
+  /** Empty until {@link #get} or {@link #start} was called. */
+  public static Optional<StoreNode> ifStarted(ActorSystem<?> system) {
+    return system.hasExtension(ID) ? Optional.of(get(system)) : Optional.empty();
+  }
+
+  /** Starts it without a port, for a program that manages the voters itself. */
+  public static StoreNode start(ClassicActorSystemProvider system, StoreHost host) {
+    return ID.start(system, typed -> new StoreNode(ClusterNode.get(typed), host));
+  }
+
+  private static StoreNode configured(ClusterNode node) throws IOException {
+    StoreNode store = new StoreNode(node, new ClusterHost(node));
+    if (store.config.getBoolean("troupe.cluster.redis.listen")) {
+      store.listen(store.client(), connection -> {});
+    }
+    return store;
+  }
+
+  /** Throws an exception that names the key, if a setting of the store is wrong. */
+  public static void check(Config config) {
+    RedisSettings.of(config);
+    ShardSettings.of(config);
+    if (KvSettings.of(config).maxCommandBytes() >= RaftSettings.of(config).maxCommandBytes()) {
+      throw new ConfigException.Generic(
+          "troupe.kv.max-command-bytes: must be below troupe.raft.max-command-bytes");
+    }
+  }
+
+  /**
+   * Opens the Redis port, where {@link #get} has not.
+   *
+   * @param front {@link #client}, or something before it
+   * @param between adds something between a new socket and the protocol, such as TLS
+   */
+  public synchronized RedisServer.Bound listen(GroupClient front, Consumer<ChannelPipeline> between)
+      throws IOException {
+    if (port.get() != null) {
+      throw new IllegalStateException("the Redis port is open already");
+    }
+    RedisSettings redis = RedisSettings.of(config);
+    var binding =
+        RedisServer.bind(
+            node.system(),
+            front,
+            redis,
+            KvSettings.of(config),
+            usage,
+            part::member,
+            host::isRemoved,
+            between,
+            part::revision);
+    try {
+      port.set(binding.toCompletableFuture().get(BIND_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (ExecutionException | TimeoutException e) {
+      if (e.getCause() instanceof RedisSettings.InvalidSetting invalid) {
+        throw invalid;
+      }
+      String where = redis.host() + ":" + redis.port();
+      var failure = new BindException("cannot listen at " + where + " (troupe.redis.port)");
+      failure.initCause(e.getCause());
+      throw failure;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+    node.atStop(this::closePort);
+    return port.get();
+  }
+
+  /**
+   * The number of the Redis port.
+   *
+   * @throws IllegalStateException if this node has none
+   */
+  public int port() {
+    return Optional.ofNullable(port.get())
+        .orElseThrow(() -> new IllegalStateException("this node's Redis port is not open"))
+        .port();
+  }
+
+  /** Waits up to two seconds for the answers that are under way. The node's stop calls it. */
+  public void closePort() {
+    RedisServer.Bound open = port.getAndSet(null);
+    if (open == null) {
+      return;
+    }
+    try {
+      open.close(GRACE).toCompletableFuture().get(2 * GRACE.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      // No constant: a node checks its settings before it opens its log.
+      LoggerFactory.getLogger(StoreNode.class)
+          .warn("the Redis port was not closed in good order", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Takes {@link dev.troupe.raft.kv.KvCommand}s without a socket, and moves shards. */
+  public ShardedStore client() {
+    return part.store();
+  }
+
+  /** Adds groups on all voters, and balances the shards. The first join cannot be undone. */
+  public CompletionStage<ShardConfiguration> join(List<String> groups) {
+    return new GroupJoins(config, host, part).join(groups);
+  }
+
+  /** Why this node cannot serve all commands now; empty if it can. Up to a second old. */
+  public Optional<String> problem() {
+    return part.problem();
+  }
+
+  /**
+   * Completes once there is no {@link #problem}, or fails with a TimeoutException that tells it.
+   */
+  public CompletionStage<StoreNode> whenReady(Duration limit) {
+    CompletableFuture<StoreNode> ready = new CompletableFuture<>();
+    lookUntil(ready, System.nanoTime(), limit);
+    return ready;
+  }
+
+  /** Not by the ActorSystem's scheduler, whose end would leave the caller waiting. */
+  private void lookUntil(CompletableFuture<StoreNode> ready, long since, Duration limit) {
+    Optional<String> problem = problem();
+    if (problem.isEmpty()) {
+      ready.complete(this);
+    } else if (Duration.ofNanos(System.nanoTime() - since).compareTo(limit) >= 0) {
+      ready.completeExceptionally(new TimeoutException("the store is not ready: " + problem.get()));
+    } else {
+      CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(() -> lookUntil(ready, since, limit));
+    }
+  }
+
+  /** The store's members, as far as this node knows. */
+  public Configuration members() {
+    return part.members();
+  }
+
+  /** What this node tells the others of its version. */
+  public StoreVersion version() {
+    return part.version();
+  }
+
+  /** Brings {@link #problem} up to date with a {@link Raft#status} that the caller has at hand. */
+  public void look(List<RaftStatus> members) {
+    part.look(members);
+  }
+
+  /** The actors below {@code /system} without which this node serves nobody. */
+  public List<String> actors() {
+    List<String> all = new ArrayList<>(Raft.get(node.system()).actorNames(Shards.FIRST_GROUP));
+    all.addAll(List.of(ShardedStore.ROUTER, part.actor()));
+    return all;
+  }
+}

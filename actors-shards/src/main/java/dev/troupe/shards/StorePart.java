@@ -1,0 +1,33 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.Configuration;
+import dev.troupe.raft.RaftStatus;
+import java.util.List;
+import java.util.Optional;
+
+/** What a node has of the store: members, or a way to the voters. No method blocks. */
+sealed interface StorePart permits StoreMembers, StoreForwarding {
+  ShardedStore store();
+
+  /** Of the first group; none until they are known. */
+  Configuration members();
+
+  StoreVersion version();
+
+  /** The revision of commands that this node may propose; asked for each command. */
+  int revision();
+
+  /** Why this node cannot serve all commands now. */
+  Optional<String> problem();
+
+  /** The name of its own actor below {@code /system}. */
+  String actor();
+
+  /** This node's member of the first group, as it stood at the last look. */
+  default Optional<RaftStatus> member() {
+    return Optional.empty();
+  }
+
+  /** Takes the status of all this node's members. */
+  default void look(List<RaftStatus> all) {}
+}
