@@ -86,6 +86,12 @@ final class GfsPart implements NodeService.Running {
   }
 
   @Override
+  public boolean isUnused() {
+    return gfs.masterStatus().files() + gfs.masterStatus().folders() == 0
+        && gfs.chunkServerStatus().stream().allMatch(it -> it.replicas() + it.bufferedBytes() == 0);
+  }
+
+  @Override
   public List<String> actors() {
     return gfs.actors();
   }
