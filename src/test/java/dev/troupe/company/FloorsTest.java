@@ -176,7 +176,14 @@ class FloorsTest {
               "gfs-sim",
               "mapreduce-sim"),
           Floor.of(
-              "journal", "app", "cluster", "frangipani", "raft", "replicated", "raft-journal-sim"),
+              "journal",
+              "app",
+              "cluster",
+              "zookeeper",
+              "frangipani",
+              "raft",
+              "replicated",
+              "raft-journal-sim"),
           Floor.of(
               "kryo",
               "app",

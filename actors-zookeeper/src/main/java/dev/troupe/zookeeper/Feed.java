@@ -19,6 +19,7 @@ final class Feed {
   private final AtomicBoolean woken = new AtomicBoolean();
   private volatile Runnable wake = () -> {};
   private volatile DataTree newest = DataTree.INITIAL;
+  private volatile boolean used;
 
   /** The way in for a new machine. Raft makes one at each restart; its forerunner is not heard. */
   Consumer<Applied> forNewMachine() {
@@ -33,6 +34,11 @@ final class Feed {
 
   private void add(Applied step) {
     newest = step.tree();
+    if (!used
+        && (newest.zxid() != DataTree.INITIAL.zxid()
+            || !(step.cause() instanceof Applied.Skipped))) {
+      used = true;
+    }
     if (size.get() < CAPACITY) {
       steps.add(step);
       size.incrementAndGet();
@@ -56,6 +62,11 @@ final class Feed {
   /** The newest tree of the machine, which the server may not have yet. */
   DataTree newest() {
     return newest;
+  }
+
+  /** Whether a client has come, or the tree has been written. A new session takes no zxid. */
+  boolean isUsed() {
+    return used;
   }
 
   /** Runs {@code wakeServer} now, and whenever steps wait that no {@link #drain} is due for. */

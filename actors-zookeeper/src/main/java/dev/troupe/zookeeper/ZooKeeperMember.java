@@ -125,9 +125,9 @@ public final class ZooKeeperMember {
         : settings().maxRequestBytes();
   }
 
-  /** Whether this member's tree has seen no transaction, not even a session's first one. */
+  /** Whether this member has seen no session, and no write. */
   public boolean isUnused() {
-    return setup.feed().newest().zxid() == DataTree.INITIAL.zxid();
+    return !setup.feed().isUsed();
   }
 
   /** The actor that a port gives its connections to. */

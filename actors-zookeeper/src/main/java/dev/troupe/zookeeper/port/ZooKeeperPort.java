@@ -112,7 +112,7 @@ public final class ZooKeeperPort implements AutoCloseable {
     this.loops = ownLoops ? newLoops(threads) : server.loop();
     ChannelFuture bound =
         new ServerBootstrap()
-            .group(loops)
+            .group(server.loop(), loops) // the own threads start with their first connections
             .channel(server.serverChannel())
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
@@ -130,7 +130,7 @@ public final class ZooKeeperPort implements AutoCloseable {
     this.port = ((InetSocketAddress) listener.localAddress()).getPort();
     long look = door.settings().stallTimeout().toMillis() / 4;
     this.stallChecks =
-        loops.scheduleWithFixedDelay(this::checkStalls, look, look, TimeUnit.MILLISECONDS);
+        server.loop().scheduleWithFixedDelay(this::checkStalls, look, look, TimeUnit.MILLISECONDS);
     LOG.info("ZooKeeper protocol at {}:{}", address.getHostString(), port);
   }
 

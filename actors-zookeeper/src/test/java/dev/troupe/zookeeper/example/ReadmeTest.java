@@ -3,46 +3,52 @@ package dev.troupe.zookeeper.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.raft.Raft;
-import dev.troupe.zookeeper.RawClient;
-import dev.troupe.zookeeper.TestEnsemble;
-import dev.troupe.zookeeper.ZooKeeperMember;
-import dev.troupe.zookeeper.port.ZooKeeperPort;
+import dev.troupe.testkit.process.FreePorts;
+import dev.troupe.zookeeper.ZooKeeperNode;
+import dev.troupe.zookeeper.client.ZooKeeperClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's embedding, as it stands there. */
+/** The README's code and settings, in an application with a cluster of one node. */
+@Timeout(120)
 class ReadmeTest {
   @Test
   void anApplicationServesZooKeepersProtocol(@TempDir Path folder) throws Exception {
+    String page = Files.readString(Path.of("README.md"));
+    String settings = page.split("```hocon\n", -1)[1].split("```", -1)[0];
+    int remoting = FreePorts.find(1).get(0);
     var own =
-        Map.of("troupe.journal.dir", folder.toString(), "pekko.remote.artery.canonical.port", 0);
-    var config =
-        ConfigFactory.parseMap(own)
-            .withFallback(ConfigFactory.parseResources("troupe-embedded.conf"));
+        Map.of(
+            "pekko.remote.artery.canonical.hostname",
+            "127.0.0.1",
+            "pekko.remote.artery.canonical.port",
+            remoting,
+            "pekko.cluster.seed-nodes",
+            List.of("pekko://app@127.0.0.1:" + remoting),
+            "troupe.cluster.data",
+            folder.toString(),
+            "troupe.cluster.zookeeper.port",
+            0);
+    var config = ConfigFactory.parseMap(own).withFallback(ConfigFactory.parseString(settings));
     ActorSystem<Void> system =
         ActorSystem.create(Behaviors.empty(), "app", ConfigFactory.load(config));
-    Map<String, String> members = Map.of("n1", system.address().toString());
-    int clientPort = 0;
+    try {
+      ZooKeeperNode zooKeeper = ZooKeeperNode.get(system);
+      ZooKeeperClient client = zooKeeper.client().toCompletableFuture().join();
+      var created = client.create("/greeting", new byte[0], CreateMode.PERSISTENT);
 
-    ZooKeeperMember member = ZooKeeperMember.start(system, "n1", members);
-    ZooKeeperPort port = ZooKeeperPort.bind(member, "127.0.0.1", clientPort);
-
-    try (port) {
-      Raft.get(system)
-          .whenServing(ZooKeeperMember.GROUP, TestEnsemble.LIMIT)
-          .toCompletableFuture()
-          .join();
-      try (RawClient client = RawClient.connected(port.port())) {
-        assertThat(client.ping().next().error()).isZero();
-      }
+      assertThat(created.toCompletableFuture().join().path()).isEqualTo("/greeting");
     } finally {
       system.terminate();
-      system.getWhenTerminated().toCompletableFuture().join();
+      system.getWhenTerminated().toCompletableFuture().get();
     }
   }
 }

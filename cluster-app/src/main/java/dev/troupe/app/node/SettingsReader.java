@@ -2,9 +2,11 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.zookeeper.ZooKeeperService;
 import dev.troupe.net.tls.PemFiles;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -84,7 +86,20 @@ final class SettingsReader {
             .filter(given -> !ANY_HOST.contains(given))
             .orElseGet(() -> seeds.ownHost(tls().isPresent()));
     require(Member.isHost(host), "host", Member.HOSTS + ", not '" + host + "'");
-    return new Member(name, host, clusterPort, redisPort, roles("roles"));
+    return new Member(name, host, clusterPort, redisPort, rolesWithoutVote());
+  }
+
+  /** ZooKeeper's port needs a member on its node. */
+  private SortedSet<String> rolesWithoutVote() {
+    SortedSet<String> roles = roles("roles");
+    List<String> usual =
+        ConfigFactory.defaultReference().getStringList(NodeSettings.SECTION + ".roles");
+    require(
+        !roles.contains(ZooKeeperService.NAME) || roles.equals(new TreeSet<>(usual)),
+        "roles",
+        "must not have zookeeper on a node with seeds, as ZooKeeper's port needs a vote: give its clients the voters' ports");
+    roles.remove(ZooKeeperService.NAME);
+    return roles;
   }
 
   int integer(String key, int least, int greatest) {

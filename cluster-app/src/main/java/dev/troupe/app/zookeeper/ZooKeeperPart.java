@@ -8,13 +8,11 @@ import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.node.UpgradedMembers;
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.journal.SyncTimes;
-import dev.troupe.journal.TroupeJournal;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.zookeeper.ServerReport;
 import dev.troupe.zookeeper.ZooKeeperMember;
+import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
-import dev.troupe.zookeeper.admin.ZooKeeperAdmin;
 import dev.troupe.zookeeper.port.ZooKeeperPort;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.ChannelPipeline;
@@ -47,15 +45,13 @@ final class ZooKeeperPart implements NodeService.Running {
     String name = node.settings().name();
     upgraded =
         new UpgradedMembers(name, node.settings().data(), ZooKeeperService.NAME, "longWrites");
-    member = ZooKeeperMember.start(node.system(), name, settings, group::start, upgraded::all);
+    ZooKeeperNode own = ZooKeeperNode.start(node.system(), group::start, upgraded::all);
+    member = own.member();
     meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
-    TroupeJournal journal = TroupeJournal.get(node.system());
-    ZooKeeperAdmin admin =
-        new ZooKeeperAdmin(node.system(), member, () -> monitored(journal.syncTimes()));
     host = node.settings().clientHost(settings.restrictsClients());
     int number = node.settings().ports().get(NodePort.ZOOKEEPER);
     try {
-      port = admin.bind(host, number, tls);
+      port = own.listen(host, number, tls);
     } catch (IOException e) {
       group.close();
       BindException failure =
@@ -64,22 +60,11 @@ final class ZooKeeperPart implements NodeService.Running {
       failure.initCause(e);
       throw failure;
     }
-    routes = new CommandRoutes(node.system(), member, admin);
+    routes = new CommandRoutes(node.system(), member, own.admin());
     tree = TreeRoutes.of(node.system(), Optional.of(member));
     if (settings.hasLongWrites()) {
       upgraded.follow(node.system(), group);
     }
-  }
-
-  /** By ZooKeeper's keys, in milliseconds. All groups of the node share these syncs. */
-  private static Map<String, Number> monitored(SyncTimes syncs) {
-    Map<String, Number> values = new TreeMap<>();
-    values.put("cnt_fsynctime", syncs.count());
-    values.put("sum_fsynctime", syncs.total().toMillis());
-    values.put("avg_fsynctime", syncs.total().toNanos() / 1e6 / Math.max(1, syncs.count()));
-    values.put("max_fsynctime", syncs.longest().toMillis());
-    values.put("fsync_threshold_exceed_count", syncs.slow());
-    return values;
   }
 
   /** A server that is too busy to report in time still serves, and only its figures are missing. */

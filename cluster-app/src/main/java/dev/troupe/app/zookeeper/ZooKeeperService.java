@@ -3,13 +3,14 @@ package dev.troupe.app.zookeeper;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 
 /** The coordination service: each node that plays it has a member of its group, and a port. */
 public final class ZooKeeperService implements NodeService {
   /** Its role. */
-  public static final String NAME = "zookeeper";
+  public static final String NAME = ZooKeeperNode.ROLE;
 
   @Override
   public String name() {
