@@ -32,7 +32,7 @@ final class CommitWatch {
 
   void see(TxMessage message) {
     if (message instanceof Decide decide) {
-      decide.branches().forEach(branch -> of(decide.id()).asked.add(branch.site().name()));
+      decide.branches().forEach(branch -> of(decide.id()).asked.add(branch.site().id()));
     } else if (message instanceof Yes yes) {
       of(yes.id()).voted.add(yes.participant());
       if (!yes.readOnly()) {

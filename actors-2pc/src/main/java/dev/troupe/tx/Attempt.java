@@ -5,6 +5,8 @@ import dev.troupe.tx.TxMessage.Begin;
 import dev.troupe.tx.TxMessage.Branch;
 import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Cancel;
+import dev.troupe.tx.TxMessage.Change;
+import dev.troupe.tx.TxMessage.Changed;
 import dev.troupe.tx.TxMessage.CommitAlone;
 import dev.troupe.tx.TxMessage.Decide;
 import dev.troupe.tx.TxMessage.Done;
@@ -39,12 +41,17 @@ final class Attempt implements Transaction {
     final Set<String> locked = new HashSet<>();
     Ticket ticket;
     boolean resource;
+
+    // Of an entity:
+    int steps;
+    boolean changed;
+    CompletableFuture<?> lastStep = CompletableFuture.completedFuture(null);
   }
 
   private final SiteCalls calls;
   private final TxId id;
   private final long deadline;
-  private final Map<Site, Part> parts = new TreeMap<>(Comparator.comparing(Site::name));
+  private final Map<Site, Part> parts = new TreeMap<>(Comparator.comparing(Site::id));
 
   /**
    * Completes when the body has ended and all requests are answered; fails with the first of them.
@@ -54,6 +61,9 @@ final class Attempt implements Transaction {
   private int unanswered = 1;
   private long bytes;
   private boolean closed;
+
+  /** The first of an entity. It holds even if the body catches it, or does not wait for it. */
+  private TxException refusal;
 
   Attempt(SiteCalls calls, TxId id, long deadline) {
     this.calls = calls;
@@ -126,6 +136,37 @@ final class Attempt implements Transaction {
     return ask(resource, caller -> new Lock(caller, id, List.of())).thenRun(() -> {});
   }
 
+  /** The entity's state after the change; a change of null only reads. */
+  synchronized CompletionStage<Payload> change(Site entity, String entityId, Payload change) {
+    Part part = part(entity);
+    int step = ++part.steps;
+    part.changed |= change != null;
+    count(step == 1 ? Sizes.of(entity) : 0);
+    count(Sizes.of(entityId, change == null ? null : change.bytes()));
+    Function<Caller, Request> request = caller -> new Change(caller, id, step, entityId, change);
+    CompletableFuture<Changed> answer =
+        part.lastStep
+            .thenCompose(before -> calls.ask(entity, deadline, Changed.class, request))
+            .thenApply(changed -> noted(entity, changed));
+    part.lastStep = answer;
+    return awaited(answer).thenApply(this::stateUnlessRefused);
+  }
+
+  private synchronized Changed noted(Site entity, Changed changed) {
+    note(entity, changed.ticket());
+    if (changed.refusal() != null && refusal == null) {
+      refusal = new TxException(Reason.REFUSED, changed.refusal());
+    }
+    return changed;
+  }
+
+  private synchronized Payload stateUnlessRefused(Changed changed) {
+    if (changed.refusal() != null) {
+      throw refusal;
+    }
+    return changed.state();
+  }
+
   private Part part(Site site) {
     if (closed) {
       throw new IllegalStateException("the transaction " + id + " has ended");
@@ -134,12 +175,19 @@ final class Attempt implements Transaction {
   }
 
   private CompletionStage<Granted> ask(Site site, Function<Caller, Request> request) {
-    CompletableFuture<Granted> answer =
+    return awaited(
         calls
             .ask(site, deadline, Granted.class, request)
-            .thenApply(granted -> noted(site, granted));
+            .thenApply(
+                granted -> {
+                  note(site, granted.ticket());
+                  return granted;
+                }));
+  }
+
+  private <A> CompletionStage<A> awaited(CompletableFuture<A> answer) {
     unanswered++;
-    return answer.whenComplete((granted, failure) -> onAnswer(failure));
+    return answer.whenComplete((given, failure) -> onAnswer(failure));
   }
 
   /** After a failure the locks elsewhere go at once, though the body may wait for other answers. */
@@ -151,13 +199,12 @@ final class Attempt implements Transaction {
     }
   }
 
-  private synchronized Granted noted(Site site, Granted granted) {
+  private synchronized void note(Site site, Ticket ticket) {
     Part part = parts.get(site);
-    if (part.ticket != null && !part.ticket.equals(granted.ticket())) {
-      throw new TxException(Reason.CONFLICT, site.name() + " has lost the transaction's locks");
+    if (part.ticket != null && !part.ticket.equals(ticket)) {
+      throw new TxException(Reason.CONFLICT, site.id() + " has lost the transaction's locks");
     }
-    part.ticket = granted.ticket();
-    return granted;
+    part.ticket = ticket;
   }
 
   /** All locks come before the timestamp, and before any participant may free its own. */
@@ -176,6 +223,13 @@ final class Attempt implements Transaction {
   }
 
   private synchronized CompletionStage<Done> decide() {
+    if (refusal != null) {
+      TxException refused = refusal;
+      return validateReads().thenCompose(yes -> CompletableFuture.failedFuture(refused));
+    }
+    if (parts.values().stream().allMatch(part -> part.steps > 0 && !part.changed)) {
+      return validateReads().thenApply(yes -> new Done()); // entities have no timestamps
+    }
     List<Branch> branches = new ArrayList<>();
     parts.forEach(
         (site, part) ->
@@ -187,11 +241,8 @@ final class Attempt implements Transaction {
                         .map(row -> new Write(row.getKey(), row.getValue()))
                         .toList())));
     Site coordinator = calls.setup().coordinator();
-    if (branches.isEmpty()) {
-      return CompletableFuture.completedFuture(new Done());
-    }
     Branch first = branches.get(0);
-    if (branches.size() == 1 && !parts.get(first.site()).resource) {
+    if (branches.size() == 1 && !parts.get(first.site()).resource && !first.site().isEntity()) {
       return calls
           .ask(coordinator, deadline, Ticket.class, GetTimestamp::new)
           .thenCompose(
@@ -215,12 +266,12 @@ final class Attempt implements Transaction {
 
   /**
    * Fails, with the first refusal if there was one. The body's own exception counts only if what it
-   * has read is one state: else it may have thrown because of that.
+   * has read is one state: else it may have thrown because of that. So does an entity's refusal.
    */
   synchronized <T> CompletionStage<T> fail(Throwable thrown) {
     closed = true;
     CompletableFuture<?> consistent = answered;
-    if (thrown instanceof TxException) {
+    if (thrown instanceof TxException && !thrown.equals(refusal)) {
       answered.completeExceptionally(thrown);
     } else if (!answered.isDone()) {
       consistent = validateReads();

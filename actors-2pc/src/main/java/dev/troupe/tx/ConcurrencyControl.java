@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.Address;
 import dev.troupe.tx.LockTable.Claim;
 import dev.troupe.tx.LockTable.Exclusive;
 import dev.troupe.tx.LockTable.Shared;
@@ -33,7 +34,7 @@ final class ConcurrencyControl {
   /**
    * Has not voted, so the participant may abort it alone. Each range has the version first read.
    */
-  record Working(Ticket ticket, long deadline, Map<KeyRange, Long> reads) {}
+  record Working(Ticket ticket, Address client, long since, Map<KeyRange, Long> reads) {}
 
   /** Writers that had their locks when it came may have an earlier timestamp. */
   private record SnapshotRead(ReadAt request, Set<TxId> writers, long deadline) {}
@@ -94,9 +95,7 @@ final class ConcurrencyControl {
                   working.put(
                       id,
                       new Working(
-                          log.nextTicket(),
-                          setup.after(setup.settings().timeLimit()),
-                          new LinkedHashMap<>())));
+                          log.nextTicket(), caller.address(), setup.now(), new LinkedHashMap<>())));
     }
     return working.containsKey(id);
   }
@@ -117,9 +116,7 @@ final class ConcurrencyControl {
       locks.grant(waiting);
       answer(waiting.id(), waiting.request());
     } else if (woundWait) {
-      Refused wound =
-          new Refused(Reason.CONFLICT, "an older transaction needed its lock at " + self.name());
-      blockers.tailSet(waiting.id()).forEach(younger -> abort(younger, wound));
+      blockers.tailSet(waiting.id()).forEach(younger -> abort(younger, Ended.wounded(self)));
     }
   }
 
@@ -228,9 +225,8 @@ final class ConcurrencyControl {
   void tick() {
     snapshotReads.values().removeIf(read -> setup.isOver(read.deadline()));
     for (TxId id : List.copyOf(working.keySet())) {
-      if (setup.isOver(working.get(id).deadline())) {
-        abort(id, Ended.overTime(self));
-      }
+      Working own = working.get(id);
+      setup.whyNotWait(self, own.client(), own.since()).ifPresent(why -> abort(id, why));
     }
     released = true;
     wake();

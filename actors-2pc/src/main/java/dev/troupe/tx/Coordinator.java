@@ -1,10 +1,12 @@
 package dev.troupe.tx;
 
+import dev.troupe.tx.TxEvent.Asked;
 import dev.troupe.tx.TxEvent.Committed;
 import dev.troupe.tx.TxEvent.Forgotten;
 import dev.troupe.tx.TxEvent.Heuristics;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Abort;
+import dev.troupe.tx.TxMessage.Aborted;
 import dev.troupe.tx.TxMessage.Ack;
 import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Begin;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
@@ -45,6 +48,9 @@ import org.slf4j.LoggerFactory;
  * Collecting -Decide-&gt; Preparing -every Yes-&gt; Committed -every Ack-&gt; Forgotten
  *                          '-a No, silence, a crash-&gt; aborted, of which nothing is written
  * </pre>
+ *
+ * <p>An entity in doubt may be passivated, and then asks nobody. So a transaction with entities is
+ * recorded before the vote, and its abort is repeated until each entity has answered.
  */
 public final class Coordinator {
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
@@ -60,7 +66,7 @@ public final class Coordinator {
       Map<String, Branch> awaited,
       List<Site> writers,
       Map<String, Long> receipts,
-      long deadline) {}
+      long since) {}
 
   private final SiteLog<CoordinatorState> log;
   private final TxSetup setup;
@@ -68,6 +74,7 @@ public final class Coordinator {
   private final Map<TxId, Collecting> collecting = new TreeMap<>();
   private final Map<TxId, Preparing> preparing = new TreeMap<>();
   private final Map<TxId, List<Site>> unacknowledged = new TreeMap<>();
+  private final Map<TxId, List<Site>> aborting = new TreeMap<>();
   private final Ended ended = new Ended();
   private final WaitForGraph waits = new WaitForGraph();
 
@@ -76,6 +83,7 @@ public final class Coordinator {
     this.setup = log.setup;
     this.meters = meters;
     log.state().committed().values().forEach(this::awaitAcks);
+    log.state().asked().values().forEach(this::awaitAborts);
     LOG.info(
         "{} has the identity {}",
         setup.coordinator().name(),
@@ -113,6 +121,8 @@ public final class Coordinator {
       onNo(no);
     } else if (message instanceof Ack ack) {
       onAck(ack);
+    } else if (message instanceof Aborted aborted) {
+      onAborted(aborted);
     } else if (message instanceof Report report) {
       onReport(report);
     } else if (message instanceof Inquire ask && !preparing.containsKey(ask.id())) {
@@ -137,15 +147,11 @@ public final class Coordinator {
     } else if (request instanceof GetTimestamp ask) {
       log.reply(request.caller(), ask.identify() ? log.state().identity() : log.nextTicket());
     } else if (request instanceof ListUnfinished) {
-      log.reply(
-          request.caller(),
-          new Listed(
-              log.state().committed().values().stream().map(this::describe).toList(),
-              log.state().heuristicOutcomes()));
+      log.reply(request.caller(), new Listed(unfinished(), log.state().heuristicOutcomes()));
     } else if (request instanceof Dismiss dismiss) {
       log.reply(request.caller(), dismiss(dismiss));
     } else if (request instanceof Resolve resolve && resolve.how() == Resolution.FORGET) {
-      boolean known = log.state().hasCommitted(resolve.id());
+      boolean known = log.state().hasCommitted(resolve.id()) || aborting.containsKey(resolve.id());
       forget(resolve.id());
       log.reply(
           request.caller(),
@@ -163,7 +169,7 @@ public final class Coordinator {
 
   private Answer begin(TxId id) {
     if (!collecting.containsKey(id)) {
-      int open = collecting.size() + preparing.size() + unacknowledged.size();
+      int open = collecting.size() + preparing.size() + unacknowledged.size() + aborting.size();
       Optional<Refused> objection =
           ended.objection(id, setup.coordinator(), open, setup.settings());
       if (objection.isPresent()) {
@@ -180,14 +186,14 @@ public final class Coordinator {
     Collecting begun = collecting.remove(ask.id());
     if (begun != null && begun.ticket().equals(ask.ticket())) {
       Preparing vote =
-          new Preparing(
-              ask,
-              new TreeMap<>(),
-              new ArrayList<>(),
-              new TreeMap<>(),
-              setup.after(setup.settings().voteTimeout()));
-      ask.branches().forEach(branch -> vote.awaited().put(branch.site().name(), branch));
+          new Preparing(ask, new TreeMap<>(), new ArrayList<>(), new TreeMap<>(), setup.now());
+      ask.branches().forEach(branch -> vote.awaited().put(branch.site().id(), branch));
       preparing.put(ask.id(), vote);
+      List<Site> entities =
+          ask.branches().stream().map(Branch::site).filter(Site::isEntity).toList();
+      if (!entities.isEmpty()) {
+        log.record(new Asked(ask.id(), entities, setup.clock().wallMillis()));
+      }
       sendPrepares(vote);
     } else if (!preparing.containsKey(ask.id())) {
       log.reply(
@@ -232,7 +238,7 @@ public final class Coordinator {
     }
   }
 
-  /** If all have only read, nothing is written, and there is no second phase. */
+  /** If all have only read, no decision is written, and there is no second phase. */
   private void commit(TxId id) {
     Preparing vote = preparing.remove(id);
     ended.add(id, Ended.IN_ORDER);
@@ -243,6 +249,8 @@ public final class Coordinator {
       log.record(decision);
       awaitAcks(decision);
       sendCommits(id, vote.writers());
+    } else if (log.state().asked().containsKey(id)) {
+      log.record(new Forgotten(id));
     }
     log.reply(vote.request().caller(), new Done());
   }
@@ -258,7 +266,7 @@ public final class Coordinator {
   private Commit commitAt(Site participant, TxId id) {
     Committed decision = log.state().committed().get(id);
     Map<String, Long> receipts = decision == null ? Map.of() : decision.receipts();
-    return new Commit(id, receipts.getOrDefault(participant.name(), XaSession.NO_RECEIPT));
+    return new Commit(id, receipts.getOrDefault(participant.id(), XaSession.NO_RECEIPT));
   }
 
   private void abort(TxId id, Refused why) {
@@ -266,11 +274,25 @@ public final class Coordinator {
     ended.add(id, why);
     ask.branches().forEach(branch -> log.send(branch.site(), new Abort(id)));
     log.reply(ask.caller(), why);
+    Optional.ofNullable(log.state().asked().get(id)).ifPresent(this::awaitAborts);
+  }
+
+  private void awaitAborts(Asked vote) {
+    aborting.put(vote.id(), new ArrayList<>(vote.entities()));
+  }
+
+  private void onAborted(Aborted answer) {
+    List<Site> awaited = aborting.get(answer.id());
+    if (awaited != null
+        && awaited.removeIf(site -> site.id().equals(answer.participant()))
+        && awaited.isEmpty()) {
+      forget(answer.id());
+    }
   }
 
   private void onAck(Ack ack) {
     List<Site> awaited = unacknowledged.get(ack.id());
-    if (awaited != null && awaited.removeIf(site -> site.name().equals(ack.participant()))) {
+    if (awaited != null && awaited.removeIf(site -> site.id().equals(ack.participant()))) {
       if (ack.presumed() && !log.state().hasHeuristic(ack.id(), ack.participant())) {
         meters.countPresumedCommit();
         LOG.info(
@@ -315,31 +337,55 @@ public final class Coordinator {
   }
 
   private void forget(TxId id) {
-    if (unacknowledged.remove(id) != null) {
+    if (unacknowledged.remove(id) != null || aborting.remove(id) != null) {
       log.record(new Forgotten(id));
     }
   }
 
-  private Unfinished describe(Committed decision) {
-    List<String> awaited = unacknowledged.get(decision.id()).stream().map(Site::name).toList();
-    return new Unfinished(decision.id(), true, decision.sinceMillis(), awaited);
+  private List<Unfinished> unfinished() {
+    Stream<Unfinished> commits =
+        log.state().committed().values().stream()
+            .map(
+                one ->
+                    new Unfinished(
+                        one.id(), true, one.sinceMillis(), ids(unacknowledged.get(one.id()))));
+    Stream<Unfinished> aborts =
+        aborting.keySet().stream()
+            .map(log.state().asked()::get)
+            .map(
+                one ->
+                    new Unfinished(
+                        one.id(), false, one.sinceMillis(), ids(aborting.get(one.id()))));
+    return Stream.concat(commits, aborts).toList();
+  }
+
+  private static List<String> ids(List<Site> sites) {
+    return sites.stream().map(Site::id).toList();
   }
 
   private void tick() {
     collecting.values().removeIf(begun -> setup.isOver(begun.deadline()));
+    aborting.forEach((id, entities) -> entities.forEach(one -> log.send(one, new Abort(id))));
     for (Preparing vote : List.copyOf(preparing.values())) {
-      if (setup.isOver(vote.deadline())) {
-        abort(
-            vote.request().id(),
-            new Refused(
-                Reason.UNAVAILABLE,
-                "no vote of " + vote.awaited().keySet() + " within troupe.tx.vote-timeout"));
-      } else {
-        sendPrepares(vote);
-      }
+      whyNotWait(vote)
+          .ifPresentOrElse(
+              why -> abort(vote.request().id(), new Refused(Reason.UNAVAILABLE, why)),
+              () -> sendPrepares(vote));
     }
     unacknowledged.forEach(this::sendCommits);
     waits.age();
     meters.setHeuristics(setup.coordinator(), log.state().heuristicOutcomes().size());
+  }
+
+  private Optional<String> whyNotWait(Preparing vote) {
+    if (setup.hasPassed(setup.settings().voteTimeout(), vote.since())) {
+      return Optional.of(
+          "no vote of " + vote.awaited().keySet() + " within troupe.tx.vote-timeout");
+    }
+    return vote.awaited().values().stream()
+        .map(Branch::site)
+        .filter(site -> site.hosts().stream().allMatch(host -> setup.seemsLost(host, vote.since())))
+        .findFirst()
+        .map(site -> "no vote of " + site.id() + ", whose node is unreachable");
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.tx.TxEvent.Asked;
 import dev.troupe.tx.TxEvent.Committed;
 import dev.troupe.tx.TxEvent.Forgotten;
 import dev.troupe.tx.TxEvent.Heuristics;
@@ -18,17 +19,20 @@ import org.pcollections.TreePMap;
  *
  * @param identity null before the first life that has one
  * @param heuristics each until an operator dismisses it
+ * @param asked transactions with entities that have not committed, each until its entities know
  */
 record CoordinatorState(
     long lives,
     TreePMap<TxId, Committed> committed,
     RecentCommits recent,
     Identity identity,
-    TreePMap<TxId, Heuristics> heuristics)
+    TreePMap<TxId, Heuristics> heuristics,
+    TreePMap<TxId, Asked> asked)
     implements SiteState<CoordinatorState> {
 
   static final CoordinatorState EMPTY =
-      new CoordinatorState(0, TreePMap.empty(), RecentCommits.NONE, null, TreePMap.empty());
+      new CoordinatorState(
+          0, TreePMap.empty(), RecentCommits.NONE, null, TreePMap.empty(), TreePMap.empty());
 
   @Growing
   record Saved(
@@ -36,7 +40,8 @@ record CoordinatorState(
       Map<TxId, Committed> committed,
       Map<Long, TxId> recent,
       Identity identity,
-      Map<TxId, Heuristics> heuristics)
+      Map<TxId, Heuristics> heuristics,
+      Map<TxId, Asked> asked)
       implements KryoMessage {}
 
   @Override
@@ -53,13 +58,27 @@ record CoordinatorState(
           committed.plus(decision.id(), decision),
           recent.with(decision.id(), settings.keptOutcomes()),
           identity,
-          heuristics);
+          heuristics,
+          asked.minus(decision.id()));
+    } else if (event instanceof Asked vote) {
+      return new CoordinatorState(
+          lives, committed, recent, identity, heuristics, asked.plus(vote.id(), vote));
     } else if (event instanceof Forgotten end) {
       return new CoordinatorState(
-          lives, committed.minus(end.id()), recent, identity, with(end.heuristics()));
+          lives,
+          committed.minus(end.id()),
+          recent,
+          identity,
+          with(end.heuristics()),
+          asked.minus(end.id()));
     } else if (event instanceof Started start) {
       return new CoordinatorState(
-          lives + 1, committed, recent, identity != null ? identity : start.identity(), heuristics);
+          lives + 1,
+          committed,
+          recent,
+          identity != null ? identity : start.identity(),
+          heuristics,
+          asked);
     }
     throw new IllegalStateException("this journal is a participant's: " + event);
   }
@@ -96,7 +115,8 @@ record CoordinatorState(
         new LinkedHashMap<>(committed),
         new LinkedHashMap<>(recent.byNumber()),
         identity,
-        new LinkedHashMap<>(heuristics));
+        new LinkedHashMap<>(heuristics),
+        new LinkedHashMap<>(asked));
   }
 
   @Override
@@ -107,6 +127,7 @@ record CoordinatorState(
         TreePMap.from(saved.committed()),
         RecentCommits.of(saved.recent()),
         saved.identity(),
-        TreePMap.from(saved.heuristics()));
+        TreePMap.from(saved.heuristics()),
+        TreePMap.from(saved.asked()));
   }
 }

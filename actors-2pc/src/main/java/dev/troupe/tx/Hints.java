@@ -10,8 +10,4 @@ interface Hints {
 
   /** Whether the node is unreachable, or has left the cluster. */
   boolean suspects(String node);
-
-  default boolean suspects(Site site) {
-    return site.hosts().stream().allMatch(host -> suspects(host.node()));
-  }
 }

@@ -4,10 +4,16 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.tx.TxException.Reason;
+import dev.troupe.tx.TxMessage.No;
+import dev.troupe.tx.TxMessage.Prepare;
+import dev.troupe.tx.TxMessage.Refused;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /**
  * Finds sites in a cluster. Their addresses have no host, no port and no list of voters, so what a
@@ -19,6 +25,9 @@ final class MemberRoutes {
 
   private final ClusterNode node;
   private final Directory directory;
+
+  /** By the actor's name in their addresses, what sends to the entities of a type by their keys. */
+  private final Map<String, BiConsumer<String, TxMessage>> regions = new ConcurrentHashMap<>();
 
   MemberRoutes(ClusterNode node) {
     this.node = node;
@@ -34,12 +43,32 @@ final class MemberRoutes {
     return Site.at(name, new Address(member, "", 0, ""));
   }
 
+  void addEntities(String type, BiConsumer<String, TxMessage> region) {
+    regions.putIfAbsent(Site.actor(type), region);
+  }
+
   void send(Address to, KryoMessage message) {
-    if (to.node().equals(MASTERS)) {
+    if (to.node().equals(Site.ENTITIES)) {
+      regions.getOrDefault(to.actor(), this::withoutRegion).accept(to.host(), (TxMessage) message);
+    } else if (to.node().equals(MASTERS)) {
       mayHaveMasters().forEach(voter -> send(new Address(voter, "", 0, to.actor()), message));
     } else {
       Directory.Node member = to.port() == 0 ? directory.nodes().get(to.node()) : null;
       node.network().send(member == null ? to : member.address(to.actor()), message);
+    }
+  }
+
+  /** The node may still be starting, so the client tries again; its last failure has the reason. */
+  private void withoutRegion(String key, TxMessage message) {
+    if (message instanceof Prepare ask) {
+      Site entity = ask.branch().site();
+      String why =
+          "%s runs the coordinator, and has not called ShardedEntities.init for %s"
+              .formatted(node.name(), entity.name());
+      node.network()
+          .send(
+              node.address(Site.actor(TxNode.COORDINATOR.name())),
+              new No(ask.id(), entity.id(), new Refused(Reason.UNAVAILABLE, why)));
     }
   }
 

@@ -69,9 +69,12 @@ public final class ResourceParticipant {
   private static final class Open {
     Phase phase;
     Ticket ticket;
-    long deadline;
+    long since;
     long sinceMillis;
     boolean calling;
+
+    /** Null unless it was enlisted in this life. */
+    Address client;
 
     /** Null unless a scan of the database has found the branch. */
     BranchXid found;
@@ -278,7 +281,7 @@ public final class ResourceParticipant {
 
   private Answer answer(Request request) {
     if (request instanceof Lock lock && lock.keys().isEmpty()) {
-      return enlist(lock.id());
+      return enlist(lock.id(), lock.caller().address());
     } else if (request instanceof ListUnfinished) {
       List<Unfinished> all = new ArrayList<>(ownership.unfinished());
       List<String> awaited = List.of(setup.coordinator().name());
@@ -314,7 +317,7 @@ public final class ResourceParticipant {
         : new Refused(Reason.REFUSED, id + " is not in doubt at " + self.name());
   }
 
-  private Answer enlist(TxId id) {
+  private Answer enlist(TxId id, Address client) {
     if (!open.containsKey(id)) {
       Optional<Refused> objection = ended.objection(id, self, open.size(), setup.settings());
       if (objection.isPresent()) {
@@ -326,7 +329,7 @@ public final class ResourceParticipant {
         return new Refused(
             Reason.REFUSED, self.name() + " could not begin: " + TxException.describe(e));
       }
-      add(id, Phase.WORKING);
+      add(id, Phase.WORKING).client = client;
     }
     return new Granted(open.get(id).ticket, Map.of());
   }
@@ -335,7 +338,7 @@ public final class ResourceParticipant {
     Open added = new Open();
     added.phase = phase;
     added.ticket = new Ticket(setup.random().nextLong(), 0);
-    added.deadline = setup.after(setup.settings().timeLimit());
+    added.since = setup.now();
     added.sinceMillis = id.bornMillis();
     open.put(id, added);
     return added;
@@ -477,8 +480,8 @@ public final class ResourceParticipant {
           .ifPresent(any -> tell(new Report(own.outcome, self)));
     } else if (own.phase != Phase.WORKING && !own.calling) {
       move(id, own.phase, own.phase);
-    } else if (own.phase == Phase.WORKING && setup.isOver(own.deadline)) {
-      cancel(id, Ended.overTime(self));
+    } else if (own.phase == Phase.WORKING) {
+      setup.whyNotWait(self, own.client, own.since).ifPresent(why -> cancel(id, why));
     }
   }
 

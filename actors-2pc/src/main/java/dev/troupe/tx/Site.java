@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * is in doubt.
  */
 public record Site(String name, List<Address> hosts) implements KryoMessage {
+  /** The node in the address of an entity, which Cluster Sharding finds. No node has this name. */
+  static final String ENTITIES = "@entities";
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,48}");
 
   public Site {
@@ -27,6 +30,20 @@ public record Site(String name, List<Address> hosts) implements KryoMessage {
   /** Of each address only the process counts. */
   public static Site at(String name, Address... hosts) {
     return new Site(name, List.of(hosts));
+  }
+
+  /** The entity's {@link EntityKey} stands in the place of a host. */
+  static Site ofEntity(String type, String key) {
+    return at(type, new Address(ENTITIES, key, 0, ""));
+  }
+
+  boolean isEntity() {
+    return hosts.get(0).node().equals(ENTITIES);
+  }
+
+  /** Tells it from all other sites: its name, which the entities of one type share, and its key. */
+  String id() {
+    return isEntity() ? name + "/" + hosts.get(0).host() : name;
   }
 
   /** The name at the network, and the persistence id. */

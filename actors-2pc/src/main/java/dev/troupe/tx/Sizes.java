@@ -16,7 +16,14 @@ final class Sizes {
   private static final int ROW_OVERHEAD = 12;
   private static final int CHARACTER_BYTES = 3;
 
+  private static final int BRANCH_OVERHEAD = 100;
+
   private Sizes() {}
+
+  /** What an entity adds to the request for the commit. */
+  static long of(Site entity) {
+    return BRANCH_OVERHEAD + of(entity.id(), null);
+  }
 
   static long of(String key, byte[] value) {
     return ROW_OVERHEAD

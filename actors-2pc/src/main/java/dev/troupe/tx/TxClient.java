@@ -4,6 +4,7 @@ import dev.troupe.net.Address;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Caller;
+import dev.troupe.tx.TxMessage.Change;
 import dev.troupe.tx.TxMessage.Decide;
 import dev.troupe.tx.TxMessage.Dismiss;
 import dev.troupe.tx.TxMessage.Lock;
@@ -103,12 +104,15 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
             || request instanceof Resolve
             || request instanceof Dismiss;
     String or =
-        request instanceof Read || request instanceof ReadAt || request instanceof Lock
+        request instanceof Read
+                || request instanceof ReadAt
+                || request instanceof Lock
+                || request instanceof Change
             ? ", or a lock there was not freed"
             : "";
     return new Refused(
         commits ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE,
-        site.name() + " has not answered within troupe.tx.time-limit" + or);
+        site.id() + " has not answered within troupe.tx.time-limit" + or);
   }
 
   private Behavior<Command> onHeard(Heard heard) {

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What survives a crash (§12.4). The coordinator writes nothing about a transaction that aborts.
+ * What survives a crash (§12.4). The coordinator writes nothing about a transaction that aborts,
+ * unless it has entities.
  */
 sealed interface TxEvent extends KryoMessage {
 
@@ -20,6 +21,12 @@ sealed interface TxEvent extends KryoMessage {
   record Started(Identity identity) implements TxEvent {}
 
   // ---- coordinator
+
+  /**
+   * Before the first Prepare to an entity leaves. Until a Committed or a Forgotten follows, it says
+   * whom the coordinator has to wake with an Abort.
+   */
+  record Asked(TxId id, List<Site> entities, long sinceMillis) implements TxEvent {}
 
   /** Before the first Commit leaves. */
   @Growing
@@ -58,4 +65,12 @@ sealed interface TxEvent extends KryoMessage {
   record Finished(TxId id, boolean committed, boolean byOperator) implements TxEvent {}
 
   record CommittedAlone(TxId id, long timestamp, List<Write> writes) implements TxEvent {}
+
+  // ---- entity, which also has Finished
+
+  /** Before it says Yes: its state if the transaction commits. */
+  record EntityPrepared(TxId id, Payload next) implements TxEvent {}
+
+  /** Changes nothing. The journal takes it only from an incarnation that has seen every event. */
+  record Confirmed() implements TxEvent {}
 }

@@ -25,7 +25,7 @@ public final class TxException extends RuntimeException {
     TIMED_OUT,
     /** Over {@code troupe.tx.max-bytes}. */
     TOO_LARGE,
-    /** A resource has voted No, or a site takes no such request. */
+    /** A resource has voted No, an entity has refused a change, or a site takes no such request. */
     REFUSED,
     /** The commit was asked for, and its answer has not come in time. */
     UNKNOWN_OUTCOME;

@@ -64,5 +64,13 @@ public final class TxKryo implements KryoModule {
     table.add(584, TxMessage.Report.class);
     table.add(585, TxMessage.Forget.class);
     table.add(586, TxMessage.Dismiss.class);
+    table.add(587, Payload.class);
+    table.add(588, TxMessage.Change.class);
+    table.add(589, TxMessage.Changed.class);
+    table.add(590, TxMessage.Aborted.class);
+    table.add(591, TxEvent.Asked.class);
+    table.add(592, TxEvent.EntityPrepared.class);
+    table.add(593, TxEvent.Confirmed.class);
+    table.add(594, EntityState.class);
   }
 }

@@ -50,6 +50,19 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
   record ReadAt(Caller caller, long timestamp, KeyRange range) implements Request {}
 
   /**
+   * Locks an entity, and works out its next state. A client sends each step after the answer to the
+   * one before.
+   *
+   * @param step 1 for the transaction's first at this entity
+   * @param change null to read
+   */
+  record Change(Caller caller, TxId id, int step, String entityId, Payload change)
+      implements Request {}
+
+  /** The state as the transaction sees it; or else why the entity's rules refuse the change. */
+  record Changed(Ticket ticket, Payload state, String refusal) implements Answer {}
+
+  /**
    * Of a client, or of the search for deadlocks. It has no effect once the participant has voted.
    */
   record Cancel(TxId id, String why) implements TxMessage {}
@@ -119,6 +132,9 @@ sealed interface TxMessage extends KryoMessage, SiteCommand {
   record Ack(TxId id, String participant, boolean presumed) implements TxMessage {}
 
   record Abort(TxId id) implements TxMessage {}
+
+  /** Only an entity answers an Abort: it may not be there to inquire. */
+  record Aborted(TxId id, String participant) implements TxMessage {}
 
   record Inquire(TxId id, Site participant) implements TxMessage {}
 

@@ -36,10 +36,10 @@ import org.apache.pekko.actor.typed.Props;
  */
 public final class TxNode implements Extension {
   static final String ROLE = "tx";
+  static final Site COORDINATOR = MemberRoutes.onMasters("coordinator");
 
   private static final NodeExtensionId<TxNode> ID = new NodeExtensionId<>(TxNode::new);
   private static final String TABLES = "troupe.tx.tables";
-  private static final Site COORDINATOR = MemberRoutes.onMasters("coordinator");
   private static final Duration STOP = Duration.ofSeconds(2);
 
   /** Both fit a site's name, with a '_' between them that neither has. */
@@ -50,6 +50,7 @@ public final class TxNode implements Extension {
   private final ActorSystem<?> system;
   private final ClusterNode node;
   private final Map<String, Site> tables;
+  private final MemberRoutes routes;
   private final TxSetup setup;
   private final Supplier<Transactions> client = new Once<>(this::connect);
   private final Set<Site> resources = ConcurrentHashMap.newKeySet();
@@ -62,7 +63,8 @@ public final class TxNode implements Extension {
     this.node = ClusterNode.get(system);
     MemberHints hints = new MemberHints();
     node.directory().subscribe(hints::onChange);
-    SiteNetwork network = new SiteNetwork(node.network(), new MemberRoutes(node)::send, hints);
+    this.routes = new MemberRoutes(node);
+    SiteNetwork network = new SiteNetwork(node.network(), routes::send, hints);
     this.setup =
         new TxSetup(settings, network, NodeClock.system(), new SecureRandom(), COORDINATOR);
     host(COORDINATOR, Coordinator::create);
@@ -115,6 +117,7 @@ public final class TxNode implements Extension {
     if (tables.containsKey(site.name()) || !resources.add(site)) {
       throw new IllegalStateException(site.name() + " was started on this node before");
     }
+    var unused = client.get(); // by which the stop asks the participant
     system.systemActorOf(
         ResourceParticipant.create(setup, site, resource), Site.actor(site.name()), Props.empty());
     return site;
@@ -146,6 +149,14 @@ public final class TxNode implements Extension {
             ? member.replace('.', '_')
             : UUID.nameUUIDFromBytes(member.getBytes(UTF_8)).toString().substring(0, 23);
     return MemberRoutes.onMember(name + "_" + ofNode, member);
+  }
+
+  TxSetup setup() {
+    return setup;
+  }
+
+  MemberRoutes routes() {
+    return routes;
   }
 
   private static Map<String, Site> tables(Config config) {

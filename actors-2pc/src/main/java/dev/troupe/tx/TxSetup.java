@@ -1,9 +1,12 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import dev.troupe.tx.TxMessage.Refused;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -36,6 +39,30 @@ public record TxSetup(
   /** None on a network that is the application's own. */
   Hints hints() {
     return network instanceof SiteNetwork own ? own.hints() : Hints.NONE;
+  }
+
+  /**
+   * Whether to stop waiting for a process. A suspicion counts only after some repeats of a message,
+   * so that a false one lets quick transactions through.
+   */
+  boolean seemsLost(Address process, long waitingSince) {
+    return hasPassed(TxClient.longestPause(this), waitingSince) && hints().suspects(process.node());
+  }
+
+  long now() {
+    return clock.monotonicNanos();
+  }
+
+  boolean hasPassed(Duration time, long since) {
+    return isOver(since + time.toNanos());
+  }
+
+  /** Why a site ends a transaction that has not voted since its client began it there. */
+  Optional<Refused> whyNotWait(Site site, Address client, long since) {
+    if (hasPassed(settings.timeLimit(), since)) {
+      return Optional.of(Ended.overTime(site));
+    }
+    return seemsLost(client, since) ? Optional.of(Ended.clientLost(site)) : Optional.empty();
   }
 
   long after(Duration time) {

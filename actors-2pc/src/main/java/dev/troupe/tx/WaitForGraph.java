@@ -25,7 +25,7 @@ final class WaitForGraph {
 
   /** Names the youngest of each circle, with the participants at which it waits. */
   void update(Waits latest, BiConsumer<Site, TxId> victims) {
-    parts.put(latest.participant().name(), new Part(latest, tick));
+    parts.put(latest.participant().id(), new Part(latest, tick));
     NavigableMap<TxId, List<TxId>> edges = new TreeMap<>();
     for (Part part : parts.values()) {
       part.waits()

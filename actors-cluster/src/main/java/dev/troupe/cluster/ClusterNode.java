@@ -37,6 +37,7 @@ public final class ClusterNode implements Extension {
   private final Supplier<MemberDirectory> directory;
   private final Supplier<Network> network;
   private final Supplier<Masters> masters;
+  private final Supplier<ReplicatedGroup> group = new Once<>(this::startGroup);
 
   private ClusterNode(
       ActorSystem<?> system,
@@ -137,6 +138,14 @@ public final class ClusterNode implements Extension {
     return masters.get();
   }
 
+  /** Lets any actor of this node write to the masters' journal, also if the node has no vote. */
+  public void openMastersJournal() {
+    masters();
+    if (!settings.isVoter()) {
+      var unused = group.get();
+    }
+  }
+
   /**
    * Closes a part when the node stops, before those that were added earlier. The part may block for
    * two seconds, and may find the ActorSystem ended.
@@ -160,7 +169,7 @@ public final class ClusterNode implements Extension {
 
   private Masters mastersOnVoters() {
     return Masters.replicated(
-        this, settings.isVoter() ? Optional.of(startGroup()) : Optional.empty());
+        this, settings.isVoter() ? Optional.of(group.get()) : Optional.empty());
   }
 
   /** An application with a replicated journal of its own shares that group with the masters. */
@@ -169,8 +178,8 @@ public final class ClusterNode implements Extension {
     if (!configured.members().isEmpty()) {
       return ReplicatedGroup.get(system);
     }
-    ReplicatedSettings onVoters =
-        configured.withMembers(Optional.of(name()), settings.voters(), settings.joins());
+    Optional<String> self = settings.isVoter() ? Optional.of(name()) : Optional.empty();
+    ReplicatedSettings onVoters = configured.withMembers(self, settings.voters(), settings.joins());
     return ReplicatedGroup.start(system, GroupSetup.of(system, onVoters));
   }
 }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.tx.Site;
 import dev.troupe.tx.TxException;
 import dev.troupe.tx.TxNode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,8 +30,11 @@ class TxNodeTest {
   @Test
   void anIsolatedNodeCommitsNothingAndTheOthersGoOn() {
     await(sell("w1", "first"));
+    await(order(cluster.system("w1"), "first", new byte[1]));
 
     cluster.isolate("n2");
+    assertThatThrownBy(() -> await(order(cluster.system("n2"), "alone", new byte[1])))
+        .hasCauseInstanceOf(TxException.class);
     assertThatThrownBy(() -> await(sell("n2", "isolated"))).hasCauseInstanceOf(TxException.class);
     await(sell("w1", "second"));
     cluster.heal();
@@ -41,6 +46,17 @@ class TxNodeTest {
       var rows = await(node.transactions().read(at -> at.scan(node.table(table), "a", "z")));
       assertThat(rows).containsOnlyKeys("first", "second", "third");
     }
+  }
+
+  /** The README's code. */
+  private static CompletionStage<Void> order(ActorSystem<?> system, String seat, byte[] buyer) {
+    TxNode node = TxNode.get(system);
+    Site orders = node.table("orders");
+    return node.transactions()
+        .run(
+            tx ->
+                tx.getForUpdate(orders, seat)
+                    .thenAccept(old -> tx.put(orders, seat, old.orElse(buyer))));
   }
 
   private CompletionStage<Void> sell(String from, String item) {

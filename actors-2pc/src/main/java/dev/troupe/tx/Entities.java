@@ -1,0 +1,70 @@
+package dev.troupe.tx;
+
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+
+/**
+ * The entities of one type, as resources of transactions; {@link ShardedEntities} starts them. Any
+ * string is an id. A transaction locks each entity that it uses, until it ends. Any thread may
+ * call.
+ *
+ * @param <S> an entity's state
+ * @param <C> what a transaction passes to an entity
+ */
+public final class Entities<S, C> {
+  private final Serialization serialization;
+  private final String type;
+  private final Function<String, S> initial;
+  private final BiFunction<S, C, S> rule;
+
+  Entities(
+      ActorSystem<?> system, String type, Function<String, S> initial, BiFunction<S, C, S> rule) {
+    this.serialization = SerializationExtension.get(system);
+    this.type = Site.ofEntity(type, "").name(); // which checks it
+    this.initial = Objects.requireNonNull(initial);
+    this.rule = Objects.requireNonNull(rule);
+  }
+
+  /** The entity's state, with the transaction's own changes. */
+  public CompletionStage<S> read(Transaction transaction, String entityId) {
+    return step(transaction, entityId, null);
+  }
+
+  /**
+   * Passes a change to the entity, where it lasts if the transaction commits. Changes of one entity
+   * apply in the order of the calls. If the entity refuses, the stage fails with {@link
+   * TxException.Reason#REFUSED}, and so does the transaction, whatever its body does.
+   *
+   * @return the state after the change
+   * @throws IllegalArgumentException if the change has no serializer
+   */
+  public CompletionStage<S> change(Transaction transaction, String entityId, C change) {
+    return step(transaction, entityId, Payload.of(serialization, Objects.requireNonNull(change)));
+  }
+
+  private CompletionStage<S> step(Transaction transaction, String entityId, Payload change) {
+    if (!(transaction instanceof Attempt attempt)) {
+      throw new IllegalArgumentException("not the Transaction that `run` has given to the body");
+    }
+    return attempt
+        .change(Site.ofEntity(type, EntityKey.of(entityId)), entityId, change)
+        .thenApply(state -> state.open(serialization));
+  }
+
+  /** Runs at the entity. The state is null before its first commit, and the change for a read. */
+  Payload after(String entityId, Payload state, Payload change) {
+    if (state != null && change == null) {
+      return state;
+    }
+    S before = state == null ? initial.apply(entityId) : state.open(serialization);
+    S next = change == null ? before : rule.apply(before, change.open(serialization));
+    Payload written = Payload.of(serialization, Objects.requireNonNull(next, "a state is null"));
+    written.open(serialization); // a state that cannot be read again would end the entity for good
+    return written;
+  }
+}

@@ -1,0 +1,174 @@
+package dev.troupe.tx;
+
+import dev.troupe.tx.TxMessage.Answer;
+import dev.troupe.tx.TxMessage.Caller;
+import dev.troupe.tx.TxMessage.Change;
+import dev.troupe.tx.TxMessage.Changed;
+import dev.troupe.tx.TxMessage.Refused;
+import dev.troupe.tx.TxMessage.Reply;
+import dev.troupe.tx.TxMessage.Ticket;
+import dev.troupe.tx.TxMessage.Waits;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Keeps an entity's transactions apart until they vote (§12.2): one works, and the others wait, the
+ * oldest first. A passivation forgets all this, as a crash does.
+ */
+final class EntityLock {
+  /** Few, as a node has thousands of entities. */
+  static final int KEPT_ENDED = 32;
+
+  /** A transaction that has not voted. */
+  private static final class Working {
+    final Change first;
+    final long since;
+    final Ticket ticket;
+    int step;
+    Payload state;
+    boolean changed;
+    Changed answer;
+
+    Working(Change first, long since, Ticket ticket) {
+      this.first = first;
+      this.since = since;
+      this.ticket = ticket;
+    }
+  }
+
+  /** What a transaction puts to the vote: the next state, or none if it has only read. */
+  record Work(Optional<Payload> next) {}
+
+  private final TxSetup setup;
+  private final Site self;
+  private final Entities<?, ?> rules;
+  private final NavigableMap<TxId, Working> waiting = new TreeMap<>();
+  private final Ended ended = new Ended(KEPT_ENDED);
+  private Working holder;
+
+  EntityLock(TxSetup setup, Site self, Entities<?, ?> rules) {
+    this.setup = setup;
+    this.self = self;
+    this.rules = rules;
+  }
+
+  boolean isIdle() {
+    return holder == null && waiting.isEmpty();
+  }
+
+  void onChange(Change ask) {
+    if (isHeldBy(ask.id())) {
+      step(ask);
+    } else if (ask.step() > 1) {
+      reply(ask.caller(), whyEnded(ask.id()));
+    } else if (!waiting.containsKey(ask.id())) {
+      ended
+          .objection(ask.id(), self, waiting.size(), setup.settings())
+          .ifPresentOrElse(why -> reply(ask.caller(), why), () -> enqueue(ask));
+    }
+  }
+
+  private void enqueue(Change ask) {
+    waiting.put(ask.id(), new Working(ask, setup.now(), new Ticket(setup.random().nextLong(), 0)));
+    if (woundsYounger() && holder != null && ask.id().compareTo(holder.first.id()) < 0) {
+      abort(holder.first.id(), Ended.wounded(self));
+    }
+  }
+
+  /** Gives a free lock to the oldest that waits. A transaction in doubt keeps it. */
+  void wake(EntityState state) {
+    if (holder == null && !state.isInDoubt() && !waiting.isEmpty()) {
+      holder = waiting.pollFirstEntry().getValue();
+      holder.state = state.committed();
+      step(holder.first);
+    }
+  }
+
+  private void step(Change ask) {
+    if (ask.step() == holder.step + 1) {
+      holder.step++;
+      holder.answer = apply(ask);
+    }
+    if (ask.step() == holder.step) {
+      reply(ask.caller(), holder.answer);
+    } else if (ask.step() > holder.step) {
+      // An earlier incarnation had the steps between; a late copy of the first has taken the lock.
+      Refused why = whyEnded(ask.id());
+      abort(ask.id(), why);
+      reply(ask.caller(), why);
+    }
+  }
+
+  private Changed apply(Change ask) {
+    Payload next;
+    try {
+      next = rules.after(ask.entityId(), holder.state, ask.change());
+    } catch (RuntimeException | AssertionError e) {
+      return refusal(TxException.describe(e));
+    }
+    if (next.bytes().length > setup.settings().maxBytes()) {
+      return refusal("its state would be over the limit troupe.tx.max-bytes");
+    }
+    holder.state = next;
+    holder.changed |= ask.change() != null;
+    return new Changed(holder.ticket, next, null);
+  }
+
+  private Changed refusal(String why) {
+    return new Changed(holder.ticket, null, self.id() + " refuses: " + why);
+  }
+
+  /** Ends the work, and frees the lock; empty if the transaction has not had it all the time. */
+  Optional<Work> validate(TxId id, Ticket ticket) {
+    if (!isHeldBy(id) || !holder.ticket.equals(ticket)) {
+      return Optional.empty();
+    }
+    Work work = new Work(holder.changed ? Optional.of(holder.state) : Optional.empty());
+    abort(id, Ended.IN_ORDER);
+    return Optional.of(work);
+  }
+
+  Refused whyEnded(TxId id) {
+    return ended.why(id, self);
+  }
+
+  void abort(TxId id, Refused why) {
+    ended.add(id, why);
+    if (isHeldBy(id)) {
+      holder = null;
+    }
+    Optional.ofNullable(waiting.remove(id)).ifPresent(own -> reply(own.first.caller(), why));
+  }
+
+  void tick() {
+    List.copyOf(waiting.values()).forEach(this::abortIfOverdue);
+    Optional.ofNullable(holder).ifPresent(this::abortIfOverdue);
+    if (!woundsYounger() && holder != null && !waiting.isEmpty()) {
+      Map<TxId, List<TxId>> edges = new LinkedHashMap<>();
+      waiting.keySet().forEach(id -> edges.put(id, List.of(holder.first.id())));
+      setup.coordinator().send(setup.network(), new Waits(self, edges));
+    }
+  }
+
+  private void abortIfOverdue(Working own) {
+    setup
+        .whyNotWait(self, own.first.caller().address(), own.since)
+        .ifPresent(why -> abort(own.first.id(), why));
+  }
+
+  private boolean woundsYounger() {
+    return setup.settings().deadlocks() == TxSettings.Deadlocks.WOUND_WAIT;
+  }
+
+  private boolean isHeldBy(TxId id) {
+    return holder != null && holder.first.id().equals(id);
+  }
+
+  void reply(Caller to, Answer answer) {
+    setup.network().send(to.address(), new Reply(to.number(), answer));
+  }
+}

@@ -1,0 +1,65 @@
+package dev.troupe.tx;
+
+import com.typesafe.config.Config;
+import dev.troupe.cluster.ClusterNode;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+
+/**
+ * Starts entities of Cluster Sharding that take part in transactions. No other class of this module
+ * needs {@code pekko-cluster-sharding-typed}.
+ */
+public final class ShardedEntities {
+  private ShardedEntities() {}
+
+  /**
+   * Starts the type's shard region, and the {@link TxNode}. Call it at the start of every voter,
+   * and of every other node that has or uses the entities. As in Pekko, the first call of a name
+   * counts.
+   *
+   * <p>States and changes need serializers in {@code pekko.actor.serialization-bindings}. Both
+   * functions run in the entity, must not block, and may run for an attempt that does not commit.
+   *
+   * @param type 1 to 48 letters, digits, '-' and '_'; the journal has the entities under it
+   * @param initial the state of the entity with this id before its first commit
+   * @param rule the state after a change; it throws to refuse the change
+   */
+  public static <S, C> Entities<S, C> init(
+      ClassicActorSystemProvider provider,
+      String type,
+      Function<String, S> initial,
+      BiFunction<S, C, S> rule) {
+    ActorSystem<?> system = Adapter.toTyped(provider.classicSystem());
+    Entities<S, C> entities = new Entities<>(system, type, initial, rule);
+    TxNode node = TxNode.get(system);
+    ClusterNode.get(system).openMastersJournal();
+    Entity<SiteCommand, ShardingEnvelope<SiteCommand>> entity =
+        Entity.of(
+            EntityTypeKey.create(SiteCommand.class, Site.actor(type)),
+            context ->
+                EntityParticipant.create(
+                    node.setup(), Site.ofEntity(type, context.getEntityId()), entities));
+    ActorRef<ShardingEnvelope<SiteCommand>> region =
+        ClusterSharding.get(system).init(entity.withSettings(settings(system)));
+    node.routes()
+        .addEntities(type, (key, message) -> region.tell(new ShardingEnvelope<>(key, message)));
+    return entities;
+  }
+
+  private static ClusterShardingSettings settings(ActorSystem<?> system) {
+    Config config = system.settings().config();
+    return ClusterShardingSettings.fromConfig(
+        config
+            .getConfig("troupe.tx.sharding")
+            .withFallback(config.getConfig("pekko.cluster.sharding")));
+  }
+}
