@@ -2,6 +2,7 @@ package dev.troupe.tx;
 
 import dev.troupe.testkit.judge.BankJudge.Transfer;
 import dev.troupe.testkit.judge.Serializability.Append;
+import dev.troupe.testkit.judge.Serializability.Read;
 import dev.troupe.testkit.judge.Serializability.Step;
 import dev.troupe.tx.sim.Database;
 import dev.troupe.tx.sim.World;
@@ -19,7 +20,10 @@ import java.util.function.Function;
 
 /** The load as {@link Transactions}. The bits of the seed choose the settings. */
 public final class TxDatabase implements Database {
+  private static final List<String> ENTITIES = List.of("a2", "a3", "l3");
+
   private final TxWorld world;
+  private final boolean withEntities;
 
   /** For each attempt that has enlisted the resource, whether it has committed, where known. */
   private final Map<TxId, Boolean> enlisted = new TreeMap<>();
@@ -38,6 +42,7 @@ public final class TxDatabase implements Database {
             replay,
             settings
                 + "troupe.tx { time-limit = 1s, vote-timeout = 500ms, max-transactions = 12 }");
+    withEntities = world.onGroup && (seed & 32) == 0;
     world.resource.failing = 0.05;
     world.carries =
         sent -> {
@@ -58,6 +63,10 @@ public final class TxDatabase implements Database {
     return key.charAt(1) % 2 == 0 ? world.a : world.b;
   }
 
+  private boolean isEntity(String key) {
+    return withEntities && ENTITIES.contains(key);
+  }
+
   @Override
   public CompletionStage<Boolean> transfer(String node, Transfer transfer) {
     boolean withResource = world.sim.random().nextInt(3) == 0;
@@ -65,11 +74,15 @@ public final class TxDatabase implements Database {
     Function<Transaction, CompletionStage<Boolean>> body =
         tx -> {
           if (!withResource) {
-            return move(tx, transfer);
+            return move(node, tx, transfer);
           }
           attempts.forEach(earlier -> enlisted.put(earlier, false));
           attempts.add(tx.id());
-          return tx.enlist(world.outside).thenCompose(done -> move(tx, transfer));
+          if (withEntities) { // an entity that nobody uses again, and for which the body does not
+            // wait
+            world.sharding.on(node).change(tx, tx.id().toString(), "x");
+          }
+          return tx.enlist(world.outside).thenCompose(done -> move(node, tx, transfer));
         };
     return world
         .client(node, client -> client.run(body))
@@ -82,7 +95,26 @@ public final class TxDatabase implements Database {
             });
   }
 
-  private CompletionStage<Boolean> move(Transaction tx, Transfer transfer) {
+  /** An entity refuses to go below nothing, which has to undo the credit. */
+  private CompletionStage<Boolean> move(String node, Transaction tx, Transfer transfer) {
+    Entities<String, String> entities = world.sharding.on(node);
+    String credit = "+" + transfer.amount();
+    if (isEntity(transfer.from())) {
+      CompletionStage<?> credited =
+          isEntity(transfer.to())
+              ? entities.change(tx, transfer.to(), credit)
+              : add(tx, transfer.to(), transfer.amount());
+      return entities
+          .change(tx, transfer.from(), "-" + transfer.amount())
+          .thenCombine(credited, (from, to) -> true);
+    } else if (isEntity(transfer.to())) {
+      return add(tx, transfer.from(), -transfer.amount())
+          .thenCompose(
+              enough ->
+                  enough
+                      ? entities.change(tx, transfer.to(), credit).thenApply(to -> true)
+                      : CompletableFuture.completedFuture(false));
+    }
     return tx.getForUpdate(siteOf(transfer.from()), transfer.from())
         .thenCombine(
             tx.get(siteOf(transfer.to()), transfer.to()),
@@ -96,6 +128,18 @@ public final class TxDatabase implements Database {
             });
   }
 
+  private CompletionStage<Boolean> add(Transaction tx, String account, long amount) {
+    return tx.getForUpdate(siteOf(account), account)
+        .thenApply(
+            old -> {
+              long next = Database.balance(TxWorld.text(old)) + amount;
+              if (next >= 0) {
+                set(tx, account, next);
+              }
+              return next >= 0;
+            });
+  }
+
   private void set(Transaction tx, String account, long balance) {
     if (balance == OPENING) {
       tx.delete(siteOf(account), account);
@@ -106,6 +150,9 @@ public final class TxDatabase implements Database {
 
   @Override
   public CompletionStage<List<String>> accounts(String node) {
+    if (withEntities) {
+      return run(node, ACCOUNTS.stream().<Step>map(Read::new).toList());
+    }
     return either(
         node,
         true,
@@ -127,14 +174,19 @@ public final class TxDatabase implements Database {
 
   @Override
   public CompletionStage<List<String>> run(String node, List<Step> steps) {
-    return either(
-        node, steps.stream().noneMatch(Append.class::isInstance), reads -> play(reads, steps));
+    boolean snapshot =
+        steps.stream().noneMatch(step -> step instanceof Append || isEntity(step.key()));
+    return either(node, snapshot, reads -> play(node, reads, steps));
   }
 
-  private CompletionStage<List<String>> play(Reads reads, List<Step> steps) {
+  private CompletionStage<List<String>> play(String node, Reads reads, List<Step> steps) {
     List<String> found = new ArrayList<>();
     CompletionStage<Void> done = CompletableFuture.completedFuture(null);
     for (Step step : steps) {
+      if (isEntity(step.key())) {
+        done = done.thenCompose(before -> playAtEntity(node, (Transaction) reads, step, found));
+        continue;
+      }
       Site site = siteOf(step.key());
       Consumer<String> use =
           step instanceof Append append
@@ -148,6 +200,14 @@ public final class TxDatabase implements Database {
               .thenAccept(use);
     }
     return done.thenApply(all -> found);
+  }
+
+  private CompletionStage<Void> playAtEntity(
+      String node, Transaction tx, Step step, List<String> found) {
+    Entities<String, String> entities = world.sharding.on(node);
+    return step instanceof Append append
+        ? entities.change(tx, step.key(), append.element() + " ").thenRun(() -> {})
+        : entities.read(tx, step.key()).thenAccept(found::add);
   }
 
   private <T> CompletionStage<T> either(
@@ -165,6 +225,10 @@ public final class TxDatabase implements Database {
 
   @Override
   public void operate() {
+    world.giveHints();
+    if (withEntities) {
+      world.sharding.disturb(Duration.ofMillis(400));
+    }
     world.ledgers.load(Duration.ofMillis(400));
     world.ledgers.load(Duration.ofMillis(400));
   }
@@ -182,7 +246,25 @@ public final class TxDatabase implements Database {
                 resource.committed.contains(id) == committed,
                 "the resource does as the client was told",
                 id));
+    if (withEntities) {
+      world.sharding.awaitDecisions();
+      new TreeMap<>(enlisted).forEach(this::judgeEntityOf);
+    }
     world.ledgers.settle();
     world.awaitNothingInDoubt();
+  }
+
+  private void judgeEntityOf(TxId id, boolean committed) {
+    String state =
+        world.until(
+            "an entity can be read",
+            () ->
+                world.client(
+                    TxWorld.CLIENT,
+                    client ->
+                        client.run(
+                            tx -> world.sharding.on(TxWorld.CLIENT).read(tx, id.toString()))),
+            any -> true);
+    world.require(state.equals(committed ? "x" : ""), "an entity does as the client was told", id);
   }
 }

@@ -5,6 +5,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.replicated.sim.SimulatedGroup;
+import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.tx.sim.World;
@@ -13,18 +14,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * The coordinator on n1, the participants a on n2 and b on n3; or all three on the group of these
- * nodes. The node c1 has a resource. Each node has a client, and two have {@link Ledgers}.
+ * nodes. The node c1 has a resource. Each node has a client, and two have {@link Ledgers}. The
+ * group also has entities.
  */
 final class TxWorld extends World {
   static final String CLIENT = "c1";
@@ -34,16 +38,22 @@ final class TxWorld extends World {
   private static final Map<String, SimSettings> SETTINGS = new ConcurrentHashMap<>();
   private static final String USUAL =
       """
+      troupe.kryo.modules.tx-sim = "dev.troupe.tx.SimShardingKryo"
       troupe.replicated.part-bytes = 64 KiB
       troupe.tx { time-limit = 2s, vote-timeout = 1s, resend-interval = 60ms, snapshot-events = 25 }
       """;
 
+  final boolean onGroup;
   final Site coordinator;
   final Site a;
   final Site b;
   final Site outside = site("outside", List.of(CLIENT));
   final SimResource resource = new SimResource(this);
   final Ledgers ledgers;
+  final SimSharding sharding = new SimSharding(this);
+
+  /** By node, those that its failure detector suspects. */
+  final Map<String, Set<String>> suspected = new HashMap<>();
 
   /** A message between two nodes. */
   record Sent(String from, Address to, TxMessage message) {}
@@ -51,7 +61,6 @@ final class TxWorld extends World {
   /** Sees each message; one for which it says false is lost. */
   Predicate<Sent> carries = sent -> true;
 
-  private final boolean onGroup;
   private final SimulatedGroup group = new SimulatedGroup();
   private final Map<String, Transactions> clients = new HashMap<>();
   private final Map<String, Network> networks = new HashMap<>();
@@ -82,11 +91,21 @@ final class TxWorld extends World {
   private void start(ActorContext<?> root, SimNodeContext node) {
     SimulatedNetwork network = new SimulatedNetwork(node);
     TxSettings settings = TxSettings.of(root.getSystem().settings().config());
+    Filtered filtered = new Filtered(network);
+    Hints hints = other -> suspected.getOrDefault(node.nodeName(), Set.of()).contains(other);
     TxSetup setup =
-        new TxSetup(settings, new Filtered(network), network, node.random(), coordinator);
+        new TxSetup(
+            settings,
+            new SiteNetwork(filtered, filtered::send, hints),
+            network,
+            node.random(),
+            coordinator);
     networks.put(node.nodeName(), network);
     clients.put(node.nodeName(), Transactions.connect(root.getSystem(), setup));
     ledgers.start(root, node.nodeName(), setup);
+    if (onGroup) {
+      sharding.start(root, node.nodeName(), setup);
+    }
     if (node.nodeName().equals(CLIENT)) {
       resource.working.clear();
       root.spawnAnonymous(ResourceParticipant.create(setup, outside, resource));
@@ -113,7 +132,21 @@ final class TxWorld extends World {
   /** Sends a message once more, as a network may. */
   void repeat(Sent sent) {
     if (sim.node(CLIENT).isUp()) {
-      sim.node(CLIENT).tell((Runnable) () -> networks.get(CLIENT).send(sent.to(), sent.message()));
+      sim.node(CLIENT)
+          .tell((Runnable) () -> sharding.send(networks.get(CLIENT), sent.to(), sent.message()));
+    }
+  }
+
+  /** Each node hears of most crashes, keeps its view until the next call, and errs now and then. */
+  void giveHints() {
+    for (SimNode observer : sim.nodes()) {
+      suspected.put(
+          observer.name(),
+          sim.nodes().stream()
+              .filter(other -> !other.equals(observer))
+              .filter(other -> sim.random().nextInt(8) < (other.isUp() ? 1 : 6))
+              .map(SimNode::name)
+              .collect(Collectors.toSet()));
     }
   }
 
@@ -154,9 +187,10 @@ final class TxWorld extends World {
     @Override
     public void send(Address to, KryoMessage message) {
       watch.see((TxMessage) message);
+      sharding.see((TxMessage) message);
       ledgers.see((TxMessage) message);
       if (carries.test(new Sent(network.world().nodeName(), to, (TxMessage) message))) {
-        network.send(to, message);
+        sharding.send(network, to, (TxMessage) message);
       }
     }
   }

@@ -30,6 +30,8 @@ class TxSimulationTest {
             "commits over groups",
             "shards moved",
             "inquiries",
+            "commits at entities",
+            "entities passivated",
             "branches ended by hand",
             "heuristic outcomes",
             "unknown outcomes");
