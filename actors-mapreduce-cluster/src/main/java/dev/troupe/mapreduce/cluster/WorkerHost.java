@@ -30,6 +30,7 @@ final class WorkerHost {
   private final Gfs files;
   private final TaskRunner runner;
   private volatile WorkerStatus status = WorkerStatus.STARTING;
+  private volatile boolean stopped;
 
   WorkerHost(
       ClusterNode node,
@@ -49,7 +50,7 @@ final class WorkerHost {
             NodeClock.system(),
             new SecureRandom(),
             node.network(),
-            registry,
+            () -> stopped ? null : registry.get(),
             new GfsJobFiles(files, system),
             runner,
             system.dispatchers().lookup(DispatcherSelector.blocking()),
@@ -71,7 +72,9 @@ final class WorkerHost {
     return status;
   }
 
+  /** It falls silent first: a task that it still got would fail, and cost its job an attempt. */
   void stop() {
+    stopped = true;
     runner.close();
     files.close();
   }

@@ -102,6 +102,35 @@ class MapReduceNodeTest {
   }
 
   @Test
+  void aWorkerThatLeavesCostsItsJobNoAttempt() throws InterruptedException {
+    TroupeCluster nodes =
+        TroupeCluster.ofVoters(1)
+            .workers(2)
+            .config("troupe.gfs.replication = 1, troupe.mapreduce.worker-timeout = 3s")
+            .configOfNode(
+                name ->
+                    name.equals("n1")
+                        ? "troupe.cluster.mapreduce.worker = off"
+                        : "troupe.cluster.gfs.chunkserver = off")
+            .with(MapReduceNode::get);
+    try (TroupeCluster cluster = nodes.start()) {
+      MapReduceNode jobs = cluster.on("n1", MapReduceNode::get);
+      await(cluster.on("n1", GfsNode::get).client().writeString("/in", "a\n" + HeldWordCount.HOLD));
+      HeldWordCount job = new HeldWordCount();
+      Map<String, String> strict = Map.of("job.attempts", "1", "job.reducers", "1");
+      String id = await(jobs.submit(job, List.of("/in"), "/out", strict)).job();
+
+      job.mapping.awaitTask();
+      boolean onFirst = cluster.on("w1", MapReduceNode::get).workerStatus().get().running() > 0;
+      cluster.stop(onFirst ? "w1" : "w2");
+      job.mapping.open();
+      job.reducing.open();
+
+      assertThat(output(cluster, await(jobs.client().whenEnded(id)))).containsExactly("a\t1");
+    }
+  }
+
+  @Test
   void aChildJvmHasTheApplicationsClassPathAndEndsWithItsNode() {
     try (TroupeCluster cluster = oneNode("troupe.cluster.mapreduce.class-path-jobs = child-jvm")) {
       assertThat(cluster.on("n1", ClusterNode::get).folder("mapreduce/children")).doesNotExist();

@@ -102,18 +102,19 @@ public final class JobClasses {
   }
 
   private TypeArguments arguments(String name, Class<?> contract) {
-    Class<?> type = load(name);
-    if (!contract.isAssignableFrom(type)) {
+    // The class path may be an application's, whose other classes no job may initialize.
+    if (!contract.isAssignableFrom(load(name, false))) {
       throw new InvalidJobException(name + " does not implement " + contract.getName());
     }
-    return TypeArguments.of(type, contract);
+    return TypeArguments.of(load(name, true), contract);
   }
 
-  private Class<?> load(String name) {
+  private Class<?> load(String name, boolean initialize) {
     try {
-      return Class.forName(name, true, loader);
+      return Class.forName(name, initialize, loader);
     } catch (ClassNotFoundException e) {
-      throw new InvalidJobException("there is no class " + name + " in the job's jar", e);
+      String where = job.jar().isPresent() ? "in the job's jar" : "on the worker's class path";
+      throw new InvalidJobException("there is no class " + name + " " + where, e);
     } catch (LinkageError e) {
       throw new InvalidJobException("the class " + name + " cannot be loaded: " + e, e);
     }
@@ -130,7 +131,7 @@ public final class JobClasses {
   /** Makes an object of a class of the job; what its constructor throws is the job's own fault. */
   private <T> T make(String name, Class<T> contract) {
     try {
-      Constructor<?> constructor = load(name).getDeclaredConstructor();
+      Constructor<?> constructor = load(name, true).getDeclaredConstructor();
       constructor.setAccessible(true);
       return contract.cast(constructor.newInstance());
     } catch (NoSuchMethodException e) {
