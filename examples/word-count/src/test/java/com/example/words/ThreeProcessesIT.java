@@ -65,8 +65,10 @@ class ThreeProcessesIT {
     List<String> answer = new ArrayList<>();
     BufferedReader output = node.inputReader();
     String line = output.readLine();
-    for (; line != null && line.contains("\t"); line = output.readLine()) {
-      answer.add(line);
+    for (; line != null && !line.matches("(Not c|C)ounted[ :].*"); line = output.readLine()) {
+      if (line.matches("\\w+\\t\\d+")) {
+        answer.add(line);
+      }
     }
     assertTrue(line != null && line.startsWith("Counted file"), line + "; see target/node-*.log");
     answer.add(line);
