@@ -32,6 +32,12 @@ final class MembershipChange {
   }
 
   void begin(GroupAdmin.ChangeMembers ask) {
+    if (target != null && isCommitted()) {
+      MembershipRules.withdrawn(me.configuration(), target, ask.target())
+          .map(
+              voter -> voter + " was removed before it had caught up: does it run at that address?")
+          .ifPresent(why -> end(new GroupAdmin.Refused(why)));
+    }
     Optional<GroupAdmin.Reply> hindrance =
         target != null
             ? Optional.of(new GroupAdmin.Refused("another change is under way"))

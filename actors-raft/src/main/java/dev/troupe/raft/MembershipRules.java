@@ -40,6 +40,18 @@ final class MembershipRules {
   }
 
   /**
+   * The learner for which the change under way waits, if {@code asked} removes it and changes no
+   * voter. That ends the change, which would otherwise keep all others out until its time is up.
+   */
+  static Optional<String> withdrawn(
+      Configuration current, Configuration underWay, Configuration asked) {
+    return current.learners().keySet().stream()
+        .filter(learner -> underWay.voters().containsKey(learner) && !asked.isMember(learner))
+        .filter(learner -> !current.isJoint() && asked.voters().equals(current.voters()))
+        .findFirst();
+  }
+
+  /**
    * The configuration to append next on the way from one that is committed to the target: new
    * voters come as learners first (thesis 4.2.1), one voter is then added or removed at once (4.1),
    * more by way of a joint configuration (§6).

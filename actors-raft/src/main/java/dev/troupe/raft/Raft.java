@@ -322,7 +322,8 @@ public final class Raft implements Extension {
   }
 
   /**
-   * Removes one voter or learner; done at once if it is neither.
+   * Removes one voter or learner; done at once if it is neither. Removing a learner that is on its
+   * way to a vote ends that change.
    *
    * @param timeout as for {@link #changeMembers}
    */

@@ -45,6 +45,15 @@ class MembershipRulesTest {
   }
 
   @Test
+  void onlyTheRemovalOfTheAwaitedLearnerEndsAChange() {
+    Configuration waiting = Configuration.of(ABC.voters(), voters("d").voters());
+    Configuration underWay = voters("a", "b", "c", "d");
+    assertThat(MembershipRules.withdrawn(waiting, underWay, ABC)).contains("d");
+    assertThat(MembershipRules.withdrawn(waiting, underWay, underWay)).isEmpty();
+    assertThat(MembershipRules.withdrawn(waiting, underWay, voters("a", "b"))).isEmpty();
+  }
+
+  @Test
   void noChangeOutOfAJointConfiguration_6() {
     Configuration joint = joint(ABC, voters("d"));
     assertThat(MembershipRules.hindrance(state(joint), 2, 1, ABC))
