@@ -62,6 +62,7 @@
     <!-- Every version stands here, once, with the reason why the library is there. -->
     <scala.binary.version>2.13</scala.binary.version>
     <pekko.version>1.7.0</pekko.version>             <!-- actors, cluster, persistence, streams -->
+    <pekko-discovery.version>1.2.1</pekko-discovery.version> <!-- seeds by DNS; the newest that our builds can get. cluster-app keeps it off the class path -->
     <pekko-http.version>1.3.0</pekko-http.version>   <!-- status and health of a node -->
     <kryo.version>5.6.2</kryo.version>               <!-- messages to bytes -->
     <rocksdb.version>11.8.1</rocksdb.version>        <!-- the journal's tables behind its write-ahead log -->

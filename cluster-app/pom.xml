@@ -188,6 +188,27 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- A resource, not a dependency: its version differs from Pekko's, and with it on the class
+               path no ActorSystem would start (pekko.fail-mixed-versions), also none of a program
+               that depends on this module. SeedDiscovery loads it apart. -->
+          <execution>
+            <id>discovery</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.apache.pekko</groupId>
+                  <artifactId>pekko-discovery_${scala.binary.version}</artifactId>
+                  <version>${pekko-discovery.version}</version>
+                  <outputDirectory>${project.build.outputDirectory}/dev/troupe/app/node</outputDirectory>
+                  <destFileName>pekko-discovery.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>class-path</id>
             <phase>package</phase>

@@ -86,7 +86,7 @@ final class DownCommand implements Callable<Integer> {
   }
 
   private static List<Place> removedAndRunning(ClusterFile file, List<Place> members) {
-    return file.firstPlaces().stream()
+    return file.ownPlaces().stream()
         .filter(place -> !members.contains(place) && LocalCluster.process(place).isPresent())
         .toList();
   }

@@ -14,9 +14,11 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Majority;
 import dev.troupe.app.ops.MembersClient;
 import dev.troupe.app.ops.MembersTable;
+import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "members",
     description = {
-      "Lists, adds and removes the store's nodes.",
+      "Lists, adds and removes nodes.",
       "The list names the absent voters, and says how many more may fail. A local node "
           + "passes each request to the leader."
     },
@@ -120,13 +122,16 @@ final class MembersCommand implements Callable<Integer> {
 
   int keep(String name) throws Exception {
     Duration limit = limit();
-    new MembersRequest(options.require()).send(MembersClient.keep(name), limit);
+    KnownCluster cluster = options.require();
+    new MembersRequest(cluster).send(MembersClient.keep(name), limit);
+    HandStarted.remember(cluster, MembersClient.keep(name), new ClusterView(List.of()));
     spec.commandLine().getErr().println(name + " does not retire");
     return call();
   }
 
   private void warnOfMaster(String name, ClusterView view) {
     if (view.nodes().stream()
+        .filter(NodeView::votes)
         .filter(node -> !node.services().has("masters")) // those move by themselves
         .anyMatch(node -> node.services().at("/gfs/master").asText().equals(name))) {
       spec.commandLine()
@@ -151,12 +156,15 @@ final class MembersCommand implements Callable<Integer> {
       majority.away().forEach(object.putArray("away")::add);
       unknown.forEach(object.putArray("unknownStorage")::add);
       object.put("mayFail", majority.mayFail());
+      view.nonVoters().forEach(object.putObject(ClusterView.NON_VOTERS)::put);
+      view.missingNonVoters().forEach(object.putArray("missing")::add);
       out.println(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(object));
     } else {
       out.print(MembersTable.of(group, leader));
       out.println(majority.words());
       unknown.forEach(
           name -> out.println(name + " counts as away: its storage is not yet known to the group"));
+      out.print(MembersTable.ofNonVoters(view));
     }
     out.flush();
   }

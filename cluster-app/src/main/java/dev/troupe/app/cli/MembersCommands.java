@@ -35,7 +35,8 @@ final class MembersCommands {
       description = {
         "Adds a running node, or gives a member a new address.",
         "Start a new node with troupe.node.joins = on. It first receives the log, and has "
-            + "a vote when this command exits with 0. The steps are in docs/operations.md."
+            + "a vote when this command exits with 0. A node with troupe.node.seeds has no "
+            + "vote, and joins without this command. The steps are in docs/operations.md."
       })
   static final class Add extends Base {
 

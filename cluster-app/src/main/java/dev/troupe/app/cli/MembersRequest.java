@@ -107,6 +107,11 @@ final class MembersRequest {
         nodes.stream()
             .map(node -> node.place().name() + " at 127.0.0.1:" + node.place().http())
             .collect(Collectors.joining(", "));
+    if (nodes.stream().anyMatch(node -> !node.votes())
+        && nodes.stream().noneMatch(node -> node.reachable() && node.votes())) {
+      return new CommandFailure(
+          ExitCode.NOBODY, "no voter answers here; run this on a voter's machine: " + asked);
+    }
     boolean answered = nodes.stream().anyMatch(NodeView::reachable);
     return new CommandFailure(
         ExitCode.NOBODY,

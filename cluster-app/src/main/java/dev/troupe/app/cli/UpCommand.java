@@ -56,8 +56,16 @@ final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "How many nodes, 1 to 9 (default: 3; fixed once the cluster exists).")
+      description = "How many voters, 1 to 9 (default: 3; fixed once the cluster exists).")
   private Integer nodes;
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description =
+          "How many further nodes without a vote, named w1, w2 and so on (default: as many as "
+              + "before, at first 0). A higher number adds some to a running cluster.")
+  private Integer workers;
 
   @Option(
       names = "--groups",
@@ -116,7 +124,7 @@ final class UpCommand implements Callable<Integer> {
       if (groups != null) {
         cluster.awaitReady(started, limit);
         ShardsCommand.grow(
-            new ShardsClient(cluster.file().places(), limit), groups, spec.commandLine().getErr());
+            new ShardsClient(cluster.file().voters(), limit), groups, spec.commandLine().getErr());
       }
       report(cluster.awaitReady(started, limit), started);
     }
@@ -167,6 +175,10 @@ final class UpCommand implements Callable<Integer> {
 
   /** What is remembered of the folder, with what was given now. */
   ClusterFile cluster() {
+    return workers == null ? withoutNewWorkers() : withoutNewWorkers().withWorkers(workers);
+  }
+
+  private ClusterFile withoutNewWorkers() {
     Optional<ClusterFile> existing = ClusterFile.read(options.data());
     Optional<Path> password =
         Optional.ofNullable(passwordFile).map(file -> file.toAbsolutePath().normalize());
@@ -180,7 +192,7 @@ final class UpCommand implements Callable<Integer> {
           javaOptions.given());
     }
     ClusterFile cluster = existing.get();
-    if (nodes != null && nodes != cluster.nodes() && nodes != cluster.places().size()) {
+    if (nodes != null && nodes != cluster.nodes() && nodes != cluster.voters().size()) {
       throw CommandFailure.usage(
           """
           --nodes %s differs from the %s nodes that the cluster in %s was made with.

@@ -26,7 +26,11 @@ public record PetalRemoval(
     List<NodeView> servers = nodes.stream().filter(node -> petal(node).isObject()).toList();
     List<String> staying =
         servers.stream()
-            .filter(node -> voters.has(node.place().name()) || !node.services().has("store"))
+            .filter(
+                node ->
+                    voters.has(node.place().name())
+                        || !node.services().has("store")
+                        || !node.votes())
             .map(node -> node.place().name())
             .filter(other -> !other.equals(name))
             .toList();

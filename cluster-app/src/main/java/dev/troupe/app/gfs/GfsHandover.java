@@ -45,7 +45,8 @@ final class GfsHandover {
   }
 
   private static boolean hasPinnedMasters(String node, ClusterView cluster) {
-    List<JsonNode> services = cluster.nodes().stream().<JsonNode>map(NodeView::services).toList();
+    List<JsonNode> services =
+        cluster.nodes().stream().filter(NodeView::votes).<JsonNode>map(NodeView::services).toList();
     return services.stream()
         .anyMatch(one -> !one.has("masters") && one.at("/gfs/master").asText().equals(node));
   }

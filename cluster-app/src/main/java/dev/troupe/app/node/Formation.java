@@ -77,6 +77,7 @@ final class Formation {
   private final Lasting lasting = new Lasting();
   private final Invitations invitations = new Invitations(lasting);
   private final Set<Incarnation> downed = new HashSet<>();
+  private final Set<Incarnation> yielded = new HashSet<>();
   private List<String> joining = List.of();
   private int joins;
 
@@ -221,19 +222,45 @@ final class Formation {
     if (isHindered(sight) && acts) {
       away.forEach(member -> downs.add(new Down(member, "it is away, and others wait to get in")));
       if (away.isEmpty() && !apart.isEmpty()) {
-        Incarnation last = apart.get(apart.size() - 1);
-        downs.add(new Down(last, "not all reach it, and others wait to get in"));
+        downs.addAll(forBrokenLinks(apart, sight));
       }
     } else {
       away.stream()
           .filter(member -> sight.removed().contains(member.address()))
-          .forEach(member -> downs.add(new Down(member, "the store's group has removed it")));
+          .forEach(member -> downs.add(new Down(member, "it is away, and needs no place")));
     }
     downs.forEach(down -> downed.add(down.member()));
     if (lost.isEmpty() && lasting.holds("calm", CALM)) {
       downed.clear();
     }
     return downs;
+  }
+
+  /** A node without a vote at either end of a broken link goes before any voter does. */
+  private List<Down> forBrokenLinks(List<Incarnation> apart, Sight sight) {
+    Set<Incarnation> cluster = sight.cluster();
+    List<Incarnation> withoutVote =
+        sight.requests().stream()
+            .filter(request -> cluster.contains(request.from()))
+            .filter(request -> apart.stream().anyMatch(member -> isAtLink(request, member)))
+            .map(JoinRequest::from)
+            .toList();
+    yielded.retainAll(sight.members().keySet());
+    if (!withoutVote.isEmpty()) {
+      yielded.addAll(withoutVote);
+      return withoutVote.stream()
+          .map(node -> new Down(node, "it has no vote and a broken link, and others wait"))
+          .toList();
+    }
+    // What a downed member has reported counts until the cluster has removed it.
+    return yielded.isEmpty() || lasting.holds("yielded " + yielded, APART)
+        ? List.of(
+            new Down(apart.get(apart.size() - 1), "not all reach it, and others wait to get in"))
+        : List.of();
+  }
+
+  private static boolean isAtLink(JoinRequest request, Incarnation lost) {
+    return request.from().equals(lost) || request.missed().contains(lost.address());
   }
 
   /**
@@ -251,7 +278,8 @@ final class Formation {
 
   private static boolean isHeard(Incarnation member, Sight sight) {
     Beacon beacon = sight.heard().get(member.address());
-    return beacon != null && beacon.from().equals(member);
+    return (beacon != null && beacon.from().equals(member))
+        || sight.requests().stream().anyMatch(request -> request.from().equals(member));
   }
 
   private boolean isHindered(Sight sight) {
@@ -264,6 +292,10 @@ final class Formation {
     sight.heard().values().stream()
         .filter(beacon -> !beacon.isInCluster())
         .map(Beacon::from)
+        .forEach(waiting::add);
+    sight.requests().stream()
+        .filter(request -> !request.inCluster())
+        .map(JoinRequest::from)
         .forEach(waiting::add);
     // All of them are looked at, also behind the first that has waited long enough.
     return !waiting.stream()

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -26,10 +27,16 @@ final class MasterGroup implements NodeService.Running {
   private final ActorSystem<?> system;
   private final NodeSettings settings;
   private final ClusterDirectory cluster;
+  private final Supplier<Optional<String>> active;
   private RoleGroup voting;
   private ReplicatedGroup group;
 
-  MasterGroup(ActorSystem<?> system, NodeSettings settings, ClusterDirectory cluster) {
+  MasterGroup(
+      ActorSystem<?> system,
+      NodeSettings settings,
+      ClusterDirectory cluster,
+      Supplier<Optional<String>> active) {
+    this.active = active;
     this.system = system;
     this.settings = settings;
     this.cluster = cluster;
@@ -61,12 +68,26 @@ final class MasterGroup implements NodeService.Running {
 
   @Override
   public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
-    return CompletableFuture.completedFuture(
+    ServiceStatus status =
         voting.status(
             groups,
             "active",
             "this node has no vote in their group",
-            "no node is known to have them"));
+            "no node is known to have them");
+    Optional<String> told = servesWithoutVote(groups) ? active.get() : Optional.empty();
+    return CompletableFuture.completedFuture(
+        told.isPresent()
+            ? new ServiceStatus(Optional.empty(), status.details().put("active", told.get()))
+            : status);
+  }
+
+  /** A later node without the store has no vote until the others' files list it, and needs none. */
+  private boolean servesWithoutVote(List<RaftStatus> groups) {
+    return !settings.roles().contains(StoreService.NAME)
+        && RoleGroup.find(groups, NAME)
+            .filter(own -> own.role() != RaftStatus.RoleName.STOPPED)
+            .filter(own -> !own.configuration().isVoter(settings.name()))
+            .isPresent();
   }
 
   @Override

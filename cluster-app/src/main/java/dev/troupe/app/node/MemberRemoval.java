@@ -1,11 +1,14 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
+import dev.troupe.raft.RaftStatus;
 import dev.troupe.shards.StoreNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -99,8 +102,19 @@ final class MemberRemoval {
 
   /** Whatever data only this node has. */
   CompletionStage<GroupAdmin.Reply> removeVotes(String member, Duration limit) {
-    return raft.removeMember(ClusterView.STORE, member, limit)
-        .thenCompose(reply -> alsoFromOthers(reply, member, OTHERS_TRIES));
+    return raft.status(ASK_LIMIT)
+        .thenCompose(
+            groups -> {
+              Optional<Configuration> store =
+                  RoleGroup.find(groups, ClusterView.STORE).map(RaftStatus::configuration);
+              Optional<NonVoterList.Entry> nonVoter = retirement.nonVoter(member);
+              if (nonVoter.isPresent() && store.filter(it -> !it.isMember(member)).isPresent()) {
+                NonVoterList.of(system).remove(nonVoter.get());
+                return CompletableFuture.completedFuture(new GroupAdmin.Done(store.get()));
+              }
+              return raft.removeMember(ClusterView.STORE, member, limit)
+                  .thenCompose(reply -> alsoFromOthers(reply, member, OTHERS_TRIES));
+            });
   }
 
   /**

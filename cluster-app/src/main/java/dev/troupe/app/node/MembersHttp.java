@@ -41,8 +41,10 @@ final class MembersHttp {
   private final ActorSystem<?> system;
   private final Raft raft;
   private final MemberRemoval removal;
+  private final boolean votes;
 
-  MembersHttp(ActorSystem<?> system, MemberRemoval removal) {
+  MembersHttp(ActorSystem<?> system, MemberRemoval removal, boolean votes) {
+    this.votes = votes;
     this.removal = removal;
     this.system = system;
     this.raft = Raft.get(system);
@@ -109,6 +111,9 @@ final class MembersHttp {
   }
 
   private CompletionStage<HttpResponse> carryOut(JsonNode wish, Duration limit) {
+    if (!votes) {
+      return done(error(StatusCodes.CONFLICT, "this node has no vote: ask a voter"));
+    }
     return switch (wish.path("change").asText()) {
       case "add" -> add(name(wish), address(wish), limit);
       case "retire" -> retire(name(wish));
@@ -128,17 +133,22 @@ final class MembersHttp {
    * need it for their majority.
    */
   private CompletionStage<HttpResponse> add(String member, String address, Duration limit) {
-    return raft.addMember(ClusterView.STORE, member, address, limit)
+    return new MemberAddition(system)
+        .add(member, address, limit)
         .thenCompose(
-            reply ->
-                reply instanceof GroupAdmin.Done done
-                    ? removal.keep(member).thenApply(failures -> added(member, done, failures))
-                    : done(response(reply)));
+            outcome ->
+                outcome.reply() instanceof GroupAdmin.Done done
+                    ? removal
+                        .keep(member)
+                        .thenApply(failures -> added(member, done, outcome.remark(), failures))
+                    : done(response(outcome.reply())));
   }
 
-  private static HttpResponse added(String member, GroupAdmin.Done done, List<String> failures) {
+  private static HttpResponse added(
+      String member, GroupAdmin.Done done, Optional<String> remark, List<String> failures) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     put(json, done.configuration());
+    remark.ifPresent(words -> json.put("warning", words));
     if (!failures.isEmpty()) {
       json.put(
           "warning",
@@ -159,6 +169,7 @@ final class MembersHttp {
   }
 
   private CompletionStage<HttpResponse> keep(String member) {
+    NonVoterList.of(system).readmit(member);
     return removal
         .keep(member)
         .thenApply(

@@ -2,7 +2,9 @@ package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.cluster.Directory;
 import dev.troupe.raft.RaftStatus;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +36,14 @@ final class NamedNodes {
 
   /** By name, without this node. */
   static SortedMap<String, Named> of(
-      NodeSettings settings, List<RaftStatus> groups, CurrentClusterState cluster) {
+      NodeSettings settings,
+      List<RaftStatus> groups,
+      CurrentClusterState cluster,
+      NonVoterList nonVoters) {
     SortedMap<String, Named> named = new TreeMap<>();
+    nonVoters
+        .current(cluster)
+        .forEach((name, entry) -> named.put(name, new Named(entry.address(), false, true)));
     settings
         .members()
         .values()
@@ -53,6 +61,7 @@ final class NamedNodes {
     for (Member member : cluster.getMembers()) {
       String address = member.address().toString();
       MemberDirectory.name(member)
+          .filter(name -> !(member.hasRole(Directory.NO_VOTE) && nonVoters.isRemoved(name)))
           .filter(name -> !named.containsKey(name) || named.get(name).address().equals(address))
           .ifPresent(
               name ->
@@ -60,11 +69,29 @@ final class NamedNodes {
                       name,
                       new Named(
                           address,
-                          member.getRoles().contains(StoreService.NAME),
+                          member.hasRole(StoreService.NAME) && !member.hasRole(Directory.NO_VOTE),
                           lost.contains(member))));
     }
     named.remove(settings.name());
     return named;
+  }
+
+  /** Those whom the voters' statuses name: a node without a vote has neither log nor list. */
+  static SortedMap<String, Named> inStatuses(Collection<JsonNode> statuses) {
+    SortedMap<String, Named> named = new TreeMap<>();
+    for (JsonNode status : statuses) {
+      for (JsonNode group : status.path("groups")) {
+        ClusterView.KINDS.forEach(kind -> putAll(group.path(kind), true, named));
+      }
+      putAll(status.path(ClusterView.NON_VOTERS), false, named);
+    }
+    return named;
+  }
+
+  private static void putAll(JsonNode addresses, boolean playsStore, Map<String, Named> named) {
+    addresses
+        .properties()
+        .forEach(it -> named.put(it.getKey(), new Named(it.getValue().asText(), playsStore, true)));
   }
 
   /**

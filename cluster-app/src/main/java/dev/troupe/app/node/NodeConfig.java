@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.ops.ConfigFiles;
+import dev.troupe.app.ops.FoundPlace;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.net.tls.MutualTls;
 import dev.troupe.replicated.RaftJournal;
@@ -51,9 +52,12 @@ public final class NodeConfig {
       Config defaults = ConfigFactory.defaultReference();
       new KnownKeys(defaults).check(own.resolveWith(defaults));
       DERIVED.forEach((key, source) -> refuseDerived(own, key, source));
-      return own.withFallback(ConfigFactory.parseResources("troupe-pekko.conf"))
-          .withFallback(defaults)
-          .resolve();
+      Config all =
+          own.withFallback(ConfigFactory.parseResources("troupe-pekko.conf"))
+              .withFallback(defaults)
+              .resolve();
+      Config node = FoundPlace.withFolder(all.getConfig(NodeSettings.SECTION), file);
+      return all.withValue(NodeSettings.SECTION, node.root());
     } catch (ConfigException e) {
       throw new BadSetting(file.toString(), e.getMessage());
     }
@@ -83,7 +87,8 @@ public final class NodeConfig {
             .withValue("troupe.journal.dir", text(settings.data().resolve("journal").toString()))
             .withValue(
                 "troupe.raft.snapshot-dir", text(settings.data().resolve("snapshots").toString()))
-            .withValue("troupe.redis.host", text(settings.bindHost()))
+            .withValue(
+                "troupe.redis.host", text(settings.clientHost(settings.passwordFile().isPresent())))
             .withValue("troupe.redis.port", number(settings.redisPort()))
             .withValue("troupe.redis.password", text(password(settings)));
     Config shared = withinHeap(withBoundedPlugins(withMasters(all, settings)), settings);
@@ -178,6 +183,7 @@ public final class NodeConfig {
   private static List<String> roles(Config config, NodeSettings settings) {
     List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
     roles.addAll(MemberDirectory.clusterRoles(settings));
+    roles.addAll(MastersElsewhere.clusterRoles(config, settings));
     return roles;
   }
 

@@ -79,7 +79,8 @@ final class NodeHttp {
             new MemberRemoval(
                 node.system(),
                 node.retirement(),
-                () -> node.status().thenCompose(others::all).thenApply(ClusterView::ofNodes)));
+                () -> node.status().thenCompose(others::all).thenApply(ClusterView::ofNodes)),
+            node.settings().votes());
   }
 
   static NodeHttp start(NodeSystem node, Map<String, NodeService.Route> routes, Duration limit)

@@ -22,9 +22,13 @@ public final class NodeKryo implements KryoModule {
   public void register(KryoTable table) {
     table.add(960, Incarnation.class);
     table.add(961, Beacon.class);
+    table.add(962, JoinRequest.class);
+    table.add(963, JoinReply.class);
     HostKeyKryo.register(table); // 965 to 967
     table.add(970, StatusExchange.Ask.class);
     table.add(971, StatusExchange.Told.class);
+    table.add(972, NonVoterList.Entry.class);
+    table.add(973, NonVoterList.Entries.class);
     table.add(975, LostChunks.class);
   }
 }

@@ -48,10 +48,13 @@ public final class NodeProcess {
     } catch (BadSetting e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
     }
-    try (LockFile lock = lockFolder(settings.data())) {
-      checkPorts(settings);
-      openLog(settings);
-      runLocked(config, settings, factory, say);
+    try (LockFile lock = lockFolder(settings.data());
+        PortClaim ports = PortClaim.of(config, settings)) {
+      NodeSettings placed = settings.votes() ? settings : NodeSettings.of(ports.config());
+      checkPorts(placed);
+      openLog(placed);
+      PortClaim.note(placed);
+      runLocked(ports.config(), placed, factory, say);
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCode.FAILED, "troupe.node.data: " + settings.data() + ": " + e, e);

@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The services that a node plays on one ActorSystem, and what they share. */
@@ -37,6 +38,7 @@ final class PlayedServices implements NodeServices {
   private final PartWatch parts;
   private final Map<String, NodeService.Running> running = new LinkedHashMap<>();
   private Retirement retirement;
+  private Cancellable changes = Cancellable.alreadyCancelled();
   private Optional<MasterGroup> masterGroup = Optional.empty();
 
   private PlayedServices(ActorSystem<?> system, NodeSettings settings) throws BindException {
@@ -75,7 +77,10 @@ final class PlayedServices implements NodeServices {
   private void startAll(NodeSettings settings, List<NodeService> services) throws Exception {
     ClusterDirectory cluster = new MemberDirectory(member.directory());
     if (MasterGroup.isOn(system.settings().config())) {
-      masterGroup = Optional.of(new MasterGroup(system, settings, cluster));
+      masterGroup =
+          Optional.of(
+              new MasterGroup(
+                  system, settings, cluster, () -> member.masters().node(GfsService.NAME)));
     } else {
       member.masters(); // notes the homes of pinned ones
     }
@@ -93,8 +98,10 @@ final class PlayedServices implements NodeServices {
       }
     }
     if (!settings.votes()) {
+      running.put(JoinStatus.NAME, JoinStatus.of(system));
       return;
     }
+    changes = UnfinishedChanges.start(system);
     if (!Masters.arePinned(system.settings().config(), settings.data())) {
       RoleVoters.MASTERS.noteOthers(settings, Raft.get(system));
     }
@@ -110,7 +117,10 @@ final class PlayedServices implements NodeServices {
 
   /** At their first use, which comes after the start of their group. */
   private dev.troupe.cluster.Masters masters(ClusterNode node, NodeSettings settings) {
-    return masterGroup.isPresent() || !settings.votes()
+    if (!settings.votes()) {
+      return new MastersElsewhere(node);
+    }
+    return masterGroup.isPresent()
         ? dev.troupe.cluster.Masters.replicated(node, masterGroup.map(MasterGroup::member))
         : new PinnedMasters(system, settings, node.network());
   }
@@ -187,7 +197,7 @@ final class PlayedServices implements NodeServices {
   private static boolean ready(Map<String, ServiceStatus> services) {
     ServiceStatus store = services.get(StoreService.NAME);
     return store != null
-        ? store.isReady()
+        ? store.isReady() && services.getOrDefault(JoinStatus.NAME, store).isReady()
         : services.values().stream().allMatch(ServiceStatus::isReady);
   }
 
@@ -215,6 +225,7 @@ final class PlayedServices implements NodeServices {
   /** The last one first, as later ones may stand on earlier ones. */
   @Override
   public void close() {
+    changes.cancel();
     List<NodeService.Running> all = new ArrayList<>(running.values());
     Collections.reverse(all);
     all.forEach(NodeService.Running::close);

@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.Cluster;
 
 /**
  * Asks each service of a leaving node whether the node may be switched off. Any node can ask,
@@ -147,16 +149,34 @@ final class Retirement {
   }
 
   private boolean isDescribed(String node) {
-    return seen().containsKey(node) || settings.members().containsKey(node);
+    return seen().containsKey(node)
+        || settings.members().containsKey(node)
+        || nonVoter(node).isPresent();
   }
 
   boolean playsStore(String node) {
-    return RoleVoters.plays(settings, seen(), node, StoreService.NAME);
+    return nonVoter(node).isEmpty() && RoleVoters.plays(settings, seen(), node, StoreService.NAME);
+  }
+
+  /** The node without a vote that has this name, or had it until its removal. */
+  Optional<NonVoterList.Entry> nonVoter(String node) {
+    ClusterDirectory.Node running = seen().get(node);
+    if (here.isEmpty()
+        || settings.members().containsKey(node)
+        || (running != null && running.votes())) {
+      return Optional.empty();
+    }
+    ActorSystem<?> system = here.get().system();
+    NonVoterList list = NonVoterList.of(system);
+    return list.entry(node)
+        .or(() -> Optional.ofNullable(list.current(Cluster.get(system).state()).get(node)));
   }
 
   /** A node whose roles are unknown here may have data of any service that the cluster has. */
   private List<NodeService> servicesOf(String node, ClusterView cluster) {
+    Optional<NonVoterList.Entry> nonVoter = nonVoter(node);
     return services.stream()
+        .filter(service -> nonVoter.map(it -> it.roles().contains(service.name())).orElse(true))
         .filter(service -> RoleVoters.plays(settings, seen(), node, service.name()))
         .filter(service -> isDescribed(node) || isInTheCluster(service.name(), cluster))
         .toList();

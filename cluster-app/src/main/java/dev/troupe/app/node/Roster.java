@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.cluster.Cluster;
 
 /**
  * The nodes that are meant to play a role, dead or alive. It follows {@code troupe members}, unlike
@@ -46,8 +47,17 @@ public final class Roster implements AutoCloseable {
             groups ->
                 names =
                     of(node.settings(), groups, node.cluster().nodes(), role)
+                        .map(all -> withNonVoters(all, node, role))
                         .map(all -> without(all, RetiringNodes.of(node.system()).names()))
                         .or(() -> names));
+  }
+
+  private static Set<String> withNonVoters(Set<String> voters, NodeContext node, String role) {
+    Set<String> all = new TreeSet<>(voters);
+    NonVoterList.of(node.system()).current(Cluster.get(node.system()).state()).values().stream()
+        .filter(entry -> entry.roles().contains(role))
+        .forEach(entry -> all.add(entry.name()));
+    return all;
   }
 
   private static Set<String> without(Set<String> all, Set<String> retiring) {
@@ -63,7 +73,7 @@ public final class Roster implements AutoCloseable {
       Map<String, ClusterDirectory.Node> seen,
       String role) {
     Set<String> all = new TreeSet<>(node.members().keySet());
-    all.addAll(seen.keySet());
+    seen.values().stream().filter(ClusterDirectory.Node::votes).forEach(it -> all.add(it.name()));
     Optional<Configuration> group =
         RoleGroup.find(groups, ClusterView.STORE)
             .or(() -> RoleGroup.find(groups, MasterGroup.NAME))

@@ -15,6 +15,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a node without a vote first asks for its cluster.
@@ -73,6 +75,12 @@ record Seeds(List<Seed> listed, Optional<String> service) {
                 new BadSetting(
                     NodeSettings.SECTION + ".seeds",
                     "'%s' is neither HOST nor HOST:PORT; a host %s".formatted(text, Member.HOSTS)));
+  }
+
+  /** All of them on one line. */
+  String words() {
+    return Stream.concat(listed.stream().map(Seed::address), service.stream())
+        .collect(Collectors.joining(" "));
   }
 
   boolean isEmpty() {

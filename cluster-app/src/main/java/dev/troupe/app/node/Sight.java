@@ -13,12 +13,13 @@ import java.util.TreeSet;
  * @param self this ActorSystem
  * @param term in which this node leads the store's group; 0 if it does not
  * @param members of its Pekko cluster; nobody if it is in none
- * @param first it is the one that acts for its Pekko cluster, which calls it its leader
+ * @param first it is the voter that acts for its Pekko cluster
  * @param heard the last beacon of each node that was heard lately, by address
  * @param known the other nodes that may be in a cluster already, by address
- * @param removed addresses of former members of the store's group
+ * @param removed addresses of members that need no place once they are away
  * @param complaints addresses of nodes that have quarantined this ActorSystem
  * @param quarantined the last of each node that this ActorSystem has quarantined
+ * @param requests the last one of each admitted node without a vote that was heard lately
  */
 record Sight(
     long nanos,
@@ -30,7 +31,8 @@ record Sight(
     SortedSet<String> known,
     Set<String> removed,
     Set<String> complaints,
-    Set<Incarnation> quarantined) {
+    Set<Incarnation> quarantined,
+    List<JoinRequest> requests) {
 
   /**
    * How a member of the cluster stands.
@@ -55,6 +57,10 @@ record Sight(
 
   /** The members that count. */
   SortedSet<Incarnation> cluster() {
+    return counting(members);
+  }
+
+  static SortedSet<Incarnation> counting(SortedMap<Incarnation, Standing> members) {
     SortedSet<Incarnation> live = new TreeSet<>();
     members.forEach(
         (member, standing) -> {

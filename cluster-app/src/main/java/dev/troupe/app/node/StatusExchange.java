@@ -78,7 +78,9 @@ final class StatusExchange {
    * {@code reachable: false} and where it should be.
    */
   CompletionStage<ObjectNode> all(NodeStatus self) {
-    SortedMap<String, Named> named = NamedNodes.of(node.settings(), self.groups(), node.cluster());
+    SortedMap<String, Named> named =
+        NamedNodes.of(
+            node.settings(), self.groups(), node.cluster(), NonVoterList.of(node.system()));
     SortedMap<String, CompletableFuture<Optional<JsonNode>>> asked = new TreeMap<>();
     named.forEach((name, other) -> asked.put(name, ask(other)));
     return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
@@ -119,6 +121,9 @@ final class StatusExchange {
 
   private ObjectNode json(SortedMap<String, Named> named, SortedMap<String, JsonNode> answers) {
     SortedMap<String, Named> silent = new TreeMap<>(named);
+    if (!node.settings().votes()) {
+      NamedNodes.inStatuses(answers.values()).forEach(silent::putIfAbsent);
+    }
     silent.keySet().removeAll(answers.keySet());
     List<JsonNode> told = new ArrayList<>(answers.values());
     NamedNodes.missed(silent, told)

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
+import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Place;
+import dev.troupe.cluster.Directory;
 import dev.troupe.raft.RaftStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,7 +35,14 @@ final class StatusJson {
     json.set("ports", Place.portsJson(settings.ports()));
     json.put("ready", status.ready());
     json.put("generation", node.generation());
+    json.put("votes", settings.votes());
     json.set("cluster", cluster(node));
+    if (settings.votes()) {
+      ObjectNode others = json.putObject(ClusterView.NON_VOTERS);
+      NonVoterList.of(node.system())
+          .current(node.cluster())
+          .forEach((name, entry) -> others.put(name, entry.address()));
+    }
     ArrayNode members = json.putArray("groups");
     status.groups().forEach(group -> members.add(group(group, node.changes(group.group()))));
     ObjectNode services = json.putObject("services");
@@ -47,10 +56,13 @@ final class StatusJson {
     json.put("self", node.clusterStatus());
     ArrayNode members = json.putArray("members");
     for (Member member : state.getMembers()) {
-      members
-          .addObject()
-          .put("address", member.address().toString())
-          .put("status", member.status().toString());
+      // If each node listed all others, GET /nodes would grow with the square of their number.
+      if (node.settings().votes() || !member.hasRole(Directory.NO_VOTE)) {
+        members
+            .addObject()
+            .put("address", member.address().toString())
+            .put("status", member.status().toString());
+      }
     }
     ArrayNode unreachable = json.putArray("unreachable");
     state.getUnreachable().forEach(member -> unreachable.add(member.address().toString()));

@@ -57,6 +57,13 @@ final class StoreMembership {
     return Collections.unmodifiableSet(former);
   }
 
+  /** The names of the nodes that its file or its log lists. */
+  Set<String> names() {
+    Set<String> names = new HashSet<>(configuration.members().keySet());
+    names.addAll(settings.members().keySet());
+    return names;
+  }
+
   /** The addresses of all other nodes that this one has heard of. */
   SortedSet<String> others() {
     SortedSet<String> others = new TreeSet<>(configuration.members().values());

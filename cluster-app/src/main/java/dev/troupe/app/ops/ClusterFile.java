@@ -8,9 +8,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What {@code up} remembers of a cluster on this machine, in {@code cluster.json} of its data
@@ -34,7 +38,7 @@ public record ClusterFile(
   /** From which the ports of a cluster are counted that is given no other; a node's own, too. */
   public static final int USUAL_BASE_PORT = 7400;
 
-  /** How many nodes one machine may have. */
+  /** How many voters one machine may have. */
   public static final int MAX_NODES = 9;
 
   /** The last port of the last node has to be a port. */
@@ -79,9 +83,72 @@ public record ClusterFile(
     return IntStream.rangeClosed(1, nodes).mapToObj(i -> Place.of(data, basePort, i)).toList();
   }
 
-  /** Where its nodes are on this machine: the first ones that have not left, and those added. */
+  /**
+   * Where its nodes are on this machine: those of {@link #ownPlaces} that have not left, and those
+   * added.
+   */
   public List<Place> places() {
-    return later.with(firstPlaces());
+    return later.with(ownPlaces());
+  }
+
+  /**
+   * The nodes whose files {@code up} writes: the first ones, then the workers; removed ones too.
+   */
+  public List<Place> ownPlaces() {
+    Stream<Place> workers =
+        later.workers().entrySet().stream()
+            .sorted(Map.Entry.comparingByValue())
+            .map(it -> worker(it.getKey(), it.getValue()));
+    return Stream.concat(firstPlaces().stream(), workers).toList();
+  }
+
+  private Place worker(String name, int number) {
+    return new Place(name, data.resolve(name), Place.of(data, basePort, number).ports());
+  }
+
+  /** Its {@link #places} without the workers. */
+  public List<Place> voters() {
+    return places().stream().filter(place -> !isWorker(place.name())).toList();
+  }
+
+  boolean isWorker(String name) {
+    return later.workers().containsKey(name);
+  }
+
+  /**
+   * The same cluster with so many workers. New ones take the next names and ports that no node of
+   * the folder has had.
+   */
+  public ClusterFile withWorkers(int count) {
+    int now = places().size() - voters().size();
+    if (count < now) {
+      throw CommandFailure.usage(
+          count < 0
+              ? "--workers must be 0 or more, not " + count
+              : "--workers %s is less than the %s that the cluster has: `troupe members remove NAME` retires one"
+                  .formatted(count, now));
+    }
+    LaterNodes more = later;
+    int number = later.workers().values().stream().reduce(nodes, Math::max);
+    for (int serial = 1; now < count; serial++) {
+      String name = "w" + serial;
+      if (!isWorker(name) && later.added().stream().noneMatch(it -> it.name().equals(name))) {
+        number = nextFree(number);
+        more = more.worker(name, number);
+        now++;
+      }
+    }
+    return with(more);
+  }
+
+  private int nextFree(int after) {
+    for (int number = after + 1; basePort + Place.PORTS_A_NODE * (number + 1) <= 65_536; number++) {
+      Collection<Integer> ports = Place.of(data, basePort, number).ports().values();
+      if (later.added().stream().allMatch(it -> Collections.disjoint(it.ports().values(), ports))) {
+        return number;
+      }
+    }
+    throw CommandFailure.usage("--workers: the ports above " + basePort + " are too few");
   }
 
   /** The same cluster with other nodes added or removed. */

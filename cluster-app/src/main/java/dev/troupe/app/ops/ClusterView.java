@@ -6,12 +6,16 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ExitCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -24,11 +28,15 @@ public final class ClusterView {
   /** Of members, in a member's status. */
   public static final List<String> KINDS = List.of("voters", "outgoing", "learners");
 
+  /** In a voter's status: the nodes without a vote, by name and address. */
+  public static final String NON_VOTERS = "nonVoters";
+
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final List<NodeView> nodes;
   private final Map<String, JsonNode> leaders = new HashMap<>();
   private final Set<String> groups = new TreeSet<>();
+  private final SortedMap<String, String> nonVoters = new TreeMap<>();
 
   /**
    * @param nodes all of a cluster, also those that did not answer
@@ -44,6 +52,13 @@ public final class ClusterView {
         }
       }
     }
+    // The leader's list has a removal first.
+    Optional<String> leader = leader(STORE);
+    nodes.stream()
+        .filter(node -> leader.map(node.place().name()::equals).orElse(true))
+        .flatMap(node -> node.status().stream())
+        .flatMap(status -> status.path(NON_VOTERS).properties().stream())
+        .forEach(it -> nonVoters.put(it.getKey(), it.getValue().asText()));
   }
 
   /** From the answer to {@code GET /nodes}. */
@@ -58,6 +73,23 @@ public final class ClusterView {
   /** All nodes, in the order in which they were asked. */
   public List<NodeView> nodes() {
     return nodes;
+  }
+
+  /** The nodes without a vote that the voters know, by name and address. */
+  public SortedMap<String, String> nonVoters() {
+    return Collections.unmodifiableSortedMap(nonVoters);
+  }
+
+  /** Those of them that do not answer. */
+  public SortedSet<String> missingNonVoters() {
+    SortedSet<String> missing = new TreeSet<>(nonVoters.keySet());
+    nodes.stream().filter(NodeView::reachable).forEach(node -> missing.remove(node.place().name()));
+    return missing;
+  }
+
+  /** By the node's own word, or by that of the voters. */
+  boolean votes(NodeView node) {
+    return node.votes() && !nonVoters.containsKey(node.place().name());
   }
 
   /** The name of the node whose member leads a group, if one of those that answered does. */
@@ -176,6 +208,9 @@ public final class ClusterView {
     json.put("data", node.place().data().toString());
     json.set("ports", Place.portsJson(node.ports()));
     json.put("reachable", node.reachable());
+    if (!votes(node)) {
+      json.put("votes", false);
+    }
     ArrayNode list = json.putArray("groups");
     node.groups().forEach(member -> list.add(memberJson(member)));
     json.set("services", node.services());

@@ -77,8 +77,10 @@ public final class HandStarted {
     ClusterFile cluster = file.get();
     LaterNodes later = cluster.later();
     if (change.path("change").asText().equals("remove")) {
-      boolean first = cluster.firstPlaces().stream().anyMatch(place -> place.name().equals(name));
-      later = first ? later.remove(name) : later.without(name);
+      boolean own = cluster.ownPlaces().stream().anyMatch(place -> place.name().equals(name));
+      later = own ? later.remove(name) : later.without(name);
+    } else if (change.path("change").asText().equals("keep") && cluster.isWorker(name)) {
+      later = later.back(name);
     } else if (change.path("change").asText().equals("add")) {
       later =
           now.nodes().stream()

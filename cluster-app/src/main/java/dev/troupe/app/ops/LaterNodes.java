@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -14,52 +16,71 @@ import java.util.TreeSet;
  *
  * @param added nodes of this machine that somebody has started by hand and added
  * @param removed names of those that were removed
+ * @param workers the nodes without a vote that {@code up} has made, removed ones too: for each name
+ *     the number from which {@link Place#of} counts its ports
  */
-public record LaterNodes(List<Place> added, SortedSet<String> removed) {
+public record LaterNodes(
+    List<Place> added, SortedSet<String> removed, SortedMap<String, Integer> workers) {
 
   /** None has come or gone. */
   public static final LaterNodes NONE = new LaterNodes(List.of(), new TreeSet<>());
 
   private static final String ADDED = "added";
   private static final String REMOVED = "removed";
+  private static final String WORKERS = "workers";
 
   /** Keeps them as they are now. */
   public LaterNodes {
     added = List.copyOf(added);
     removed = Collections.unmodifiableSortedSet(new TreeSet<>(removed));
+    workers = Collections.unmodifiableSortedMap(new TreeMap<>(workers));
+  }
+
+  /** Of a cluster without workers. */
+  public LaterNodes(List<Place> added, SortedSet<String> removed) {
+    this(added, removed, new TreeMap<>());
+  }
+
+  /** With a further worker. */
+  LaterNodes worker(String name, int number) {
+    SortedMap<String, Integer> more = new TreeMap<>(workers);
+    more.put(name, number);
+    return new LaterNodes(added, removed, more);
   }
 
   /** With a node that is in the cluster now. */
   public LaterNodes add(Place place) {
     List<Place> places = new ArrayList<>(without(place.name()).added);
     places.add(place);
-    return new LaterNodes(places, removed).back(place.name());
+    return new LaterNodes(places, removed, workers).back(place.name());
   }
 
   /** With one of the first nodes that is in the cluster again. */
   public LaterNodes back(String name) {
     SortedSet<String> gone = new TreeSet<>(removed);
     gone.remove(name);
-    return new LaterNodes(added, gone);
+    return new LaterNodes(added, gone, workers);
   }
 
   /** Without an added node, which has left. */
   public LaterNodes without(String name) {
     return new LaterNodes(
-        added.stream().filter(place -> !place.name().equals(name)).toList(), removed);
+        added.stream().filter(place -> !place.name().equals(name)).toList(), removed, workers);
   }
 
   /** Without one of the first nodes, which has left. */
   public LaterNodes remove(String name) {
     SortedSet<String> gone = new TreeSet<>(removed);
     gone.add(name);
-    return new LaterNodes(without(name).added, gone);
+    return new LaterNodes(without(name).added, gone, workers);
   }
 
   /** Without added nodes whose configuration cannot be read any more. */
   public LaterNodes startable() {
     return new LaterNodes(
-        added.stream().filter(place -> Files.isReadable(place.configFile())).toList(), removed);
+        added.stream().filter(place -> Files.isReadable(place.configFile())).toList(),
+        removed,
+        workers);
   }
 
   /** The nodes of now, from the first ones. */
@@ -79,7 +100,9 @@ public record LaterNodes(List<Place> added, SortedSet<String> removed) {
     json.path(ADDED).forEach(node -> added.add(NodeFile.place(node)));
     SortedSet<String> removed = new TreeSet<>();
     json.path(REMOVED).forEach(name -> removed.add(name.asText()));
-    return new LaterNodes(added, removed);
+    SortedMap<String, Integer> workers = new TreeMap<>();
+    json.path(WORKERS).properties().forEach(it -> workers.put(it.getKey(), it.getValue().asInt()));
+    return new LaterNodes(added, removed, workers);
   }
 
   void write(ObjectNode json) {
@@ -87,6 +110,7 @@ public record LaterNodes(List<Place> added, SortedSet<String> removed) {
       added.forEach(place -> write(place, json.withArray(ADDED).addObject()));
     }
     removed.forEach(name -> json.withArray(REMOVED).add(name));
+    workers.forEach((name, number) -> json.withObjectProperty(WORKERS).put(name, number));
   }
 
   private static void write(Place place, ObjectNode json) {

@@ -3,6 +3,7 @@ package dev.troupe.app.ops;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Who is in a group, for people: one line for each member. */
@@ -25,6 +26,19 @@ public final class MembersTable {
     StringBuilder text = new StringBuilder(line("MEMBER", "IS", "LEADS", "ADDRESS"));
     lines.values().forEach(text::append);
     return text.toString();
+  }
+
+  /** The nodes without a vote as a table of their own; nothing if there are none. */
+  public static String ofNonVoters(ClusterView view) {
+    String format = "%-10s %-15s %s%n";
+    Set<String> missing = view.missingNonVoters();
+    StringBuilder rows = new StringBuilder();
+    view.nonVoters()
+        .forEach(
+            (name, address) ->
+                rows.append(
+                    format.formatted(name, missing.contains(name) ? "missing" : "up", address)));
+    return rows.isEmpty() ? "" : "\n" + format.formatted("NON-VOTER", "IS", "ADDRESS") + rows;
   }
 
   private static void put(

@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.app.node.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +16,9 @@ public final class NodeConfigWriter {
 
   /** The resource with the node's own keys; {@link SettingsTemplate} adds those of its services. */
   public static final String TEMPLATE = "/troupe-template.conf";
+
+  /** The common file may say something of single voters. Only null ends HOCON's merging. */
+  private static final String NO_MEMBERS = "troupe.node.members = null\ntroupe.node.members {}\n";
 
   private NodeConfigWriter() {}
 
@@ -42,26 +46,44 @@ public final class NodeConfigWriter {
    * data.
    */
   static void writeForJointStart(ClusterFile cluster, Place place) {
-    boolean all = cluster.later().removed().isEmpty();
+    boolean all = cluster.later().removed().stream().allMatch(cluster::isWorker);
     write(cluster, place, all ? "troupe.raft.membership.founding-wait = forever\n" : "");
   }
 
   private static void write(ClusterFile cluster, Place place, String defaults) {
     try {
-      Disk.replace(place.configFile(), text(cluster, place, defaults) + keptRoles(cluster, place));
+      Disk.replace(
+          place.configFile(),
+          cluster.isWorker(place.name())
+              ? text(cluster, place, seeds(cluster), workerDefaults(cluster)) + NO_MEMBERS
+              : text(cluster, place, members(cluster), defaults) + keptRoles(cluster, place));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String text(ClusterFile cluster, Place place, String defaults) {
-    String members =
-        cluster.firstPlaces().stream()
-            .map(
-                member ->
-                    "    %s { host = \"127.0.0.1\", cluster-port = %s, redis-port = %s }"
-                        .formatted(member.name(), member.cluster(), member.redis()))
-            .collect(Collectors.joining("\n"));
+  private static String seeds(ClusterFile cluster) {
+    return cluster.voters().stream()
+        .map(voter -> quoted(Member.withPort(voter.host(), voter.cluster())))
+        .collect(Collectors.joining(", ", "seeds = [", "]"));
+  }
+
+  /** A worker's file does not tell it how many nodes share the machine's processors. */
+  private static String workerDefaults(ClusterFile cluster) {
+    int share = Runtime.getRuntime().availableProcessors() / cluster.places().size();
+    return "troupe.mapreduce.slots = " + Math.max(1, share) + "\n";
+  }
+
+  private static String members(ClusterFile cluster) {
+    return cluster.firstPlaces().stream()
+        .map(
+            member ->
+                "    %s { host = \"127.0.0.1\", cluster-port = %s, redis-port = %s }"
+                    .formatted(member.name(), member.cluster(), member.redis()))
+        .collect(Collectors.joining("\n", "members {\n", "\n  }"));
+  }
+
+  private static String text(ClusterFile cluster, Place place, String others, String defaults) {
     String password =
         cluster
             .passwordFile()
@@ -74,9 +96,7 @@ public final class NodeConfigWriter {
           name = "%s"
           data = %s
           ports { %s }
-          members {
-        %s
-          }%s
+          %s%s
         }
         %sinclude %s
         """
@@ -85,7 +105,7 @@ public final class NodeConfigWriter {
             place.name(),
             quoted(place.data().toString()),
             ports(place),
-            members,
+            others,
             password,
             defaults,
             "file(" + quoted(cluster.data().resolve(COMMON_FILE).toString()) + ")");

@@ -152,7 +152,7 @@ public final class NodeFile {
     if (!resolved.isResolved()) {
       resolved = own.withFallback(ConfigFactory.defaultReference()).resolve();
     }
-    return resolved.getConfig(SECTION);
+    return FoundPlace.withFolder(resolved.getConfig(SECTION), file);
   }
 
   private KnownCluster cluster() {
@@ -160,17 +160,26 @@ public final class NodeFile {
   }
 
   private KnownCluster clusterIn(Path data) {
+    Config found = FoundPlace.hasSeeds(node) ? FoundPlace.read(data) : ConfigFactory.empty();
+    return new NodeFile(file, found.withFallback(node)).writtenIn(data);
+  }
+
+  private KnownCluster writtenIn(Path data) {
     String name = node.getString("name");
     Map<NodePort, Integer> ports = ports((port, usual) -> port("ports." + port.key(), usual));
     Place here = new Place(name, data, ports, host(name), file);
     List<Place> elsewhere = new ArrayList<>();
-    for (String other : new TreeSet<>(node.getObject("members").keySet())) {
+    for (String other : members()) {
       if (!other.equals(name) && playsTheStore(other)) {
         elsewhere.add(member(other, here));
       }
     }
     return new KnownCluster(
         data, List.of(here), elsewhere, text("redis-password-file").map(Path::of));
+  }
+
+  private Set<String> members() {
+    return FoundPlace.hasSeeds(node) ? Set.of() : new TreeSet<>(node.getObject("members").keySet());
   }
 
   /** {@code named} gives a port's number, or else the usual one that it is handed. */
@@ -200,7 +209,11 @@ public final class NodeFile {
   private String host(String name) {
     return text("host")
         .filter(host -> !ANY_HOST.contains(host))
-        .orElseGet(() -> node.getString("members." + name + ".host"));
+        .orElseGet(
+            () ->
+                FoundPlace.hasSeeds(node)
+                    ? Place.LOOPBACK
+                    : node.getString("members." + name + ".host"));
   }
 
   private Optional<String> text(String key) {

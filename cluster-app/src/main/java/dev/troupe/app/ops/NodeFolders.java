@@ -16,7 +16,7 @@ public final class NodeFolders {
   /** A line for each node that has lost its data, and for what follows from that. */
   public static List<String> losses(ClusterFile cluster) {
     List<Place> all =
-        Stream.concat(cluster.places().stream(), KeptNodes.of(cluster).stream()).toList();
+        Stream.concat(cluster.voters().stream(), KeptNodes.of(cluster).stream()).toList();
     List<Place> lost = all.stream().filter(place -> !hasJournal(place)).toList();
     List<String> lines = new ArrayList<>();
     for (Place place : lost) {
@@ -31,7 +31,7 @@ public final class NodeFolders {
       }
     }
     if (!lost.isEmpty()) {
-      lines.add(outlook(cluster.places()));
+      lines.add(outlook(cluster.voters()));
     }
     return lines;
   }
@@ -60,7 +60,7 @@ public final class NodeFolders {
     String differs =
         "--base-port %s differs from the %s of the cluster in %s"
             .formatted(basePort, before.basePort(), before.data());
-    if (before.firstPlaces().stream().anyMatch(place -> Disk.isLocked(place.lockFile()))) {
+    if (before.ownPlaces().stream().anyMatch(place -> Disk.isLocked(place.lockFile()))) {
       throw CommandFailure.usage(differs + ", which runs: `troupe down` first");
     }
     if (!before.later().added().isEmpty()) {
@@ -68,7 +68,7 @@ public final class NodeFolders {
           differs
               + ", whose added nodes have files of their own: see \"New addresses\" in docs/backup.md");
     }
-    for (Place place : before.firstPlaces()) {
+    for (Place place : before.ownPlaces()) {
       Files.deleteIfExists(place.pidFile()); // in a copied folder it names a node of the original
     }
   }

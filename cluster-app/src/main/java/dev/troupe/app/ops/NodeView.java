@@ -37,6 +37,11 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     return ports;
   }
 
+  /** False if the node says that it has joined by seeds. */
+  public boolean votes() {
+    return status.map(json -> json.path("votes").asBoolean(true)).orElse(true);
+  }
+
   /** True if the node says that it can serve its clients. */
   public boolean ready() {
     return status.map(json -> json.path("ready").asBoolean()).orElse(false);

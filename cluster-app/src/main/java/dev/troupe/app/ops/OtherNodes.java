@@ -20,6 +20,7 @@ final class OtherNodes {
   static Stream<String> addresses(JsonNode status) {
     List<String> addresses = new ArrayList<>();
     status.at("/cluster/members").forEach(member -> addresses.add(member.path("address").asText()));
+    status.path(ClusterView.NON_VOTERS).forEach(address -> addresses.add(address.asText()));
     for (JsonNode group : status.path("groups")) {
       ClusterView.KINDS.forEach(
           kind -> group.path(kind).forEach(address -> addresses.add(address.asText())));

@@ -28,7 +28,8 @@ public final class StatusTable {
     for (NodeView node : view.nodes()) {
       List<JsonNode> members = node.groups();
       if (members.isEmpty()) {
-        rows.add(row(node, List.of("-", node.reachable() ? "-" : "unreachable")));
+        String role = view.votes(node) ? "-" : "non-voter";
+        rows.add(row(node, List.of("-", node.reachable() ? role : "unreachable")));
       }
       members.forEach(member -> rows.add(row(node, memberCells(view, member))));
     }

@@ -105,7 +105,8 @@ final class ModelNode {
         new TreeSet<>(known),
         removed,
         Set.copyOf(complaints.keySet()),
-        quarantined);
+        quarantined,
+        List.of());
   }
 
   @Override

@@ -76,12 +76,20 @@ final class NodesInThisJvm {
     }
   }
 
+  /** Prepares voters, and behind them workers. */
+  static NodesInThisJvm prepare(Path folder, int voters, int workers) {
+    int base = Ports.freeBase(voters + workers + 1);
+    return new NodesInThisJvm(
+        new ClusterFile(folder, voters, base, Optional.empty()).withWorkers(workers),
+        AllServices::start);
+  }
+
   /** Starts one of them, for the first time or again. */
   void start(int node) {
     begin(node, places().get(node));
   }
 
-  private void begin(int index, Place place) {
+  void begin(int index, Place place) {
     var config = NodeConfig.load(place.configFile());
     NodeRuntime node =
         new NodeRuntime(config, NodeSettings.of(config), factory, () -> said.add(place.name()));

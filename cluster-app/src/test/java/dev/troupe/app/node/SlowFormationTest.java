@@ -89,7 +89,8 @@ class SlowFormationTest {
       steps.addAll(
           formation.look(
               new Sight(
-                  nanos, N1, term, members, true, heard, known, Set.of(), Set.of(), Set.of())));
+                  nanos, N1, term, members, true, heard, known, Set.of(), Set.of(), Set.of(),
+                  List.of())));
     }
     return steps;
   }
