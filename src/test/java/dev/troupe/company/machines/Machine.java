@@ -96,6 +96,23 @@ final class Machine {
             .formatted(name, root.resolve("var/lib/troupe"), hosts, tls(), etc(), more, settings));
   }
 
+  /** Writes the file of a node without a vote. On all machines it is the same but for the name. */
+  void configureSeed(Machine seed, String roles) throws IOException {
+    Files.writeString(
+        config(),
+        """
+        troupe.node {
+          name = %s
+          seeds = ["%s"]
+          roles = %s
+          tls { certificate = ${etc}/node.pem, key = ${etc}/key.pem, ca = ${etc}/ca.pem }
+        }
+        etc = "%s/"${troupe.node.name}"/etc/troupe"
+        %s
+        """
+            .formatted(name, seed.address, roles, root.getParent(), settings));
+  }
+
   private String tls() {
     return Files.exists(etc().resolve("node.pem"))
         ? "tls { certificate = \"%1$s/node.pem\", key = \"%1$s/key.pem\", ca = \"%1$s/ca.pem\" }"
@@ -125,6 +142,11 @@ final class Machine {
     }
   }
 
+  /** Ends the node without a warning. */
+  void kill() throws InterruptedException {
+    node.destroyForcibly().waitFor();
+  }
+
   /** Waits until the node, which was started, tells how it stands. */
   void awaitAnswer() {
     boolean answers =
@@ -135,11 +157,11 @@ final class Machine {
   }
 
   /**
-   * Runs a command at the machine's terminal.
+   * Runs a command at the machine's terminal, and returns what it said.
    *
    * @throws IllegalStateException with what it said, if it fails
    */
-  void run(String... arguments) throws IOException, InterruptedException {
+  String run(String... arguments) throws IOException, InterruptedException {
     Path said = root.resolve("command.txt");
     Files.deleteIfExists(said);
     Process command = process(said, arguments);
@@ -150,6 +172,18 @@ final class Machine {
           "`troupe %s` on %s: %s"
               .formatted(String.join(" ", arguments), name, Files.readString(said).strip()));
     }
+    return Files.readString(said);
+  }
+
+  /** Runs a command for the cluster of this machine's node. */
+  String troupe(String... arguments) throws IOException, InterruptedException {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.add("--config=" + config());
+    return run(all.toArray(String[]::new));
+  }
+
+  boolean wasStarted() {
+    return node != null;
   }
 
   /** What the node says of itself; missing if it does not answer in time. */
