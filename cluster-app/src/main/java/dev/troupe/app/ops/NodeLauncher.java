@@ -81,7 +81,8 @@ public final class NodeLauncher {
 
   private static String defaultOptions(Place place, ClusterFile cluster) {
     DefaultHeap heap = DefaultHeap.onThisMachine(cluster.data(), cluster.places().size());
-    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC".formatted(heap.voter());
+    long size = cluster.isWorker(place.name()) ? heap.worker() : heap.voter();
+    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC".formatted(size);
   }
 
   private static Process start(Place place, String options) {
