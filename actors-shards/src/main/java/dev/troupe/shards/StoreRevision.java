@@ -121,6 +121,7 @@ final class StoreRevision {
             && members.isQuorum(name -> name.equals(self) || said(name).isFounding()));
   }
 
+  /** Whoever has not told counts as a member without revisions. */
   private StoreVersion said(String member) {
     return told.getOrDefault(member, new StoreVersion(0, 0, Optional.empty(), false));
   }
