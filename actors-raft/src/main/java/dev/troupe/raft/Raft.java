@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -66,7 +67,7 @@ public final class Raft implements Extension {
   private final SecureRandom seeds = new SecureRandom();
   private final SortedMap<String, Started> groups = new ConcurrentSkipListMap<>();
 
-  private final Map<String, RemoteGroup> remote = new ConcurrentSkipListMap<>();
+  private final Map<String, RemoteGroup> remote = new ConcurrentHashMap<>();
 
   /** The groups whose member has stopped for good. */
   private final Set<String> stopped = new ConcurrentSkipListSet<>();
@@ -128,7 +129,7 @@ public final class Raft implements Extension {
    * @throws IllegalStateException if this node has a member
    * @throws ConfigException as {@link #start} does
    */
-  public synchronized RemoteGroup connect(String group) {
+  public RemoteGroup connect(String group) {
     if (groups.containsKey(group)) {
       throw new IllegalStateException("this node has a member of the group " + group);
     }
