@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 final class ProtocolWatch {
   private static final String DIRTY = "no dirty block outlives its lock (§5)";
   private static final String REPLAY = "a log has one writer: its owner or one recoverer (§4)";
+  private static final String LEASE = "a lease ends only by its time, or by an unmount (§6)";
   private static final String VERSIONS = "no version of a block goes back (§4)";
 
   private record WriteId(long session, int partition, long number) {}
@@ -49,6 +50,7 @@ final class ProtocolWatch {
 
   private final Sim sim;
   private final Map<String, Long> counts = new TreeMap<>();
+  private final LeaseTimes leases = new LeaseTimes();
   private final Set<WriteId> seen = new HashSet<>();
   private final Map<WriteId, Sent> unanswered = new LinkedHashMap<>();
   private final Set<Long> stamps = new HashSet<>();
@@ -70,6 +72,7 @@ final class ProtocolWatch {
   }
 
   void onSend(KryoMessage message) {
+    leases.onSend(message, sim.now());
     if (message instanceof PetalMessage.Request request
         && request.access() instanceof Write write) {
       onWrite(new WriteId(request.session(), request.partition(), request.number()), write);
@@ -196,6 +199,7 @@ final class ProtocolWatch {
   }
 
   private void onRecover(long dead, Replay replay) {
+    require(!leases.isTrusted(dead, sim.now()), LEASE, "the log of lease " + dead + " is given away");
     superseded.putIfAbsent(dead, map.epoch());
     replays.merge(
         dead,
