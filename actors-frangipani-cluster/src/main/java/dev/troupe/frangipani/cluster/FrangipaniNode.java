@@ -40,7 +40,8 @@ public final class FrangipaniNode implements Extension {
    * For a program with settings of its own.
    *
    * @param server whether this node has a Petal server
-   * @param roster called at each start of Petal's manager on this node
+   * @param roster called at each start of Petal's manager on this node. It alone says who retires,
+   *     so {@link #retire} only waits
    * @param watcher hears at each heartbeat how the server stands; it must not block
    */
   public record Setup(
