@@ -199,7 +199,8 @@ final class ProtocolWatch {
   }
 
   private void onRecover(long dead, Replay replay) {
-    require(!leases.isTrusted(dead, sim.now()), LEASE, "the log of lease " + dead + " is given away");
+    require(
+        !leases.isTrusted(dead, sim.now()), LEASE, "the log of lease " + dead + " is given away");
     superseded.putIfAbsent(dead, map.epoch());
     replays.merge(
         dead,
