@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** n1 and n2 are as by default, n3 sends on the lane, and w1 is as a node of fd3f04f6. */
+/** n1 and n2 send on the remoting, n3 sends on the lane, and w1 is as a node of fd3f04f6. */
 @Timeout(180)
 class ClusterNetworkTest {
   private static final String INBOX = "inbox";
@@ -37,6 +37,7 @@ class ClusterNetworkTest {
 
   private static String settings(String node) {
     return switch (node) {
+      case "n2" -> "troupe.net.connect-within = 1s";
       case "n3" -> "troupe.net.between-members = lane";
       case "w1" ->
           "pekko.cluster.roles = [\"%s\"]"
@@ -166,6 +167,24 @@ class ClusterNetworkTest {
 
     assertThat(inbox.receiveMessage().content()).isEqualTo(content);
     assertThat(node("n1").remotingCounters().dropped()).isEqualTo(dropped + 1);
+  }
+
+  @Test
+  void whatWaitsForASilentMemberIsGivenUpAndTheLinkOutlastsIt() {
+    TestProbe<Parcel> inbox = inbox("n1");
+    long dropped = node("n2").remotingCounters().dropped();
+    CLUSTER.cut("n1", "n2");
+    send("n2", "n1", new Parcel(1, new byte[2_000_000], false));
+    inbox.awaitAssert(
+        () -> assertThat(node("n2").remotingCounters().dropped()).isEqualTo(dropped + 1));
+    assertThat(node("n2").remotingCounters().waitingBytes()).isZero();
+
+    CLUSTER.heal();
+    inbox.awaitAssert(
+        () -> {
+          send("n2", "n1", Parcel.note(2));
+          return assertThat(inbox.receiveMessage(ofSeconds(1)).number()).isEqualTo(2);
+        });
   }
 
   @Test
