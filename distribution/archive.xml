@@ -51,8 +51,10 @@
         <include>cluster-app/*.md</include>
         <include>cluster-app/src/main/resources/*.conf</include>
         <!-- What the pages link to; PageLinksTest names a file that is missing here. -->
+        <include>actors-*/src/test/java/dev/troupe/*/example/WithoutClusterTest.java</include>
         <include>actors-*/src/test/resources/mutants.txt</include>
         <include>actors-2pc/src/test/java/dev/troupe/tx/example/Seats.java</include>
+        <include>actors-frangipani-cluster/src/test/java/dev/troupe/frangipani/cluster/FrangipaniNodeTest.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Finding.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Layout.java</include>
         <include>actors-frangipani/src/test/java/dev/troupe/frangipani/TestVolume.java</include>
