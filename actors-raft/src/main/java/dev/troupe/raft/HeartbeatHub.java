@@ -23,6 +23,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * for up to two windows of delay. It also turns the wheel of its members' timers ({@link
  * TimerWheel}). A leader counts its lease, and its right to answer queries, from when it handed the
  * heartbeat over, which is earlier than when it leaves.
+ *
+ * <p>Over Artery it also sends and opens the {@link Envelopes} of what is in a hurry.
  */
 final class HeartbeatHub extends AbstractBehavior<HeartbeatHub.Command> {
 

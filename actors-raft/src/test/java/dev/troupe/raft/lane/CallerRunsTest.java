@@ -152,6 +152,25 @@ public class CallerRunsTest {
     }
   }
 
+  /** Artery then builds its streams anew, and waits for that, on the sender's thread. */
+  @Test
+  void aMemberReachesItsPeerAgainAfterTheConnectionsWereEnded() {
+    ActorTestKit a = node();
+    ActorTestKit b = node();
+    ArteryConnections connections = ArteryConnections.of(a.system()).orElseThrow();
+    for (int i = 0; i < 3; i++) {
+      TestProbe<Threads> inbox = b.createTestProbe();
+      ActorRef<Threads> there = seenFrom(a, inbox);
+      inbox.awaitAssert(
+          LIMIT,
+          () -> {
+            NodeLoop.of(a.system()).loop().execute(() -> there.tell(ASK));
+            return inbox.receiveMessage(Duration.ofMillis(500));
+          });
+      connections.end(b.system().address());
+    }
+  }
+
   private ActorTestKit node() {
     Config config =
         ConfigFactory.parseString(

@@ -18,12 +18,17 @@ final class Loader {
   /** Long enough for a rate, and short enough to notice soon that it has become another. */
   private static final Duration PROBE = Duration.ofSeconds(1);
 
+  /** The handshakes of a load can take a second on a JVM that has just started. */
+  private static final Duration PROBE_WITH_TLS = Duration.ofSeconds(5);
+
+  private final Duration probe;
   private final Tool tool;
   private final StoreServers servers;
   private final Map<RedisLoad, Double> rates = new HashMap<>();
   private int port;
 
-  Loader(Tool tool, StoreServers servers) {
+  Loader(Tool tool, StoreServers servers, boolean tls) {
+    this.probe = tls ? PROBE_WITH_TLS : PROBE;
     this.tool = tool;
     this.servers = servers;
   }
@@ -43,7 +48,7 @@ final class Loader {
       long end = System.nanoTime() + share.toNanos();
       long left = share.toNanos();
       do {
-        load(load, Duration.ofNanos(Math.min(left, PROBE.toNanos())));
+        load(load, Duration.ofNanos(Math.min(left, probe.toNanos())));
         left = end - System.nanoTime();
       } while (left > 0);
     }
@@ -52,8 +57,8 @@ final class Loader {
   /** Comes to know where the leader is, and the rate: twice, as the first goes by an older one. */
   void settle(RedisLoad load) throws IOException, InterruptedException {
     port = servers.loadPort();
-    load(load, PROBE);
-    load(load, PROBE);
+    load(load, probe);
+    load(load, probe);
   }
 
   /** Loads it for about so long, where the leader was when it was last looked for. */

@@ -51,7 +51,7 @@ public final class RedisBench {
     try (AtExit ending = AtExit.of(servers::close)) {
       servers.start();
       fill(servers);
-      Loader loader = new Loader(tls ? tool.trusting(certificate) : tool, servers);
+      Loader loader = new Loader(tls ? tool.trusting(certificate) : tool, servers, tls);
       if (store.needsWarmUp()) {
         loader.warmUp(RedisPlan.loads(store), plan.warmUp());
       }

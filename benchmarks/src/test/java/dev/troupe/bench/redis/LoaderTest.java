@@ -15,7 +15,7 @@ class LoaderTest {
   private static final RedisLoad GETS = new RedisLoad(false, 10, 1, OptionalDouble.empty());
 
   private final List<String> asked = new ArrayList<>();
-  private final Loader loader = new Loader(this::answer, new LeaderMoves());
+  private final Loader loader = new Loader(this::answer, new LeaderMoves(), false);
 
   /** A store that is quick with SET and slow with GET. */
   private ToolFigures answer(int port, RedisLoad load, long requests, Duration expected) {
@@ -45,6 +45,16 @@ class LoaderTest {
             "GET 1000 at 2",
             "SET 20000 at 3",
             "SET 20000 at 3");
+  }
+
+  @Test
+  void aSecondOfHandshakesHardlyShowsInTheRate() throws Exception {
+    Tool slowToConnect =
+        (port, load, requests, expected) ->
+            new ToolFigures(requests / (1 + requests / 20_000.0), 1, 2, 3);
+    Loader overTls = new Loader(slowToConnect, new LeaderMoves(), true);
+    overTls.settle(SETS);
+    assertThat(overTls.load(SETS, Duration.ofSeconds(10)).told().perSecond()).isGreaterThan(17_000);
   }
 
   @Test
