@@ -33,6 +33,9 @@ public final class NodeConfig {
           "pekko.remote.artery.canonical.port", "ports.cluster",
           "pekko.cluster.seed-nodes", "members");
 
+  /** What the extensions read in an application; a node decides that by its own settings. */
+  private static final List<String> OF_APPLICATIONS = List.of("troupe.cluster", "troupe.masters");
+
   private static final String JOURNAL_PLUGIN = "pekko.persistence.journal.plugin";
 
   private NodeConfig() {}
@@ -52,6 +55,7 @@ public final class NodeConfig {
       Config defaults = ConfigFactory.defaultReference();
       new KnownKeys(defaults).check(own.resolveWith(defaults));
       DERIVED.forEach((key, source) -> refuseDerived(own, key, source));
+      OF_APPLICATIONS.forEach(section -> refuseOfApplications(own, section));
       Config all =
           own.withFallback(ConfigFactory.parseResources("troupe-pekko.conf"))
               .withFallback(defaults)
@@ -60,6 +64,13 @@ public final class NodeConfig {
       return all.withValue(NodeSettings.SECTION, node.root());
     } catch (ConfigException e) {
       throw new BadSetting(file.toString(), e.getMessage());
+    }
+  }
+
+  private static void refuseOfApplications(Config own, String section) {
+    if (own.hasPath(section)) {
+      throw new BadSetting(
+          section, "is for applications that embed a system; a node reads " + NodeSettings.SECTION);
     }
   }
 
