@@ -1,6 +1,5 @@
 package dev.troupe.app.frangipani;
 
-import dev.troupe.cluster.Directory;
 import dev.troupe.app.frangipani.HostKeyKeeper.Ask;
 import dev.troupe.app.frangipani.HostKeyKeeper.Keys;
 import dev.troupe.app.frangipani.HostKeyKeeper.Told;
@@ -8,6 +7,7 @@ import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.ops.Disk;
+import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.lock.LockSettings;
 import dev.troupe.frangipani.sftp.SharedHostKeys;

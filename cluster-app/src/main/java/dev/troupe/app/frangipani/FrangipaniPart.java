@@ -1,6 +1,5 @@
 package dev.troupe.app.frangipani;
 
-import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.Member;
@@ -10,6 +9,7 @@ import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
+import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;
 import dev.troupe.frangipani.sftp.SftpServer;
