@@ -1,17 +1,12 @@
 package dev.troupe.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,14 +34,6 @@ record NodeIdentity(String name, SortedMap<String, String> voters) {
     String json =
         ConfigValueFactory.fromMap(Map.of("name", name, "voters", voters))
             .render(ConfigRenderOptions.concise());
-    Path draft = folder.resolve(FILE + ".new");
-    Files.writeString(draft, json + "\n", UTF_8);
-    try (FileChannel written = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-      written.force(true);
-    }
-    Files.move(draft, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel entries = FileChannel.open(folder)) {
-      entries.force(true);
-    }
+    TextFile.replace(folder.resolve(FILE), json + "\n");
   }
 }

@@ -31,7 +31,7 @@ final class NodeWorkstation implements AutoCloseable {
       throw new IllegalStateException("the node is stopping");
     }
     if (files != null && !(files.isOpen() && files.client().isMounted())) {
-      closeInBackground(files);
+      var unused = closeInBackground(files); // its lease is over, so nothing waits for it
       files = null;
     }
     if (files == null) {

@@ -17,14 +17,14 @@ import java.util.function.Consumer;
 public final class RedisBench {
 
   private final RedisPlan plan;
-  private final RedisBenchmark tool;
+  private final Tool tool;
   private final Consumer<String> progress;
   private final Samples samples = new Samples();
 
   /**
    * @param progress is told what has been done, line by line
    */
-  public RedisBench(RedisPlan plan, RedisBenchmark tool, Consumer<String> progress) {
+  public RedisBench(RedisPlan plan, Tool tool, Consumer<String> progress) {
     this.plan = plan;
     this.tool = tool;
     this.progress = progress;
@@ -51,7 +51,8 @@ public final class RedisBench {
     try (AtExit ending = AtExit.of(servers::close)) {
       servers.start();
       fill(servers);
-      Loader loader = new Loader(tls ? tool.trusting(certificate) : tool, servers, tls);
+      Tool client = tls && tool instanceof RedisBenchmark own ? own.trusting(certificate) : tool;
+      Loader loader = new Loader(client, servers, tls);
       if (store.needsWarmUp()) {
         loader.warmUp(RedisPlan.loads(store), plan.warmUp());
       }
