@@ -60,7 +60,8 @@ final class RunningNodes {
     this.voters = voters;
     this.names = names;
     this.systems = List.copyOf(systems);
-    Config kit = ConfigFactory.load().getConfig("troupe.testkit.cluster");
+    Config application = ConfigFactory.load();
+    Config kit = application.getConfig("troupe.testkit.cluster");
     limit = kit.getDuration("limit");
     boolean many = names.size() > MOST_RELAYED;
     relayed = !many && hasSecondLoopbackAddress();
@@ -71,11 +72,18 @@ final class RunningNodes {
                 config
                     .withFallback(many ? kit.getConfig("many-nodes") : ConfigFactory.empty())
                     .withFallback(kit.getConfig("node"))
-                    .withFallback(ConfigFactory.parseResources("troupe-cluster.conf")))
+                    .withFallback(includeUnlessIn(application)))
             .configOfNode(
                 node -> configOfNode.apply(node.nodeName()).withFallback(own(node.nodeName())));
     cluster = (relayed ? builder.relayed() : builder).prepare();
     configs = new NodeConfigs(cluster, voters, kit.getStringList("ports"));
+  }
+
+  /** In front of an application that has the include, it would undo that one's later lines. */
+  private static Config includeUnlessIn(Config application) {
+    return application.getString("troupe.masters.journal-plugin").isEmpty()
+        ? ConfigFactory.parseResources("troupe-cluster.conf")
+        : ConfigFactory.empty();
   }
 
   private Config own(String name) {
