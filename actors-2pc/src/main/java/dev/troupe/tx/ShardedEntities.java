@@ -22,8 +22,8 @@ public final class ShardedEntities {
   private ShardedEntities() {}
 
   /**
-   * Starts the type's shard region, and the {@link TxNode}. Call it at the start of every voter,
-   * and of every other node that has or uses the entities. As in Pekko, the first call of a name
+   * Starts the type's shard region, and the {@link TxNode}. Call it at the start of every member;
+   * with {@code troupe.tx.sharding.role}, of the voters and of those with that role or a use for the entities. As in Pekko, the first call of a name
    * counts.
    *
    * <p>States and changes need serializers in {@code pekko.actor.serialization-bindings}. Both

@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import java.util.stream.Stream;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.ClusterNode;
@@ -135,14 +136,23 @@ public final class ZooKeeperNode implements Extension {
 
   /** While the service works, one of any majority is up. */
   private void findPorts(Collection<Directory.Node> nodes) {
-    List<String> ports =
-        nodes.stream()
-            .flatMap(it -> it.roles().stream().filter(role -> role.startsWith(PORT_ROLE)))
-            .map(role -> role.substring(PORT_ROLE.length()))
-            .toList();
+    List<String> ports = nodes.stream().flatMap(this::reachablePorts).toList();
     if (ports.size() > node.settings().voters().size() / 2) {
       connectString.complete(String.join(",", ports));
     }
+  }
+
+  /** Another machine's loopback address would lead to this machine. */
+  private Stream<String> reachablePorts(Directory.Node voter) {
+    boolean here = voter.host().equals(node.address("").host()) || isLoopback(voter.host());
+    return voter.roles().stream()
+        .filter(role -> role.startsWith(PORT_ROLE))
+        .map(role -> role.substring(PORT_ROLE.length()))
+        .filter(address -> here || !isLoopback(address));
+  }
+
+  private static boolean isLoopback(String address) {
+    return Stream.of("127.", "localhost", "[::1]").anyMatch(address::startsWith);
   }
 
   /** By ZooKeeper's keys, in milliseconds. All groups of the node share these syncs. */
@@ -198,7 +208,7 @@ public final class ZooKeeperNode implements Extension {
     if (member.isPresent() && port == null) {
       return CompletableFuture.failedFuture(lacks("port"));
     }
-    String why = "no majority of the voters has told of ZooKeeper's port";
+    String why = "no majority of the voters has told of a port that this machine reaches (" + SECTION + "host)";
     return connectString
         .copy()
         .orTimeout(FIND_SECONDS, TimeUnit.SECONDS)

@@ -92,6 +92,7 @@ final class ClusterFormation extends AbstractBehavior<Object> {
   private Optional<Beacon> told = Optional.empty();
   private final NonVoterList nonVoters;
   private final Admission admission;
+  private final String voterId;
   private Admission.Known known;
   private NonVoterList.Entries toldList = new NonVoterList.Entries(List.of());
   private long regularLooks;
@@ -110,6 +111,7 @@ final class ClusterFormation extends AbstractBehavior<Object> {
     store = new StoreMembership(settings);
     nonVoters = NonVoterList.of(context.getSystem());
     admission = new Admission(nonVoters);
+    voterId = VoterIds.ofVoter(settings.data());
     known = new Admission.Known(Set.of(), store.names(), new TreeSet<>());
     timers.startTimerWithFixedDelay(Look.REGULAR, Duration.ZERO, INTERVAL);
   }
@@ -180,6 +182,7 @@ final class ClusterFormation extends AbstractBehavior<Object> {
     JoinReply reply =
         new JoinReply(
             self,
+            voterId,
             store.term(),
             voters,
             known.members().contains(self),

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 /**
  * A voter's answer to each {@link JoinRequest}.
  *
+ * @param voterId of its folder: see {@link VoterIds}
  * @param term in which it leads the store's group; 0 if it does not
  * @param voters the addresses that the node should ask from now on
  * @param inCluster the voter is a member of a Pekko cluster
@@ -17,6 +18,7 @@ import java.util.SortedSet;
 @Growing
 record JoinReply(
     Incarnation from,
+    String voterId,
     long term,
     SortedSet<String> voters,
     boolean inCluster,

@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.NonVoterFormation.View;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
@@ -47,6 +48,7 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
   private final NodeClock clock;
   private final SeedLookup lookup;
   private final RememberedVoters voters;
+  private final Optional<VoterIds> ownCluster; // empty on a node without data
   private final Cluster cluster;
   private final Incarnation self;
   private final NonVoterFormation formation = new NonVoterFormation();
@@ -61,12 +63,14 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
       TimerScheduler<Object> timers,
       NodeClock clock,
       NodeSettings settings,
-      SeedLookup lookup) {
+      SeedLookup lookup,
+      Optional<VoterIds> ownCluster) {
     super(context);
     context.setLoggerName(NonVoterJoin.class);
     this.clock = clock;
     this.settings = settings;
     this.lookup = lookup;
+    this.ownCluster = ownCluster;
     voters = new RememberedVoters(settings.data(), lookup.seeds());
     cluster = Cluster.get(context.getSystem());
     self = Incarnation.of(cluster.selfUniqueAddress());
@@ -75,12 +79,16 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
 
   static void start(ActorSystem<?> system, NodeSettings settings) {
     SeedLookup lookup = new SeedLookup(system, settings.data());
+    Optional<VoterIds> own =
+        Optional.of(settings.data())
+            .filter(data -> settings.roles().contains(GfsService.NAME))
+            .map(VoterIds::new);
     Behavior<Object> behavior =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
                     timers ->
-                        new NonVoterJoin(context, timers, NodeClock.system(), settings, lookup)));
+                        new NonVoterJoin(context, timers, NodeClock.system(), settings, lookup, own)));
     ActorRef<Object> actor =
         system.systemActorOf(
             Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
@@ -136,7 +144,8 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
     return this;
   }
 
-  private Behavior<Object> onReply(JoinReply reply) {
+  private Behavior<Object> onReply(JoinReply told) {
+    JoinReply reply = ownCluster.map(ids -> ids.check(told, view().cluster())).orElse(told);
     heard.put(reply.from().address(), new Heard(reply, clock.monotonicNanos()));
     View view = view();
     view.best().filter(JoinReply::inCluster).ifPresent(best -> voters.set(best.voters()));

@@ -37,12 +37,20 @@ record DefaultHeap(long voter, long worker) {
     try {
       String noted = Files.exists(file) ? Files.readString(file).strip() : "";
       long least = Math.max(LEAST_OF_VOTER, noted.matches("\\d{1,7}") ? Long.parseLong(noted) : 0);
-      if (share > least) {
-        Disk.replace(file, share + "\n");
-      }
-      return new DefaultHeap(Math.max(least, share), Math.max(LEAST_OF_WORKER, share));
+      long voter = share > least && note(file, share) ? share : least;
+      return new DefaultHeap(voter, Math.max(LEAST_OF_WORKER, share));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A full disk ends no start: the heap then grows at a later one. */
+  private static boolean note(Path file, long heap) {
+    try {
+      Disk.replace(file, heap + "\n");
+      return true;
+    } catch (IOException e) {
+      return false;
     }
   }
 }

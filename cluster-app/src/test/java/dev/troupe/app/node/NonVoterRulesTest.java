@@ -42,7 +42,7 @@ class NonVoterRulesTest {
   }
 
   private static JoinReply reply(Incarnation from, long term, boolean counts) {
-    return new JoinReply(from, term, set("n1", "n2"), true, counts, Optional.empty());
+    return new JoinReply(from, from.address(), term, set("n1", "n2"), true, counts, Optional.empty());
   }
 
   private static Admission.Known known(SortedSet<String> older, Incarnation... members) {
@@ -69,8 +69,33 @@ class NonVoterRulesTest {
   }
 
   @Test
+  void aNodeWithDataJoinsOnlyByWayOfAVoterThatItHasMet() {
+    JoinReply own = reply(N1, 0, false);
+    JoinReply stranger = reply(N2, 7, false);
+    assertThat(new VoterIds(folder).check(stranger, Set.of())).as("at first").isEqualTo(stranger);
+    new VoterIds(folder).check(own, Set.of(N1, W1));
+
+    VoterIds restarted = new VoterIds(folder);
+    JoinReply refused = restarted.check(stranger, Set.of());
+    assertThat(refused.refusal().orElseThrow()).contains("n2 is none of the voters");
+    assertThat(run(new NonVoterFormation(), 20, Set.of(), refused)).isEmpty();
+    assertThat(run(new NonVoterFormation(), 20, Set.of(), refused, restarted.check(own, Set.of())))
+        .containsExactly(new Formation.Join(List.of("n1")));
+
+    restarted.check(stranger, Set.of(N1, N2, W1)); // it has become a voter of this cluster
+    assertThat(new VoterIds(folder).check(stranger, Set.of())).isEqualTo(stranger);
+  }
+
+  @Test
+  void aVoterKeepsItsId() {
+    assertThat(VoterIds.ofVoter(folder))
+        .isEqualTo(VoterIds.ofVoter(folder))
+        .isNotEqualTo(VoterIds.ofVoter(folder.resolve("other")));
+  }
+
+  @Test
   void itJoinsTheLeaderOnceAndNeverAgainstARefusal() {
-    JoinReply refusal = new JoinReply(N1, 3, set(), true, false, Optional.of("no"));
+    JoinReply refusal = new JoinReply(N1, "", 3, set(), true, false, Optional.of("no"));
     NonVoterFormation node = new NonVoterFormation();
     assertThat(run(node, 20, Set.of(), refusal, reply(N2, 0, false))).isEmpty();
     assertThat(run(node, 20, Set.of(), reply(N1, 3, false), reply(N2, 0, false)))

@@ -29,6 +29,12 @@ class DefaultHeapTest {
   }
 
   @Test
+  void aHeapThatCannotBeNotedDoesNotGrow() throws IOException {
+    Files.createDirectory(data.resolve(DefaultHeap.FILE + ".new"));
+    assertThat(DefaultHeap.of(data, 3, 8L << 30).voter()).isEqualTo(512);
+  }
+
+  @Test
   void aDamagedNoteCountsAsNone() throws IOException {
     Files.writeString(data.resolve(DefaultHeap.FILE), "much");
     assertThat(DefaultHeap.of(data, 3, 8L << 30).voter()).isEqualTo(682);
