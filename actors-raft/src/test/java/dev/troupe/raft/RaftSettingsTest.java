@@ -97,7 +97,7 @@ class RaftSettingsTest {
   static Set<String> keys() {
     Set<String> keys = new TreeSet<>();
     reference().getConfig(PATH).entrySet().forEach(entry -> keys.add(entry.getKey()));
-    keys.removeIf(key -> key.startsWith("apply-dispatcher") || key.startsWith("dispatcher"));
+    keys.removeIf(key -> key.matches("(apply-|remoting-)?dispatcher\\..*")); // Pekko reads these
     return keys;
   }
 
