@@ -108,6 +108,7 @@ final class NineMachines implements Callable<Integer> {
       worker.configureSeed(voters.get(0), ROLES);
       worker.start();
     }
+    workers.forEach(Machine::awaitAnswer);
     awaitWell();
     check(first().path("nonVoters").size() == 6, "n1 knows " + first().path("nonVoters"));
     for (Machine voter : voters) {

@@ -53,13 +53,14 @@ public final class NodeConfig {
     try {
       Config own = ConfigFiles.parse(file);
       Config defaults = ConfigFactory.defaultReference();
-      new KnownKeys(defaults).check(own.resolveWith(defaults));
-      DERIVED.forEach((key, source) -> refuseDerived(own, key, source));
-      OF_APPLICATIONS.forEach(section -> refuseOfApplications(own, section));
       Config all =
           own.withFallback(ConfigFactory.parseResources("troupe-pekko.conf"))
               .withFallback(defaults)
               .resolve();
+      Config written = own.resolveWith(all); // a value may refer to another one of the file
+      new KnownKeys(defaults).check(written);
+      DERIVED.forEach((key, source) -> refuseDerived(written, key, source));
+      OF_APPLICATIONS.forEach(section -> refuseOfApplications(written, section));
       Config node = FoundPlace.withFolder(all.getConfig(NodeSettings.SECTION), file);
       return all.withValue(NodeSettings.SECTION, node.root());
     } catch (ConfigException e) {

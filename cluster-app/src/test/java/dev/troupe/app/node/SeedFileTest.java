@@ -50,6 +50,30 @@ class SeedFileTest {
     }
   }
 
+  @Test
+  void aValueMayFollowFromOthersOfTheFile() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("node.conf"),
+            """
+            base = "%s/"${troupe.node.name}
+            troupe.node { name = w7, seeds = ["127.0.0.1"], roles = [gfs], data = ${base}/data }
+            pekko.cluster.roles += rack-1
+            """
+                .formatted(folder));
+    Config config = NodeConfig.load(file);
+    assertThat(NodeSettings.of(config).data()).isEqualTo(folder.resolve("w7/data"));
+    assertThat(config.getStringList("pekko.cluster.roles")).containsExactly("rack-1");
+  }
+
+  @Test
+  void theSettingsOfAnApplicationsMemberAreRefused() throws IOException {
+    Path file = Files.writeString(folder.resolve("node.conf"), "troupe.cluster.data = here");
+    assertThatThrownBy(() -> NodeConfig.load(file))
+        .isInstanceOf(BadSetting.class)
+        .hasMessageContaining("troupe.cluster");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
