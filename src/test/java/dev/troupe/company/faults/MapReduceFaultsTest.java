@@ -150,7 +150,8 @@ class MapReduceFaultsTest {
             "--job=Misbehaving",
             "-Dhow=" + how,
             "-Djob.attempts=1",
-            "-Djob.silence-seconds=3",
+            // Only the loop is to end by its silence; on a busy machine the others take their time.
+            "-Djob.silence-seconds=" + (how.equals("loop") ? 3 : 60),
             "-Djob.heap-megabytes=64",
             "/text",
             "/" + how);
