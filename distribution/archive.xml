@@ -54,6 +54,7 @@
         <include>actors-*/src/test/java/dev/troupe/*/example/WithoutClusterTest.java</include>
         <include>actors-*/src/test/resources/mutants.txt</include>
         <include>actors-2pc/src/test/java/dev/troupe/tx/example/Seats.java</include>
+        <include>actors-cluster-testkit/src/test/java/dev/troupe/cluster/testkit/Counting.java</include>
         <include>actors-frangipani-cluster/src/test/java/dev/troupe/frangipani/cluster/FrangipaniNodeTest.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Finding.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Layout.java</include>

@@ -231,6 +231,19 @@ class FloorsTest {
   }
 
   @Test
+  void onlyTheModuleBesideASystemPutsItOnACluster() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("dev.troupe.gfs..", "dev.troupe.mapreduce..", "dev.troupe.frangipani..")
+        .and()
+        .resideOutsideOfPackage("dev.troupe.*.cluster..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("dev.troupe..cluster..")
+        .check(HOUSE);
+  }
+
+  @Test
   void ofTheAppOnlySimulationsUseTheTestkit() {
     noClasses()
         .that()

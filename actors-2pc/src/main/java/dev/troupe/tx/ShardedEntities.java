@@ -23,8 +23,8 @@ public final class ShardedEntities {
 
   /**
    * Starts the type's shard region, and the {@link TxNode}. Call it at the start of every member;
-   * with {@code troupe.tx.sharding.role}, of the voters and of those with that role or a use for the entities. As in Pekko, the first call of a name
-   * counts.
+   * with {@code troupe.tx.sharding.role}, of the voters and of those with that role or a use for
+   * the entities. As in Pekko, the first call of a name counts.
    *
    * <p>States and changes need serializers in {@code pekko.actor.serialization-bindings}. Both
    * functions run in the entity, must not block, and may run for an attempt that does not commit.

@@ -1,6 +1,5 @@
 package dev.troupe.zookeeper;
 
-import java.util.stream.Stream;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.ClusterNode;
@@ -34,6 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -208,7 +208,10 @@ public final class ZooKeeperNode implements Extension {
     if (member.isPresent() && port == null) {
       return CompletableFuture.failedFuture(lacks("port"));
     }
-    String why = "no majority of the voters has told of a port that this machine reaches (" + SECTION + "host)";
+    String why =
+        "no majority of the voters has told of a port that this machine reaches ("
+            + SECTION
+            + "host)";
     return connectString
         .copy()
         .orTimeout(FIND_SECONDS, TimeUnit.SECONDS)

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -131,11 +132,14 @@ final class NineMachines implements Callable<Integer> {
         voters.stream().filter(it -> it.name().equals(active)).findAny().orElseThrow();
     Machine worker = workers.get(1);
     terminal.troupe("mr", "wordcount", "--background", "/text", "/words");
-    String jobs = terminal.troupe("mr", "list");
+    // By HTTP, as the job could end while a command starts.
+    BooleanSupplier runs =
+        () -> masters.status().join().at("/services/mapreduce/coordinates/running").asInt() == 1;
+    check(Waits.until(LIMIT, POLL.dividedBy(10), runs), "the job has ended before the kills");
     masters.kill();
     worker.kill();
-    check(!jobs.contains(" done "), "the job has ended before the kills: " + jobs);
     done(masters + ", which has the masters, and " + worker + " are killed during the job");
+    String jobs = "";
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (!jobs.contains(" done ")) {
       check(System.nanoTime() < deadline && !jobs.contains(" failed "), "the job: " + jobs);

@@ -88,7 +88,8 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
             context ->
                 Behaviors.withTimers(
                     timers ->
-                        new NonVoterJoin(context, timers, NodeClock.system(), settings, lookup, own)));
+                        new NonVoterJoin(
+                            context, timers, NodeClock.system(), settings, lookup, own)));
     ActorRef<Object> actor =
         system.systemActorOf(
             Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),

@@ -42,7 +42,8 @@ class NonVoterRulesTest {
   }
 
   private static JoinReply reply(Incarnation from, long term, boolean counts) {
-    return new JoinReply(from, from.address(), term, set("n1", "n2"), true, counts, Optional.empty());
+    return new JoinReply(
+        from, from.address(), term, set("n1", "n2"), true, counts, Optional.empty());
   }
 
   private static Admission.Known known(SortedSet<String> older, Incarnation... members) {
