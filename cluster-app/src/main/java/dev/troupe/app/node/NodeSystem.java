@@ -65,6 +65,7 @@ public final class NodeSystem {
     NodeMetrics metrics = new NodeMetrics();
     NodeServices services = null;
     try {
+      RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
       ClusterFormation.start(system, settings);
       var changes = RaftWatcher.start(system, metrics.registry(), InstantSource.system());
       services = factory.start(system, settings);
