@@ -67,6 +67,12 @@ class SeedFileTest {
   }
 
   @Test
+  void arteryOutlastsTheSignalToStop() throws IOException {
+    Config config = NodeConfig.load(file("w1", "seeds = [\"127.0.0.1\"]"));
+    assertThat(config.getBoolean("pekko.jvm-shutdown-hooks")).isFalse();
+  }
+
+  @Test
   void theSettingsOfAnApplicationsMemberAreRefused() throws IOException {
     Path file = Files.writeString(folder.resolve("node.conf"), "troupe.cluster.data = here");
     assertThatThrownBy(() -> NodeConfig.load(file))
