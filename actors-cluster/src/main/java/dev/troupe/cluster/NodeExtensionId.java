@@ -23,8 +23,9 @@ public final class NodeExtensionId<T extends Extension> extends ExtensionId<T> {
 
   private final Start<T> usual;
 
-  /** Only while {@link #start} runs. */
-  private final Map<ActorSystem<?>, Start<T>> chosen = new ConcurrentHashMap<>();
+  /** Only while {@link #start} runs. Not by the typed systems: those of one name are equal. */
+  private final Map<org.apache.pekko.actor.ActorSystem, Start<T>> chosen =
+      new ConcurrentHashMap<>();
 
   /** With the start that follows the configuration. */
   public NodeExtensionId(Start<T> usual) {
@@ -43,22 +44,22 @@ public final class NodeExtensionId<T extends Extension> extends ExtensionId<T> {
    */
   public T start(ClassicActorSystemProvider provider, Start<T> other) {
     ActorSystem<?> system = Adapter.toTyped(provider.classicSystem());
-    chosen.put(system, other);
+    chosen.put(system.classicSystem(), other);
     try {
       T started = apply(system);
-      if (chosen.containsKey(system)) {
+      if (chosen.containsKey(system.classicSystem())) {
         throw new IllegalStateException(
             started.getClass().getSimpleName() + " was started on this ActorSystem before");
       }
       return started;
     } finally {
-      chosen.remove(system);
+      chosen.remove(system.classicSystem());
     }
   }
 
   @Override
   public T createExtension(ActorSystem<?> system) {
-    Start<T> other = chosen.remove(system);
+    Start<T> other = chosen.remove(system.classicSystem());
     try {
       return (other == null ? usual : other).on(system);
     } catch (IOException e) {
