@@ -2,11 +2,7 @@ package dev.troupe.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -18,33 +14,30 @@ class NodeExtensionIdTest {
 
   @Test
   @Timeout(120)
-  void nodesOfOneNameThatStartAtOnceKeepTheirOwnStarts() throws Exception {
+  void aStartThatWaitsOnOneNodeIsNotTakenByAnotherOfTheSameName() {
     ActorSystem<Void> first = ActorSystem.create(Behaviors.empty(), "same");
     ActorSystem<Void> second = ActorSystem.create(Behaviors.empty(), "same");
-    ExecutorService threads = Executors.newFixedThreadPool(2);
-    CyclicBarrier together = new CyclicBarrier(2);
+    NodeExtensionId<Started> id = new NodeExtensionId<>(system -> new Started("usual"));
+    Thread waiting = new Thread(new FutureTask<>(() -> id.start(first, own -> new Started("own"))));
     try {
-      for (int round = 0; round < 3000; round++) {
-        NodeExtensionId<Started> id = new NodeExtensionId<>(system -> new Started("usual"));
-        var both =
-            threads.invokeAll(
-                List.of(
-                    start(id, first, "first", together), start(id, second, "second", together)));
-        assertThat(both.get(0).get().how()).isEqualTo("first");
-        assertThat(both.get(1).get().how()).isEqualTo("second");
-      }
+      id.start(
+          first,
+          own -> {
+            waiting.start();
+            while (waiting.getState() != Thread.State.WAITING && waiting.isAlive()) {
+              Thread.onSpinWait();
+            }
+            assertThat(id.of(second).how()).isEqualTo("usual");
+            throw new Looked();
+          });
+    } catch (Looked expected) {
+      assertThat(id.of(second).how()).isEqualTo("usual");
     } finally {
-      threads.shutdownNow();
       first.terminate();
       second.terminate();
     }
   }
 
-  private static Callable<Started> start(
-      NodeExtensionId<Started> id, ActorSystem<?> system, String how, CyclicBarrier together) {
-    return () -> {
-      together.await();
-      return id.start(system, own -> new Started(how));
-    };
-  }
+  /** Ends the first start, which has served its purpose. */
+  private static final class Looked extends RuntimeException {}
 }
