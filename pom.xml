@@ -20,34 +20,34 @@
 
   <!-- In the order of their floors: a module uses only those above it in this list. -->
   <modules>
-    <module>actors-kryo</module>
-    <module>actors-journal</module>
-    <module>actors-testkit</module>
-    <module>actors-net</module>
-    <module>actors-net-sim</module>
+    <module>foundation/kryo</module>
+    <module>foundation/journal</module>
+    <module>foundation/testkit</module>
+    <module>foundation/net</module>
+    <module>foundation/net/sim</module>
     <module>actors-raft</module>
-    <module>actors-raft-sim</module>
+    <module>actors-raft/sim</module>
     <module>actors-raft-journal</module>
-    <module>actors-raft-journal-sim</module>
+    <module>actors-raft-journal/sim</module>
     <module>actors-cluster</module>
-    <module>actors-cluster-testkit</module>
+    <module>actors-cluster/testkit</module>
     <module>actors-gfs</module>
-    <module>actors-gfs-sim</module>
-    <module>actors-gfs-cluster</module>
+    <module>actors-gfs/sim</module>
+    <module>actors-gfs/cluster</module>
     <module>actors-mapreduce</module>
-    <module>actors-mapreduce-sim</module>
-    <module>actors-mapreduce-cluster</module>
+    <module>actors-mapreduce/sim</module>
+    <module>actors-mapreduce/cluster</module>
     <module>actors-2pc</module>
     <module>actors-shards</module>
-    <module>actors-2pc-sim</module>
+    <module>actors-2pc/sim</module>
     <module>actors-frangipani</module>
-    <module>actors-frangipani-sim</module>
-    <module>actors-frangipani-cluster</module>
+    <module>actors-frangipani/sim</module>
+    <module>actors-frangipani/cluster</module>
     <module>actors-zookeeper</module>
-    <module>actors-zookeeper-sim</module>
+    <module>actors-zookeeper/sim</module>
     <module>cluster-app</module>
-    <module>troupe-bom</module>
-    <module>distribution</module>
+    <module>packaging/bom</module>
+    <module>packaging/distribution</module>
     <module>benchmarks</module>
     <module>src/test</module>
   </modules>

@@ -17,15 +17,19 @@ class BomTest {
 
   private static final Path TOP = Path.of(System.getProperty("basedir", ".")).resolve("../..");
   private static final Set<String> NO_LIBRARIES =
-      Set.of("troupe-bom", "distribution", "benchmarks", "src/test");
+      Set.of("packaging/bom", "packaging/distribution", "benchmarks", "src/test");
 
   @Test
   void namesEveryLibraryInTheVersionOfTheBuild() throws Exception {
-    List<String> libraries = select("pom.xml", "/project/modules/module");
-    libraries.removeAll(NO_LIBRARIES);
+    List<String> libraries = new ArrayList<>();
+    for (String module : select("pom.xml", "/project/modules/module")) {
+      if (!NO_LIBRARIES.contains(module)) {
+        libraries.addAll(select(module + "/pom.xml", "/project/artifactId"));
+      }
+    }
     String ours = "//dependency[groupId='dev.troupe' and version='${project.version}']/artifactId";
-    assertThat(select("troupe-bom/pom.xml", ours))
-        .as("the libraries in troupe-bom/pom.xml")
+    assertThat(select("packaging/bom/pom.xml", ours))
+        .as("the libraries in packaging/bom/pom.xml")
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(libraries);
   }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.junit.jupiter.api.Test;
@@ -46,24 +47,25 @@ class FloorsTest {
           .importPackages("dev.troupe");
 
   /** Simulations may share the package of what they play, and are known by their place. */
-  private static DescribedPredicate<JavaClass> inModule(String module) {
+  private static DescribedPredicate<JavaClass> inSimulationOf(String system) {
+    // The jar after `mvn package`, the folder of classes after `mvn test`.
+    Pattern place = Pattern.compile("/actors-" + system + "-sim-|[/-]" + system + "/sim/target/");
     return describe(
-        "in " + module,
+        "in the simulation of " + system,
         type ->
-            type.getSource().stream()
-                .anyMatch(at -> at.getUri().toString().contains("/" + module)));
+            type.getSource().stream().anyMatch(at -> place.matcher(at.getUri().toString()).find()));
   }
 
-  private static final DescribedPredicate<JavaClass> IN_RAFT_SIM = inModule("actors-raft-sim");
+  private static final DescribedPredicate<JavaClass> IN_RAFT_SIM = inSimulationOf("raft");
   private static final DescribedPredicate<JavaClass> IN_A_SIMULATION =
       IN_RAFT_SIM
-          .or(inModule("actors-raft-journal-sim"))
-          .or(inModule("actors-net-sim"))
-          .or(inModule("actors-2pc-sim"))
-          .or(inModule("actors-gfs-sim"))
-          .or(inModule("actors-frangipani-sim"))
-          .or(inModule("actors-zookeeper-sim"))
-          .or(inModule("actors-mapreduce-sim"));
+          .or(inSimulationOf("raft-journal"))
+          .or(inSimulationOf("net"))
+          .or(inSimulationOf("2pc"))
+          .or(inSimulationOf("gfs"))
+          .or(inSimulationOf("frangipani"))
+          .or(inSimulationOf("zookeeper"))
+          .or(inSimulationOf("mapreduce"));
 
   private static final DescribedPredicate<JavaClass> IN_THE_CLUSTER_KIT =
       resideInAPackage("dev.troupe.cluster.testkit..");
@@ -100,7 +102,7 @@ class FloorsTest {
     }
 
     static Floor simulation(String name, String... users) {
-      return new Floor(name + "-sim", inModule("actors-" + name + "-sim"), users);
+      return new Floor(name + "-sim", inSimulationOf(name), users);
     }
   }
 

@@ -32,16 +32,10 @@ class NumberFormatsTest {
 
   @Test
   void noNumberIsFormattedInTheMachinesLanguage() throws IOException {
-    Path top = Path.of(System.getProperty("basedir", ".")).resolve("../..").toRealPath();
-    List<Path> sources = new ArrayList<>();
-    for (String module : top.toFile().list()) {
-      Path main = top.resolve(module).resolve("src/main/java");
-      if (Files.isDirectory(main)) {
-        try (Stream<Path> files = Files.walk(main)) {
-          files.filter(Files::isRegularFile).forEach(sources::add);
-        }
-      }
-    }
+    List<Path> sources =
+        ProjectFiles.all().stream()
+            .filter(file -> file.toUri().getPath().contains("/src/main/java/dev/troupe/"))
+            .toList();
     List<String> found = new ArrayList<>();
     for (Path source : sources) {
       withoutLocale(Files.readString(source))

@@ -35,7 +35,8 @@ class PageLinksTest {
   void theInstalledManualHasAllThatItLinksTo(@TempDir Path manual) throws IOException {
     List<PathMatcher> includes =
         INCLUDE
-            .matcher(Files.readString(ProjectFiles.ROOT.resolve("distribution/archive.xml")))
+            .matcher(
+                Files.readString(ProjectFiles.ROOT.resolve("packaging/distribution/archive.xml")))
             .results()
             .map(include -> manual.getFileSystem().getPathMatcher("glob:" + include.group(1)))
             .toList();

@@ -15,7 +15,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.Test;
 
 class LaneOfMemberTest {
-  private static final String FILES = "../actors-net/src/test/resources/dev/troupe/net/tls/";
+  private static final String FILES = "../foundation/net/src/test/resources/dev/troupe/net/tls/";
   private static final LaneSettings.Tls PEM =
       new LaneSettings.Tls(
           Path.of(FILES + "rsa.pem"), Path.of(FILES + "rsa.key"), Path.of(FILES + "ca.pem"));

@@ -42,7 +42,8 @@ import scala.Option;
 class LaneTlsTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
-  private static final Path PEM = Path.of("../actors-net/src/test/resources/dev/troupe/net/tls");
+  private static final Path PEM =
+      Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls");
   private static final String NAME = "here";
   private static final Object MESSAGE = new Lanes.Where("a message of any kind");
   private static final int HANDSHAKE = 22;

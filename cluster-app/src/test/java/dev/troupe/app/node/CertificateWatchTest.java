@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class CertificateWatchTest {
 
-  private static final Path PEM = Path.of("../actors-net/src/test/resources/dev/troupe/net/tls");
+  private static final Path PEM =
+      Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls");
   private static final Instant END = Instant.parse("2120-01-01T00:00:00Z");
 
   static CertificateWatch watch(String certificate, Instant now) {

@@ -120,7 +120,7 @@ class NodeSettingsTest {
 
   @Test
   void aCertificateThatOthersRefuseEndsTheStart(@TempDir Path folder) throws IOException {
-    Path pem = Path.of("../actors-net/src/test/resources/dev/troupe/net/tls").toRealPath();
+    Path pem = Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toRealPath();
     String tls =
         "tls { certificate = \"%1$s/expired.pem\", key = \"%1$s/ec.key\", ca = \"%1$s/ca.pem\" }";
     Path file = folder.resolve("node.conf");

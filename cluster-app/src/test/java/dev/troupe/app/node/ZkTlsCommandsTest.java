@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ZkTlsCommandsTest {
   private static final Path PEM =
-      Path.of("../actors-net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();
+      Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();
 
   @TempDir static Path data;
   private static NodesInThisJvm nodes;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node with TLS that demands authentication, and ZooKeeper's own client. */
 class ZooKeeperSecurityTest {
   private static final Path PEM =
-      Path.of("../actors-net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();
+      Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();
   private static final String ADA = "ada:her word";
   private static final String ROOT = "root:grüße";
 

@@ -1,0 +1,26 @@
+package dev.troupe.mapreduce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.testkit.mutant.MutantList;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code mvn -Pmutants verify -pl actors-mapreduce/sim -am}; see {@link MutantList} for its
+ * options.
+ */
+class MutantHunt {
+
+  static final MutantList MISTAKES =
+      new MutantList(
+          Path.of("src/test/resources/mutants.txt"),
+          Path.of("../src/main/java/dev/troupe/mapreduce"),
+          MutantProbe.class);
+
+  @Test
+  void eachMistakeIsNoticed(@TempDir Path scratch) throws Exception {
+    assertThat(MISTAKES.hunt(scratch)).isEmpty();
+  }
+}

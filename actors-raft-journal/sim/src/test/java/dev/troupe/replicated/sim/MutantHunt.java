@@ -1,0 +1,34 @@
+package dev.troupe.replicated.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.testkit.mutant.MutantList;
+import dev.troupe.testkit.mutant.Probe;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code mvn -Pmutants verify -pl actors-raft-journal/sim -am}; {@link MutantList} has the options.
+ */
+class MutantHunt {
+  static final MutantList MISTAKES =
+      new MutantList(
+          Path.of("src/test/resources/mutants.txt"),
+          Path.of("../src/main/java/dev/troupe/replicated"),
+          MutantHunt.class);
+
+  @Test
+  void eachMistakeIsNoticed(@TempDir Path scratch) throws Exception {
+    assertThat(MISTAKES.hunt(scratch)).isEmpty();
+  }
+
+  /** In the JVM of one mutant: the scripted case, then so many seeds. */
+  public static void main(String[] args) {
+    Probe.tests("dev.troupe.replicated.sim", ".*SimulationTest");
+    for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
+      Probe.simulate("./troupe sim singleton", seed, SingletonSimulationTest.SIMULATION::run);
+    }
+    Probe.survived();
+  }
+}
