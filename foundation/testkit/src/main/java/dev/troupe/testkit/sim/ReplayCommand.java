@@ -1,5 +1,6 @@
 package dev.troupe.testkit.sim;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,14 +31,26 @@ final class ReplayCommand {
       return SEED;
     }
     Path top = folder;
-    while (top.getParent() != null && hasPom(top.getParent())) {
-      top = top.getParent();
+    for (Path above = folder.getParent(); above != null; above = above.getParent()) {
+      if (hasPom(above) && (above.equals(top.getParent()) || listsModule(above, top))) {
+        top = above;
+      }
     }
     String module =
         top.equals(folder)
             ? ""
             : " -pl " + top.relativize(folder) + " -am -Dsurefire.failIfNoSpecifiedTests=false";
     return "mvn test" + module + " -Dtest='" + test + "' " + SEED;
+  }
+
+  /** A module may lie in a folder that only groups modules, and has no POM of its own. */
+  private static boolean listsModule(Path build, Path module) {
+    String name = build.relativize(module).toString().replace('\\', '/');
+    try {
+      return Files.readString(build.resolve("pom.xml")).contains("<module>" + name + "</module>");
+    } catch (IOException e) {
+      return false; // The command then works from the module's own folder.
+    }
   }
 
   private static boolean hasPom(Path folder) {
