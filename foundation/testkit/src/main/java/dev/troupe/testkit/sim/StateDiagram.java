@@ -14,7 +14,8 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class StateDiagram {
   private static final Pattern DIAGRAM =
-      Pattern.compile("(?s)```mermaid\\R---\\Rtitle: ([^\\r\\n]+)\\R---\\RstateDiagram-v2\\R(.*?)```");
+      Pattern.compile(
+          "(?s)```mermaid\\R---\\Rtitle: ([^\\r\\n]+)\\R---\\RstateDiagram-v2\\R(.*?)```");
   private static final Pattern ARROW =
       Pattern.compile("\\h*(\\w+|\\[\\*])\\h*-->\\h*(\\w+|\\[\\*])\\h*(?::.*)?");
 

@@ -22,6 +22,16 @@ class ReplayCommandTest {
   }
 
   @Test
+  void aFolderWithoutAPomMayGroupModules(@TempDir Path top) throws IOException {
+    Path module = Files.createDirectories(top.resolve("services/shop"));
+    Files.createFile(module.resolve("pom.xml"));
+    Files.writeString(top.resolve("pom.xml"), "<module>services/bank</module>");
+    assertThat(ReplayCommand.of("A#b", module)).startsWith("mvn test -Dtest=");
+    Files.writeString(top.resolve("pom.xml"), "<module>services/shop</module>");
+    assertThat(ReplayCommand.of("A#b", module)).startsWith("mvn test -pl services/shop -am ");
+  }
+
+  @Test
   void anExceptionCarriesItToo() {
     Shrinker.Play play =
         () -> {
