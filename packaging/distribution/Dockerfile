@@ -1,4 +1,4 @@
-# One node, from the archive that `mvn package` has made (docs/install.md):
+# One node, from the archive that `mvn package` has made (docs/start/install.md):
 #   docker build -t troupe packaging/distribution
 FROM debian:bookworm-slim AS unpacked
 ADD target/troupe-*.tar.gz /unpacked/

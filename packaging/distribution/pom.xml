@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>distribution</artifactId>
-  <description>The archive and the Debian package: docs/install.md</description>
+  <description>The archive and the Debian package: docs/start/install.md</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

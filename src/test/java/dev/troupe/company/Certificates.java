@@ -30,18 +30,18 @@ record Certificates(Path certificate, Path key, Path ca) {
   private static final String PASSWORD = "only for this test";
 
   /**
-   * Made by the commands of the top README, as they stand there. Where there is no openssl, by the
-   * JDK's keytool instead, which is said; on CI that fails.
+   * Made by the commands of docs/operate/cluster.md, as they stand there. Where there is no
+   * openssl, by the JDK's keytool instead, which is said; on CI that fails.
    */
-  static Certificates ofTheReadme(Path folder) throws Exception {
+  static Certificates ofTheManual(Path folder) throws Exception {
     if (!isInstalled("openssl")) {
       assertThat(System.getenv("CI")).as("needs openssl").isNotEqualTo("true");
-      System.out.println("no openssl: the commands of the README are not tried");
+      System.out.println("no openssl: the commands of the manual are not tried");
       return make(folder);
     }
-    String readme = Files.readString(Path.of("..", "..", "README.md"));
-    int start = readme.indexOf("openssl req -x509");
-    String commands = readme.substring(start, readme.indexOf("```", start));
+    String page = Files.readString(Path.of("../../docs/operate/cluster.md"));
+    int start = page.indexOf("openssl req -x509");
+    String commands = page.substring(start, page.indexOf("```", start));
     run(folder, List.of("sh", "-e", "-c", commands));
     return new Certificates(
         folder.resolve("node.pem"), folder.resolve("key.pem"), folder.resolve("ca.pem"));

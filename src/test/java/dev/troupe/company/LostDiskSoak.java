@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes come back with empty folders, and are brought in as docs/backup.md says. */
+/** Nodes come back with empty folders, and are brought in as docs/operate/backup.md says. */
 @Tag("soak")
 class LostDiskSoak {
   @TempDir Path folder;

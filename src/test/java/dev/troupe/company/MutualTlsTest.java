@@ -35,7 +35,7 @@ class MutualTlsTest {
 
   @Test
   void threeNodesOverMutualTlsWithAPassword() throws Exception {
-    Certificates ours = Certificates.ofTheReadme(Files.createDirectory(folder.resolve("ours")));
+    Certificates ours = Certificates.ofTheManual(Files.createDirectory(folder.resolve("ours")));
     assertThat(ours.names()).containsExactly("troupe", "10.0.0.1");
     Path data = Files.createDirectory(folder.resolve("data"));
     Files.writeString(data.resolve("troupe.conf"), ours.settings());
@@ -88,7 +88,7 @@ class MutualTlsTest {
 
   private static void lettuceSpeaksTls(Certificates ours, int port) {
     RedisURI uri = RedisURI.create("rediss://open%20sesame@127.0.0.1:" + port);
-    uri.setVerifyPeer(SslVerifyMode.CA); // the README's certificate is for another address
+    uri.setVerifyPeer(SslVerifyMode.CA); // the manual's certificate is for another address
     try (RedisClient client = RedisClient.create(uri)) {
       SslOptions trust = SslOptions.builder().trustManager(ours.ca().toFile()).build();
       client.setOptions(ClientOptions.builder().sslOptions(trust).build());

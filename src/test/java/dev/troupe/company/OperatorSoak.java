@@ -59,7 +59,7 @@ class OperatorSoak {
   @Test
   void nodesOnIpv6WithRelativeFolders() throws Exception {
     Assumptions.assumeTrue(Ports.isFree("::1", 0), "needs IPv6 on loopback");
-    Certificates tls = Certificates.ofTheReadme(folder);
+    Certificates tls = Certificates.ofTheManual(folder);
     int base = Ports.freeBase(2);
     String common =
         member(1, "::1", base)

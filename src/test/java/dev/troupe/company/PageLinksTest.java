@@ -57,7 +57,7 @@ class PageLinksTest {
     for (Path page : pages) {
       brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
     }
-    assertThat(pages).anyMatch(page -> page.endsWith("docs/operations.md"));
+    assertThat(pages).anyMatch(page -> page.endsWith("docs/operate/cluster.md"));
     assertThat(broken).isEmpty();
   }
 

@@ -60,7 +60,7 @@ class UpgradeSoak {
     load.takeLongestPause(); // the clients' own start
   }
 
-  /** The steps of docs/upgrade.md. */
+  /** The steps of docs/operate/upgrade.md. */
   @Test
   void followersFirstThenTheLeaderHandsOver() throws Exception {
     lead(2);

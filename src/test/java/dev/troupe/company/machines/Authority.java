@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Issues the machines' certificates, by the commands of the top README as they stand there. */
+/** Issues the machines' certificates, by the commands of the manual as they stand there. */
 final class Authority {
 
   private static final String EACH = "# for each node";
@@ -12,9 +12,9 @@ final class Authority {
   private final Path folder;
   private final String issue;
 
-  Authority(Path folder, Path readme) throws IOException {
+  Authority(Path folder, Path page) throws IOException {
     this.folder = Files.createDirectories(folder);
-    String text = Files.readString(readme);
+    String text = Files.readString(page);
     int start = text.indexOf("openssl req -x509");
     int each = text.indexOf(EACH, start);
     this.issue = text.substring(each, text.indexOf("```", each));

@@ -27,7 +27,8 @@ final class Stage {
     this.table = table;
     this.network = new Switch(transport.address(100));
     Path run = Files.createTempDirectory(folder, "run-");
-    Authority authority = new Authority(run.resolve("authority"), Path.of("../../README.md"));
+    Authority authority =
+        new Authority(run.resolve("authority"), Path.of("../../docs/operate/cluster.md"));
     for (int i = 1; i <= MACHINES; i++) {
       Machine machine =
           new Machine(

@@ -155,6 +155,6 @@ final class Inspection {
         why
             + ". Nothing in the folder was changed. Put the file back; or move the folder away, and"
             + " this server copies the blocks from the others. If it may be the last copy, first"
-            + " read \"Petal's store does not open\" in docs/operations.md");
+            + " read \"Petal's store does not open\" in docs/operate/faults.md");
   }
 }

@@ -36,7 +36,7 @@ final class MembersCommands {
         "Adds a running node, or gives a member a new address.",
         "Start a new node with troupe.node.joins = on. It first receives the log, and has "
             + "a vote when this command exits with 0. A node with troupe.node.seeds has no "
-            + "vote, and joins without this command. The steps are in docs/operations.md."
+            + "vote, and joins without this command. The steps are in docs/operate/cluster.md."
       })
   static final class Add extends Base {
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "",
-      "docs/operations.md describes the setup.",
+      "docs/operate/cluster.md describes the setup.",
       "troupe-template.conf explains each key, with its unit and default."
     })
 final class NodeCommand implements Callable<Integer> {

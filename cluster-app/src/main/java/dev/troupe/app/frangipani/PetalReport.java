@@ -88,7 +88,7 @@ final class PetalReport {
     return "Petal gets no map from "
         + manager
         + (petal.used() > 0
-            ? ", though this server has blocks: if the masters' journal was lost, see \"Petal has no map\" in docs/operations.md"
+            ? ", though this server has blocks: if the masters' journal was lost, see \"Petal has no map\" in docs/operate/faults.md"
             : ": the first map needs this version on that node, troupe.frangipani.petal.least-copies live servers, and no server with blocks of a lost map");
   }
 

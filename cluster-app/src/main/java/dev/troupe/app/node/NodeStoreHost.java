@@ -102,7 +102,7 @@ record NodeStoreHost(
     if (store.hasUnknownStorage()) {
       return Optional.of(
           "its storage is not yet known to the group: no vote until a leader has brought it up to date"
-              + (store.leader().isPresent() ? "" : "; no leader known (docs/backup.md)"));
+              + (store.leader().isPresent() ? "" : "; no leader known (docs/operate/backup.md)"));
     }
     if (membership.catchesUp(store)) {
       return Optional.of("is being sent the log, which does not name it yet");

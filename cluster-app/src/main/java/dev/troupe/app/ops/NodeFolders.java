@@ -27,7 +27,7 @@ public final class NodeFolders {
       if (lost.size() < all.size() && KeptNodes.hasMaster(cluster, place)) {
         lines.add(
             place.name()
-                + " had the master of GFS: all names of files are lost with its journal. The chunks stay on the disks (docs/backup.md)");
+                + " had the master of GFS: all names of files are lost with its journal. The chunks stay on the disks (docs/operate/backup.md)");
       }
     }
     if (!lost.isEmpty()) {
@@ -43,7 +43,7 @@ public final class NodeFolders {
     }
     return whole > members.size() / 2
         ? "A new storage has no vote until the other nodes have brought it up to date."
-        : "The nodes with data are no majority, and will elect no leader: see \"A majority of disks is lost\" in docs/backup.md.";
+        : "The nodes with data are no majority, and will elect no leader: see \"A majority of disks is lost\" in docs/operate/backup.md.";
   }
 
   private static Path journal(Place place) {
@@ -66,7 +66,7 @@ public final class NodeFolders {
     if (!before.later().added().isEmpty()) {
       throw CommandFailure.usage(
           differs
-              + ", whose added nodes have files of their own: see \"New addresses\" in docs/backup.md");
+              + ", whose added nodes have files of their own: see \"New addresses\" in docs/operate/backup.md");
     }
     for (Place place : before.ownPlaces()) {
       Files.deleteIfExists(place.pidFile()); // in a copied folder it names a node of the original

@@ -193,7 +193,7 @@ class CommandLineTest {
   /** One meaning of each, and the same words. */
   @Test
   void theManualSaysWhatTheHelpSaysOfExitStatuses() throws Exception {
-    String manual = Files.readString(Path.of("../docs/operations.md"));
+    String manual = Files.readString(Path.of("../docs/operate/faults.md"));
     TroupeCommand.commandLine()
         .getCommandSpec()
         .usageMessage()

@@ -11,7 +11,7 @@ import dev.troupe.kryo.KryoTables;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** docs/add-a-system.md gives the numbers 860 to 939 to a user's system. */
+/** docs/internals/add-a-system.md gives the numbers 860 to 939 to a user's system. */
 class FreeNumbersTest {
   record Hello(int number) implements KryoMessage {}
 

@@ -11,10 +11,12 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The table at the end of docs/metrics.md, made from the answers to {@code GET /metrics}. */
+/**
+ * The table at the end of docs/operate/metrics.md, made from the answers to {@code GET /metrics}.
+ */
 final class MetricsPage {
 
-  private static final Path PAGE = Path.of("../docs/metrics.md");
+  private static final Path PAGE = Path.of("../docs/operate/metrics.md");
   private static final String HEAD =
       "| metric | type | labels | meaning |\n| --- | --- | --- | --- |\n";
 
@@ -54,7 +56,7 @@ final class MetricsPage {
       Files.writeString(PAGE, page.substring(0, start) + table);
     } else {
       assertThat(page.substring(start).lines())
-          .as("docs/metrics.md; run this test with -Dmetrics.rewrite=true to rewrite it")
+          .as("docs/operate/metrics.md; run this test with -Dmetrics.rewrite=true to rewrite it")
           .containsExactlyElementsOf(table.lines().toList());
     }
   }
