@@ -705,7 +705,7 @@
   </build>
 
   <profiles>
-    <!-- The long tests of all modules, and no others: src/test/README.md. -->
+    <!-- The long tests of all modules, and no others: docs/internals/testing.md. -->
     <profile>
       <id>soak</id>
       <properties>

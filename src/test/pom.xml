@@ -74,7 +74,7 @@
   </build>
 
   <profiles>
-    <!-- Long runs of the whole company, alone: README.md in this folder. -->
+    <!-- Long runs of the whole system, alone: docs/internals/testing.md. -->
     <profile>
       <id>soak</id>
       <properties>

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All of GFS in an application's own ActorSystem, as the README has it, over a real data lane. */
+/** All of GFS in an application's own ActorSystem, as the manual has it, over a real data lane. */
 class EmbeddedGfsTest {
 
   private static final WriteOptions ALONE = WriteOptions.create().withReplication(1);

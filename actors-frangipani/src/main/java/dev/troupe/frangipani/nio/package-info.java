@@ -3,6 +3,6 @@
  * the JDK does on Linux. It caches nothing: the workstation does, under its locks.
  *
  * <p>Read {@link dev.troupe.frangipani.nio.FrangipaniFileSystemProvider} first, then {@code
- * FrangipaniPath} and {@code FrangipaniChannel}. {@code NIO.md} is the manual.
+ * FrangipaniPath} and {@code FrangipaniChannel}. {@code docs/systems/frangipani.md} is the manual.
  */
 package dev.troupe.frangipani.nio;

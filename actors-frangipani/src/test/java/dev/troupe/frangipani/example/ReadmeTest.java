@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the README's example. */
+/** Runs the manual's example. */
 class ReadmeTest {
   @Test
   void anotherWorkstationSeesTheLog(@TempDir Path folder) {

@@ -1,5 +1,5 @@
 /**
- * Replicas of chunks on a chunkserver's disk (§2.5, §5.2). The module's README describes the
+ * Replicas of chunks on a chunkserver's disk (§2.5, §5.2). docs/internals/gfs.md describes the
  * format.
  *
  * <p>Reading order: {@link dev.troupe.gfs.disk.ChunkStore} has all replicas, {@link

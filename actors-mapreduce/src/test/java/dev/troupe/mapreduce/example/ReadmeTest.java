@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's example is compiled here, and does what the README says. */
+/** The manual's example is compiled here, and does what the manual says. */
 class ReadmeTest {
 
   @TempDir Path folder;

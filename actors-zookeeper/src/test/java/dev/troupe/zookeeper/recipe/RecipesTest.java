@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.Test;
 
-/** The recipes while the network works. RECIPES.md is cut from here. */
+/** The recipes while the network works. The manual takes its examples from here. */
 class RecipesTest extends RecipeStage {
 
   @Test

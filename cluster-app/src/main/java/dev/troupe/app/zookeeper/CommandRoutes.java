@@ -22,7 +22,10 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Allow;
 import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 
-/** The routes of ZooKeeper's AdminServer, at the node's HTTP port. ADMIN.md lists them. */
+/**
+ * The routes of ZooKeeper's AdminServer, at the node's HTTP port. docs/operate/zookeeper.md lists
+ * them.
+ */
 final class CommandRoutes implements AutoCloseable {
   static final String ROOT = "/commands";
 

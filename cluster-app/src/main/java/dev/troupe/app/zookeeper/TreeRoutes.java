@@ -30,7 +30,10 @@ import org.apache.pekko.http.javadsl.model.headers.Allow;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 
-/** One znode at the node's HTTP port, as JSON or as a {@link TreePage}. ADMIN.md has the fields. */
+/**
+ * One znode at the node's HTTP port, as JSON or as a {@link TreePage}. docs/operate/zookeeper.md
+ * has the fields.
+ */
 public final class TreeRoutes implements NodeService.Route {
   static final String PAGE = "/tree";
   private static final String JSON = "/tree.json";

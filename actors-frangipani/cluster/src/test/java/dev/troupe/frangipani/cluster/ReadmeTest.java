@@ -38,7 +38,7 @@ class ReadmeTest {
 
   @Test
   void anotherMemberReadsTheReport() throws IOException {
-    String page = Files.readString(Path.of("../README.md"));
+    String page = Files.readString(Path.of("../../docs/systems/frangipani.md"));
     String lines = page.split("```hocon\n", 2)[1].split("```", 2)[0];
     int seed = FreePorts.find(1).get(0);
     for (int port : List.of(seed, 0)) {
