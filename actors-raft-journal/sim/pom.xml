@@ -42,7 +42,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Mistakes made on purpose, and who notices them: README.md. -->
+    <!-- Mistakes made on purpose, and who notices them: docs/internals/journals.md. -->
     <profile>
       <id>mutants</id>
       <build>

@@ -46,7 +46,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Mistakes made on purpose, and who notices them: MUTANTS.md. -->
+    <!-- Mistakes made on purpose, and who notices them: docs/internals/raft-tests.md. -->
     <profile>
       <id>mutants</id>
       <build>

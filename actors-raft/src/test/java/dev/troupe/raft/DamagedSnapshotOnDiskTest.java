@@ -243,7 +243,7 @@ class DamagedSnapshotOnDiskTest {
         .allMatch(status -> status.leader().isPresent() && !status.leader().get().equals("n3"));
   }
 
-  /** As FAULTS.md says. */
+  /** As "A damaged snapshot" in docs/systems/raft.md says. */
   @Test
   void aMemberThatStoppedForItIsReplaced() throws Exception {
     for (String node : THREE) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of faults in FAULTS.md names tests that are there. */
+/** The table of faults in docs/internals/raft.md names tests that are there. */
 class FaultTableTest {
 
   private static final Path PROJECT = Path.of("..");
@@ -44,7 +44,7 @@ class FaultTableTest {
   }
 
   private static List<String> rows() throws IOException {
-    return Files.readAllLines(Path.of("FAULTS.md")).stream()
+    return Files.readAllLines(PROJECT.resolve("docs/internals/raft.md")).stream()
         .dropWhile(line -> !line.startsWith("| fault | answer | test |"))
         .skip(2)
         .takeWhile(line -> line.startsWith("|"))

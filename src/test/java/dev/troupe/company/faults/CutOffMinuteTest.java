@@ -29,7 +29,7 @@ class CutOffMinuteTest {
 
   private static final Duration BETWEEN = Duration.ofMillis(200);
 
-  /** Replies after which a write has certainly not been executed: REDIS.md. */
+  /** Replies after which a write has certainly not been executed: docs/systems/store.md. */
   private static final Set<String> NOT_EXECUTED = Set.of("CLUSTERDOWN", "BUSY", "TRYAGAIN");
 
   @TempDir Path folder;

@@ -28,7 +28,8 @@ final class SocketHistory {
 
   /**
    * How errors may begin that a fault causes, after which a command has certainly not been
-   * executed: REDIS.md. All others there mean a wrong command, a full store or a session.
+   * executed: docs/systems/store.md. All others there mean a wrong command, a full store or a
+   * session.
    */
   private static final Set<String> NOT_EXECUTED = Set.of("CLUSTERDOWN", "BUSY", "TRYAGAIN");
 

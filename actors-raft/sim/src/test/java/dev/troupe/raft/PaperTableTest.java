@@ -10,25 +10,31 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The table of the paper's sentences in PAPER.md names tests that are there. */
+/** The list of the paper's rules in docs/internals/raft-tests.md names tests that are there. */
 class PaperTableTest {
 
   private static final List<Path> FOLDERS =
       List.of(
           Path.of("src/test/java/dev/troupe/raft"), Path.of("../src/test/java/dev/troupe/raft"));
 
-  private static final Pattern ROW =
-      Pattern.compile("\\| (Figure )?([0-9.]+) \\| [^|]+ \\| `(\\w+Test)#(\\w+)` \\|");
+  private static final Pattern HEADING = Pattern.compile("### (Figure|Section) ([0-9.]+): .+");
+  private static final Pattern ITEM = Pattern.compile("- `(\\w+Test)#(\\w+)`");
 
   @Test
   void eachTestThatTheTableNamesIsThereAndNamesItsSection() throws IOException {
-    List<String> rows = rows();
-    assertThat(rows).hasSizeGreaterThan(100);
-    for (String row : rows) {
-      Matcher parts = ROW.matcher(row);
-      assertThat(parts.matches()).as("a section, a sentence and a test: %s", row).isTrue();
-      assertThat(source(parts.group(3))).as(row).containsPattern(test(parts.group(4)));
-      assertThat(parts.group(4)).as(row).containsPattern(section(parts));
+    List<String> lines = lines();
+    assertThat(lines).hasSizeGreaterThan(100);
+    String section = "";
+    for (String line : lines) {
+      Matcher heading = HEADING.matcher(line);
+      if (heading.matches()) {
+        section = section(heading);
+      } else {
+        Matcher item = ITEM.matcher(line);
+        assertThat(item.matches()).as("a section or a test: %s", line).isTrue();
+        assertThat(source(item.group(1))).as(line).containsPattern(test(item.group(2)));
+        assertThat(item.group(2)).as(line).containsPattern(section);
+      }
     }
   }
 
@@ -38,18 +44,18 @@ class PaperTableTest {
   }
 
   /** Rules of a figure may be named by their section; figures within a section by themselves. */
-  private static String section(Matcher row) {
-    String number = row.group(2).replace('.', '_');
-    return row.group(1) == null
+  private static String section(Matcher heading) {
+    String number = heading.group(2).replace('.', '_');
+    return heading.group(1).equals("Section")
         ? "_(" + number + "|figure_[78])"
         : "_(figure_" + number + (number.equals("2") ? "|5_)" : "|7|5_5)");
   }
 
-  private static List<String> rows() throws IOException {
-    return Files.readAllLines(Path.of("PAPER.md")).stream()
-        .dropWhile(line -> !line.startsWith("| § | sentence | test |"))
-        .skip(2)
-        .takeWhile(line -> line.startsWith("|"))
+  private static List<String> lines() throws IOException {
+    return Files.readAllLines(Path.of("../../docs/internals/raft-tests.md")).stream()
+        .dropWhile(line -> !line.startsWith("### Figure 2:"))
+        .takeWhile(line -> !line.startsWith("## "))
+        .filter(line -> !line.isEmpty())
         .toList();
   }
 

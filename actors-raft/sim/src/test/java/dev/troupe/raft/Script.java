@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 
-/** Plays one script; what its lines mean is in {@code src/test/resources/scripts/README.md}. */
+/** Runs one script. docs/internals/raft-tests.md explains its lines. */
 final class Script implements AutoCloseable {
 
   private static final int MOST_ROUNDS = 1000;

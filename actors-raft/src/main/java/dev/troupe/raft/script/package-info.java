@@ -1,5 +1,6 @@
 /**
- * Lua 5.1 scripts as Redis 7 runs them, for a replicated state machine. The manual is SCRIPTS.md.
+ * Lua 5.1 scripts as Redis 7 runs them, for a replicated state machine. The manual is
+ * docs/reference/redis.md.
  *
  * <p>Reading order: {@link dev.troupe.raft.script.ScriptEngine}, {@code Budget}, {@code Script},
  * {@code Run}, {@code Frame}, then the libraries.

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How to change who is in a group, as the README quotes it; here on four nodes in one JVM. */
+/** How to change who is in a group, as the manual quotes it; here on four nodes in one JVM. */
 class ChangeMembersTest {
 
   private static final List<String> FIRST = List.of("n1", "n2", "n3");

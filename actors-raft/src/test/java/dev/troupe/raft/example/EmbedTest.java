@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application embeds a group, with the code and the configuration of the README. */
+/** An application embeds a group, with the code and the configuration of docs/systems/raft.md. */
 @Timeout(120)
 class EmbedTest {
 
@@ -118,10 +118,10 @@ class EmbedTest {
         .toCompletableFuture();
   }
 
-  /** Only the port and the folder differ from the README. */
+  /** Only the port and the folder differ from the manual. */
   private ActorSystem<?> system(String node) throws IOException {
-    String readme = Files.readString(Path.of("README.md"));
-    Config application = ConfigFactory.parseString(readme.split("```hocon")[1].split("```")[0]);
+    String page = Files.readString(Path.of("../docs/systems/raft.md"));
+    Config application = ConfigFactory.parseString(page.split("```hocon")[1].split("```")[0]);
     Config own =
         ConfigFactory.parseMap(
             Map.of(

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** The README's code and settings, in an application with a cluster of one node. */
+/** The manual's code and settings, in an application with a cluster of one node. */
 @Timeout(120)
 class ReadmeTest {
   @Test
   void anApplicationServesRedisClients(@TempDir Path folder) throws Exception {
-    String page = Files.readString(Path.of("README.md"));
+    String page = Files.readString(Path.of("../docs/systems/store.md"));
     String settings = page.split("```hocon\n", -1)[1].split("```", -1)[0];
     int remoting = FreePorts.find(1).get(0);
     var own =

@@ -75,7 +75,7 @@ public record Groups(int count, long heapBytes, Timing timing) implements Measur
     return (int) (heapBytes >> 20);
   }
 
-  /** What each node's JVM is told beside its heap, as actors-raft/RUNTIME.md recommends it. */
+  /** What each node's JVM is told beside its heap, as docs/systems/raft.md recommends it. */
   List<String> javaOptions() {
     List<String> options = new ArrayList<>();
     options.add("-XX:+UseParallelGC");

@@ -59,7 +59,7 @@ public final class TroupeSystem {
         .formatted(MutualTls.class.getName(), certificate.key(), certificate.pem());
   }
 
-  /** What the README of actors-raft offers to include; a node of cluster-app has the same. */
+  /** What docs/systems/raft.md offers to include; a node of cluster-app has the same. */
   private static Config config(ReplicaPlace place) {
     return ConfigFactory.parseString(
         """
