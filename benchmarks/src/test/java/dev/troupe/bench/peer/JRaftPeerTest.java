@@ -16,7 +16,7 @@ class JRaftPeerTest {
 
   private final NodeOptions options = JRaftPeer.options(PLACE, new JRaftMachine());
 
-  /** The README says that these are its defaults; a release that has others is another system. */
+  /** The manual says that these are its defaults; a release that has others is another system. */
   @Test
   void syncsItsLogAndAsksAMajorityBeforeItAnswersReads() {
     assertThat(options.getRaftOptions().isSync()).isTrue();

@@ -17,7 +17,7 @@ class RatisPeerTest {
 
   private final RaftProperties properties = RatisPeer.properties(PLACE);
 
-  /** The README says that these are its defaults; a release that has others is another system. */
+  /** The manual says that these are its defaults; a release that has others is another system. */
   @Test
   void waitsForTheSyncOfItsLog() {
     assertThat(RaftServerConfigKeys.Log.useMemory(properties)).isFalse();

@@ -50,7 +50,7 @@ class ZooKeeperPeerTest {
         .allMatch(data -> data.toPath().startsWith(folder));
   }
 
-  /** The README says that this is its default; a release that has another is another system. */
+  /** The manual says that this is its default; a release that has another is another system. */
   @Test
   void waitsForTheSyncOfItsLog() throws Exception {
     try (FileTxnLog log = new FileTxnLog(config.getDataLogDir())) {

@@ -6,7 +6,10 @@ import dev.troupe.testkit.judge.Register.Get;
 import dev.troupe.testkit.judge.Register.Put;
 import java.util.SplittableRandom;
 
-/** Measures the judge of linearizability; run by hand, its figures stand in docs/performance.md. */
+/**
+ * Measures the judge of linearizability; run by hand, its figures stand in
+ * docs/reference/performance.md.
+ */
 final class JudgeSpeed {
   private static final int COUNT = 100_000;
 

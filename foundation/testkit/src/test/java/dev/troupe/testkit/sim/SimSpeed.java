@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Measures the simulation; run by hand, its figures stand in docs/performance.md. */
+/** Measures the simulation; run by hand, its figures stand in docs/reference/performance.md. */
 final class SimSpeed {
   private record Ball(int number) implements Serializable {}
 
