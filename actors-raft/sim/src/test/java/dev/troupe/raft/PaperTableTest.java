@@ -18,7 +18,7 @@ class PaperTableTest {
           Path.of("src/test/java/dev/troupe/raft"), Path.of("../src/test/java/dev/troupe/raft"));
 
   private static final Pattern HEADING = Pattern.compile("### (Figure|Section) ([0-9.]+): .+");
-  private static final Pattern ITEM = Pattern.compile("- `(\\w+Test)#(\\w+)`");
+  private static final Pattern ITEM = Pattern.compile("- `(\\w+Test)#(\\w+)`(?:: .+)?");
 
   @Test
   void eachTestThatTheTableNamesIsThereAndNamesItsSection() throws IOException {
