@@ -108,10 +108,8 @@
     <google-java-format.version>1.28.0</google-java-format.version> <!-- the last that formats on Java 17 -->
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <error-prone.version>2.42.0</error-prone.version> <!-- mistakes that javac lets pass; the last that runs on Java 17 -->
-    <!-- A module that is checked by Error Prone, and whose warnings fail its build, says
-         ${checked.errors} and ${checked.warnings} here. -->
-    <compile.errors>-XDcompilePolicy=simple</compile.errors>
-    <compile.warnings>-XDcompilePolicy=simple</compile.warnings>
+    <properties-plugin.version>1.3.1</properties-plugin.version> <!-- reads the lists of old files that are not linted -->
+    <!-- The execution lint passes these two to the compiler. -Dlint.skip leaves that execution out. -->
     <checked.errors>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF</checked.errors>
     <checked.warnings>-Werror</checked.warnings>
     <!-- A module's tests have two minutes on two cores, those of the whole company four. What hangs
@@ -569,21 +567,45 @@
           <version>${compiler-plugin.version}</version>
           <configuration>
             <parameters>true</parameters>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${compile.errors}</arg>
-              <arg>${compile.warnings}</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
+            <proc>none</proc>
           </configuration>
+          <executions>
+            <!-- Compiles a module's sources and tests once more, without the old files that
+                 .mvn/unchecked lists, and fails on any warning of javac or Error Prone. It is apart
+                 from the real compilation because javac cannot exempt single files from -Werror, and
+                 so that ./troupe, which stops at the phase package, does not wait for it. -->
+            <execution>
+              <id>lint</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>testCompile</goal>
+              </goals>
+              <configuration>
+                <skip>${lint.skip}</skip>
+                <compileSourceRoots>
+                  <root>${project.build.sourceDirectory}</root>
+                  <root>${project.build.testSourceDirectory}</root>
+                </compileSourceRoots>
+                <testExcludes>${unchecked.files}</testExcludes>
+                <implicit>none</implicit>
+                <outputDirectory>${project.build.directory}/lint</outputDirectory>
+                <compilerArgs>
+                  <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>${checked.errors}</arg>
+                  <arg>${checked.warnings}</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -644,6 +666,27 @@
             <goals>
               <goal>check</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Sets unchecked.files for the execution lint. Most modules have no such list. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>${properties-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>unchecked-files</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>read-project-properties</goal>
+            </goals>
+            <configuration>
+              <files>
+                <file>${maven.multiModuleProjectDirectory}/.mvn/unchecked/${project.artifactId}.properties</file>
+              </files>
+              <quiet>true</quiet>
+            </configuration>
           </execution>
         </executions>
       </plugin>

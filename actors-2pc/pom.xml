@@ -12,11 +12,6 @@
   <artifactId>actors-2pc</artifactId>
   <description>Two-phase commit and strict two-phase locking for Pekko applications</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,11 +12,6 @@
   <artifactId>actors-cluster</artifactId>
   <description>What a system needs on a member of a Pekko cluster: network, directory, masters</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

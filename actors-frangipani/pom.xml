@@ -12,11 +12,6 @@
   <artifactId>actors-frangipani</artifactId>
   <description>Frangipani: a shared file system on Petal, with a java.nio.file provider</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,11 +12,6 @@
   <artifactId>actors-mapreduce</artifactId>
   <description>MapReduce over GFS, played by typed actors</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

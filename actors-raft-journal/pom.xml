@@ -12,11 +12,6 @@
   <artifactId>actors-raft-journal</artifactId>
   <description>A Pekko Persistence journal, one active actor and a lease, on a Raft group</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,11 +12,6 @@
   <artifactId>actors-shards</artifactId>
   <description>The key-value store over several Raft groups, with transactions across them</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,11 +12,6 @@
   <artifactId>actors-zookeeper</artifactId>
   <description>ZooKeeper's protocol served from Raft, and its recipes as typed actors</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

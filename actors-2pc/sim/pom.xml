@@ -12,11 +12,6 @@
   <artifactId>actors-2pc-sim</artifactId>
   <description>Transactions and moving shards simulated from a seed, and judged</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

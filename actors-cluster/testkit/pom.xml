@@ -12,11 +12,6 @@
   <artifactId>actors-cluster-testkit</artifactId>
   <description>Several real nodes with Troupe's systems in one JVM, as a JUnit extension</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,11 +12,6 @@
   <artifactId>actors-frangipani-cluster</artifactId>
   <description>Frangipani on the members of a Pekko cluster</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,11 +12,6 @@
   <artifactId>actors-gfs-cluster</artifactId>
   <description>The Google File System on the members of a Pekko cluster</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

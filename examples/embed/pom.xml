@@ -142,7 +142,7 @@
                   <scmVersionType>branch</scmVersionType>
                   <scmVersion>${troupe.branch}</scmVersion>
                   <checkoutDirectory>${project.build.directory}/troupe</checkoutDirectory>
-                  <goals>-B -q install -pl packaging/bom,actors-raft-journal -am -DskipTests -Dspotless.check.skip -Dmaven.javadoc.skip</goals>
+                  <goals>-B -q install -pl packaging/bom,actors-raft-journal -am -DskipTests -Dlint.skip -Dspotless.check.skip -Dmaven.javadoc.skip</goals>
                 </configuration>
               </execution>
             </executions>

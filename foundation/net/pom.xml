@@ -12,11 +12,6 @@
   <artifactId>actors-net</artifactId>
   <description>Messages between processes over TCP connections of their own, large ones too</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

@@ -12,11 +12,6 @@
   <artifactId>actors-net-sim</artifactId>
   <description>The network and the clocks of actors-net on simulated nodes</description>
 
-  <properties>
-    <compile.errors>${checked.errors}</compile.errors>
-    <compile.warnings>${checked.warnings}</compile.warnings>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>

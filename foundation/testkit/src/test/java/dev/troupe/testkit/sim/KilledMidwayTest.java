@@ -323,9 +323,12 @@ class KilledMidwayTest {
       thread.join(30_000);
       assertThat(thread.isAlive()).isFalse();
     }
-    System.gc();
-    assertThat(held).allMatch(reference -> reference.refersTo(null));
-    Reference.reachabilityFence(threads); // a thread that has ended keeps nothing alive
+    try {
+      System.gc();
+      assertThat(held).allMatch(reference -> reference.refersTo(null));
+    } finally {
+      Reference.reachabilityFence(threads); // a thread that has ended keeps nothing alive
+    }
   }
 
   /** Two tasks are killed, and a third one ends by itself. */
