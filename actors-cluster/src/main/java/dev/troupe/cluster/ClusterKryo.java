@@ -4,7 +4,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
 /** The numbers of this module's messages. */
-public final class ClusterKryo implements KryoModule {
+final class ClusterKryo implements KryoModule {
   @Override
   public int firstId() {
     return 980;

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What Troupe's systems share on one member of a Pekko cluster. Each part starts at its first use.
@@ -72,6 +73,7 @@ public final class ClusterNode implements Extension {
    *
    * @param masters called at their first use
    */
+  @InternalApi
   public static ClusterNode start(
       ActorSystem<?> system,
       ClusterSettings settings,
@@ -86,6 +88,7 @@ public final class ClusterNode implements Extension {
   }
 
   /** Its name, its folder and the voters. */
+  @InternalApi
   public ClusterSettings settings() {
     return settings;
   }
@@ -109,6 +112,7 @@ public final class ClusterNode implements Extension {
   }
 
   /** What the {@link #network} has sent and got over Pekko's remoting; for metrics. */
+  @InternalApi
   public RemotingCounters remotingCounters() {
     return remoting.get().counters();
   }
@@ -139,6 +143,7 @@ public final class ClusterNode implements Extension {
   }
 
   /** Lets any actor of this node write to the masters' journal, also if the node has no vote. */
+  @InternalApi
   public void openMastersJournal() {
     masters();
     if (!settings.isVoter()) {

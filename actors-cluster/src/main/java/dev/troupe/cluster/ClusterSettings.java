@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The section {@code troupe.cluster}; {@code reference.conf} explains each key.
@@ -23,6 +24,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param voters the first members of the systems' Raft groups: by name, their ActorSystems
  * @param joins this node is among them, but waits to be added to groups that exist
  */
+@InternalApi
 public record ClusterSettings(
     String name, Path data, SortedMap<String, String> voters, boolean joins) {
   static final String SECTION = "troupe.cluster.";

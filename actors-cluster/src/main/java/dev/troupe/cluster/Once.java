@@ -1,8 +1,10 @@
 package dev.troupe.cluster;
 
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Starts a part at its first use. A start that has failed fails again with the same reason. */
+@InternalApi
 public final class Once<T> implements Supplier<T> {
   private final Supplier<T> start;
   private volatile T started;

@@ -1,5 +1,7 @@
 package dev.troupe.cluster;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * What a node's network has done on Pekko's remoting. The data lane has counters of its own.
  *
@@ -10,5 +12,6 @@ package dev.troupe.cluster;
  *     messages
  * @param waitingBytes that the remoting has not been given yet
  */
+@InternalApi
 public record RemotingCounters(
     long messagesIn, long messagesOut, long dropped, long lostEnvelopes, long waitingBytes) {}

@@ -10,8 +10,10 @@ import dev.troupe.journal.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Small files, written so that a reader sees the old text or the new one, never half of it. */
+@InternalApi
 public final class TextFile {
   private TextFile() {}
 

@@ -28,6 +28,7 @@ import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Puts members of Raft groups into an ActorSystem that you already have. */
 public final class Raft implements Extension {
@@ -129,6 +130,7 @@ public final class Raft implements Extension {
    * @throws IllegalStateException if this node has a member
    * @throws ConfigException as {@link #start} does
    */
+  @InternalApi
   public RemoteGroup connect(String group) {
     if (groups.containsKey(group)) {
       throw new IllegalStateException("this node has a member of the group " + group);

@@ -9,11 +9,13 @@ import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The way into a group from a node that has no member of it. It is the client that members have, so
  * calls keep their order and run once (§8); but somebody has to tell it who leads.
  */
+@InternalApi
 public final class RemoteGroup implements GroupClient {
   private final Links links;
   private final ActorRef<RaftClient.Command> actor;

@@ -4,8 +4,10 @@ import dev.troupe.raft.RaftStatus;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What a program that manages the voters itself gives to {@link StoreNode#start}. */
+@InternalApi
 public interface StoreHost {
   /** The addresses of the store's first voters, by name. A node that is not among them forwards. */
   SortedMap<String, String> firstVoters();

@@ -5,7 +5,7 @@ import dev.troupe.kryo.KryoTable;
 import dev.troupe.raft.kv.KvUsage;
 
 /** The numbers of what the store's nodes tell each other beside Raft, each for life. */
-public final class StoreKryo implements KryoModule {
+final class StoreKryo implements KryoModule {
   @Override
   public int firstId() {
     return 695;

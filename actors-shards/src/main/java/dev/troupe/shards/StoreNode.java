@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -84,11 +85,13 @@ public final class StoreNode implements Extension {
   }
 
   /** Empty until {@link #get} or {@link #start} was called. */
+  @InternalApi
   public static Optional<StoreNode> ifStarted(ActorSystem<?> system) {
     return system.hasExtension(ID) ? Optional.of(get(system)) : Optional.empty();
   }
 
   /** Starts it without a port, for a program that manages the voters itself. */
+  @InternalApi
   public static StoreNode start(ClassicActorSystemProvider system, StoreHost host) {
     return ID.start(system, typed -> new StoreNode(ClusterNode.get(typed), host));
   }
@@ -102,6 +105,7 @@ public final class StoreNode implements Extension {
   }
 
   /** Throws an exception that names the key, if a setting of the store is wrong. */
+  @InternalApi
   public static void check(Config config) {
     RedisSettings.of(config);
     ShardSettings.of(config);
@@ -164,6 +168,7 @@ public final class StoreNode implements Extension {
   }
 
   /** Waits up to two seconds for the answers that are under way. The node's stop calls it. */
+  @InternalApi
   public void closePort() {
     RedisServer.Bound open = port.getAndSet(null);
     if (open == null) {
@@ -223,16 +228,19 @@ public final class StoreNode implements Extension {
   }
 
   /** What this node tells the others of its version. */
+  @InternalApi
   public StoreVersion version() {
     return part.version();
   }
 
   /** Brings {@link #problem} up to date with a {@link Raft#status} that the caller has at hand. */
+  @InternalApi
   public void look(List<RaftStatus> members) {
     part.look(members);
   }
 
   /** The actors below {@code /system} without which this node serves nobody. */
+  @InternalApi
   public List<String> actors() {
     List<String> all = new ArrayList<>(Raft.get(node.system()).actorNames(Shards.FIRST_GROUP));
     all.addAll(List.of(ShardedStore.ROUTER, part.actor()));

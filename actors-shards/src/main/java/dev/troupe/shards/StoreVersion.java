@@ -3,6 +3,7 @@ package dev.troupe.shards;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a member of the store can do, as it tells the others during an upgrade.
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param sharding whether it can be a member of a store of several groups
  */
 @Growing
+@InternalApi
 public record StoreVersion(int supported, int used, Optional<Boolean> founding, boolean sharding)
     implements KryoMessage {
   boolean isFounding() {

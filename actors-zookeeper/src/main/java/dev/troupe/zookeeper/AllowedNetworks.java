@@ -2,8 +2,10 @@ package dev.troupe.zookeeper;
 
 import dev.troupe.net.IpNetworks;
 import java.net.InetAddress;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The networks whose machines may connect to the port. An empty list lets all connect. */
+@InternalApi
 public final class AllowedNetworks {
   static final AllowedNetworks ALL = new AllowedNetworks(IpNetworks.NONE);
 

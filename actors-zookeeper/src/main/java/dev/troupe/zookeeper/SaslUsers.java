@@ -13,8 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Who may log in by SASL. DIGEST-MD5 needs the passwords themselves, so no text shows them. */
+@InternalApi
 public final class SaslUsers {
   static final SaslUsers NONE = new SaslUsers(Map.of(), Set.of());
 

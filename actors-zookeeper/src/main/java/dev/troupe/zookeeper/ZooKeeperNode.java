@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The coordination service on a member of a Pekko cluster. A voter has a member of its group, and a
@@ -89,6 +90,7 @@ public final class ZooKeeperNode implements Extension {
    * Starts a voter without a port, for a program that manages the voters itself. The parameters are
    * those of {@link ZooKeeperMember#start}.
    */
+  @InternalApi
   public static ZooKeeperNode start(
       ClassicActorSystemProvider system,
       Function<Supplier<StateMachine>, GroupClient> group,

@@ -4,7 +4,7 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
 /** The number of what {@link SimSharding} sends. */
-public final class SimShardingKryo implements KryoModule {
+final class SimShardingKryo implements KryoModule {
   private static final int ID = 9540;
 
   @Override

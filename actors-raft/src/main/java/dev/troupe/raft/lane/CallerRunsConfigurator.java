@@ -13,7 +13,7 @@ import org.apache.pekko.dispatch.ForkJoinExecutorConfigurator;
  * more than all else that Artery does. For all other callers this is a fork-join pool. Made by
  * Pekko, by name.
  */
-public final class CallerRunsConfigurator extends ExecutorServiceConfigurator {
+final class CallerRunsConfigurator extends ExecutorServiceConfigurator {
 
   private final ExecutorServiceConfigurator pool;
 
@@ -21,7 +21,7 @@ public final class CallerRunsConfigurator extends ExecutorServiceConfigurator {
   private final String selector;
 
   /** Called by Pekko. */
-  public CallerRunsConfigurator(Config config, DispatcherPrerequisites prerequisites) {
+  CallerRunsConfigurator(Config config, DispatcherPrerequisites prerequisites) {
     super(config, prerequisites);
     this.pool =
         new ForkJoinExecutorConfigurator(config.getConfig("fork-join-executor"), prerequisites);

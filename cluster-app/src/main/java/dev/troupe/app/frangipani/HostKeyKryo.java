@@ -1,8 +1,10 @@
 package dev.troupe.app.frangipani;
 
 import dev.troupe.kryo.KryoTable;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of the {@link HostKeyKeeper}'s messages and its event, for life. */
+@InternalApi
 public final class HostKeyKryo {
   private HostKeyKryo() {}
 

@@ -6,8 +6,10 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToLongFunction;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What a node's systems have sent and got over Pekko's remoting, and what waits for it. */
+@InternalApi
 public final class RemotingMeters {
   private static final String PREFIX = "troupe.remoting.";
 

@@ -1,10 +1,13 @@
 package dev.troupe.app.node;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * What a service says of a node that is to leave the cluster: whether the node may be switched off.
  *
  * @param words the progress, or the reason, for the operator. They change when the move advances
  */
+@InternalApi
 public record Handover(State state, String words) {
 
   /** The service needs the node no more. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * node that can has a certain field there, which is true once that node knows it of all. A file
  * keeps the result, so that it holds after a restart while a member is down.
  */
+@InternalApi
 public final class UpgradedMembers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UpgradedMembers.class);
   private static final Duration ASK_AGAIN = Duration.ofSeconds(1);

@@ -4,12 +4,14 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the file of a node without a vote may leave out, so that one file serves all of them: its
  * folder, its host and its ports. The node notes the last two in its folder, for the commands and
  * for its next start.
  */
+@InternalApi
 public final class FoundPlace {
   private static final String FILE = "node.place";
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Keeps a second opener out of a data folder. The operating system drops it when a process dies.
@@ -20,6 +21,7 @@ import java.util.Set;
  * <p>POSIX also drops it when the process closes any other descriptor of the file. So a second
  * opener in this JVM is refused before it opens one.
  */
+@InternalApi
 public final class FolderLock implements AutoCloseable {
   /** The locked files of this class loader, whatever path leads to them. */
   private static final Set<Object> HELD = new HashSet<>();

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The rules of the index behind {@code eventsBySlices}: one order over the events of an entity
@@ -18,6 +19,7 @@ import java.util.function.ToLongFunction;
  * <p>An entry covers consecutive events of one id. It stands under the offset of the last of them.
  * The rules read only highest numbers, by {@code heads}, and return writes that are numbered.
  */
+@InternalApi
 public final class SliceIndex {
   /** The highest numbers of {@link Streams#slicePhase}. */
   private static final long NONE = 0;

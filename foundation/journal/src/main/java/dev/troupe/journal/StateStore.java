@@ -1,12 +1,14 @@
 package dev.troupe.journal;
 
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Where a {@link StateStoreProvider} keeps durable states: each in a {@linkplain Streams#state
  * stream} whose numbers are the revisions, and of which only the latest entry is kept. No bytes
  * stand for no state. Any thread may call.
  */
+@InternalApi
 public interface StateStore {
 
   /** The most that a state may take, in bytes. */

@@ -3,6 +3,7 @@ package dev.troupe.journal;
 import com.typesafe.config.Config;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
@@ -10,6 +11,7 @@ import org.apache.pekko.persistence.state.scaladsl.GetObjectResult;
 import scala.concurrent.Future;
 
 /** Gives Pekko the durable state store over a {@link StateStore}, for Java and for Scala. */
+@InternalApi
 public abstract class StateStoreProvider implements DurableStateStoreProvider {
   private final DurableStates states;
 

@@ -5,11 +5,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.setup.Setup;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Lets the test kit cut and delay connections beside Pekko's remoting. Only the ActorSystems of its
  * real nodes have this setup. It stands here because the lanes and the kit share no other module.
  */
+@InternalApi
 public final class LinkConditions extends Setup {
   private final Consumer<String> names;
   private final BiConsumer<String, Runnable> deliveries;

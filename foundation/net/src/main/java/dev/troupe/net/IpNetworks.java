@@ -6,8 +6,10 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The networks whose machines may connect to a port. An empty list lets all connect. */
+@InternalApi
 public record IpNetworks(List<IpRange> ranges) {
   /** No list. */
   public static final IpNetworks NONE = new IpNetworks(List.of());

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The addresses that begin with the same {@code bits}, such as 10.0.0.0/8.
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
  * @param high the first 64 bits of the prefix, filled with zeros
  * @param low its other 64
  */
+@InternalApi
 public record IpRange(int width, int bits, long high, long low) implements Comparable<IpRange> {
   private static final Pattern BITS = Pattern.compile("[0-9]{1,3}");
 

@@ -2,11 +2,13 @@ package dev.troupe.net;
 
 import com.typesafe.config.Config;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The section {@code troupe.masters}: the plugins that an event-sourced master names. So the
  * masters can be on the replicated journal while the application keeps its own default.
  */
+@InternalApi
 public record MastersJournal(String journalPluginId, String snapshotPluginId) {
   private static final String SECTION = "troupe.masters";
 

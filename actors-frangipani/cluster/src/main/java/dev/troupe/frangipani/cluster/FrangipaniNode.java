@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Frangipani on one member of a Pekko cluster: a Petal server, a workstation, and on a voter the
@@ -44,6 +45,7 @@ public final class FrangipaniNode implements Extension {
    *     so {@link #retire} only waits
    * @param watcher hears at each heartbeat how the server stands; it must not block
    */
+  @InternalApi
   public record Setup(
       FrangipaniSettings settings,
       boolean server,
@@ -77,6 +79,7 @@ public final class FrangipaniNode implements Extension {
   }
 
   /** Starts it in another way, before anything calls {@link #get}. */
+  @InternalApi
   public static FrangipaniNode start(ClassicActorSystemProvider system, Setup setup) {
     return ID.start(system, typed -> new FrangipaniNode(ClusterNode.get(typed), setup));
   }
@@ -138,12 +141,14 @@ public final class FrangipaniNode implements Extension {
   }
 
   /** Its actors below {@code /system} that must never end, for a check of health. */
+  @InternalApi
   public List<String> actors() {
     return Stream.concat(server.stream().map(it -> PetalServer.NAME), masters.actors().stream())
         .toList();
   }
 
   /** Unmounts for good, for a program that closes its network before the coordinated shutdown. */
+  @InternalApi
   public void closeWorkstation() {
     workstation.close();
   }

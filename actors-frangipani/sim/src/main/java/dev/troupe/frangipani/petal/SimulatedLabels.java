@@ -1,8 +1,10 @@
 package dev.troupe.frangipani.petal;
 
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The header and the label of a simulated disk, judged by the rules of a real folder. */
+@InternalApi
 public final class SimulatedLabels {
   private Header header;
   private Label label;

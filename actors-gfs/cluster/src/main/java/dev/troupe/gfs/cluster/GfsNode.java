@@ -23,6 +23,7 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * GFS on one member of a Pekko cluster: a chunkserver, a client, and on a voter the master when its
@@ -127,6 +128,7 @@ public final class GfsNode implements Extension {
   }
 
   /** Its actors below {@code /system} that never end, for a check of health. */
+  @InternalApi
   public List<String> actors() {
     List<String> all = new ArrayList<>(master.actors());
     chunkServer.ifPresent(server -> all.add(GfsActors.CHUNK_SERVER));

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What a client does with a job before it submits it. */
+@InternalApi
 public final class JobPreparation {
   private static final int LONGEST_NAME = 40;
 

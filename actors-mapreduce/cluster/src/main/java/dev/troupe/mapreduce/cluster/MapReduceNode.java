@@ -23,6 +23,7 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * MapReduce on one member of a Pekko cluster: a worker, a client, and on a voter the registry with
@@ -69,6 +70,7 @@ public final class MapReduceNode implements Extension {
    *
    * @param worker in place of {@code troupe.cluster.mapreduce}; empty for a member without one
    */
+  @InternalApi
   public static MapReduceNode start(
       ClassicActorSystemProvider system, Optional<WorkerSettings> worker) {
     return ID.start(system, typed -> new MapReduceNode(typed, worker));
@@ -136,6 +138,7 @@ public final class MapReduceNode implements Extension {
   }
 
   /** Its actors below {@code /system} that never end, for a check of health. */
+  @InternalApi
   public List<String> actors() {
     List<String> all = new ArrayList<>(registry.actors());
     worker.ifPresent(one -> all.add(MapReduceActors.WORKER));

@@ -6,6 +6,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.mapreduce.MapReduceSettings;
 import java.util.Optional;
 import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a member's worker runs; {@code reference.conf} explains {@code troupe.cluster.mapreduce}.
@@ -13,6 +14,7 @@ import org.apache.pekko.actor.AddressFromURIString;
  * @param slots how many attempts it runs at once
  * @param jarJobs whether it runs jobs that bring a jar
  */
+@InternalApi
 public record WorkerSettings(int slots, ClassPathJobs classPathJobs, boolean jarJobs) {
   static final String SECTION = "troupe.cluster.mapreduce.";
   static final String CLASS_PATH_JOBS = SECTION + "class-path-jobs";

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The two paths between the members of a cluster, and their faults: one path is slow or broken
  * while the other works, or a node knows no members for a while and sends everything on the lane.
  */
+@InternalApi
 public final class TwoPaths {
   /** For bulk, and for all messages to a node that is not known as a member. */
   public static final SimPath LANE = SimPath.FIRST;
