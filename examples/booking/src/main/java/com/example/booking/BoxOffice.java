@@ -1,5 +1,6 @@
 package com.example.booking;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.CompletionException;
@@ -15,7 +16,7 @@ public final class BoxOffice {
 
   public static void main(String[] arguments) {
     Bookings bookings = new Bookings(ActorSystem.create(Behaviors.empty(), "booking"));
-    Scanner lines = new Scanner(System.in);
+    Scanner lines = new Scanner(System.in, StandardCharsets.UTF_8);
     while (lines.hasNextLine()) {
       System.out.println(answer(bookings, List.of(lines.nextLine().strip().split("\\s+"))));
     }

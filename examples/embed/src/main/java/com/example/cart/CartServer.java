@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -40,7 +41,8 @@ public final class CartServer {
   public static void main(String[] args) throws IOException {
     Config config = ConfigFactory.load();
     int port = config.getInt("cart.http-port");
-    HttpServer http = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+    HttpServer http =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     ActorSystem<Carts.Request> carts = ActorSystem.create(Carts.create(), "shop", config);
     http.setExecutor(
         new ThreadPoolExecutor(8, 8, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(256)));

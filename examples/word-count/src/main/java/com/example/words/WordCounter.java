@@ -4,6 +4,7 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class WordCounter {
     ActorSystem<History.Note> system = ActorSystem.create(new History(), "words");
     MapReduceNode.get(system); // starts GFS too
 
-    Scanner files = new Scanner(System.in);
+    Scanner files = new Scanner(System.in, StandardCharsets.UTF_8);
     while (files.hasNextLine()) {
       String file = files.nextLine();
       try {
