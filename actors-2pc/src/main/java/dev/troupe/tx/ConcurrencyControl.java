@@ -1,6 +1,5 @@
 package dev.troupe.tx;
 
-import dev.troupe.net.Address;
 import dev.troupe.tx.LockTable.Claim;
 import dev.troupe.tx.LockTable.Exclusive;
 import dev.troupe.tx.LockTable.Shared;
@@ -13,28 +12,21 @@ import dev.troupe.tx.TxMessage.Read;
 import dev.troupe.tx.TxMessage.ReadAt;
 import dev.troupe.tx.TxMessage.Refused;
 import dev.troupe.tx.TxMessage.Request;
-import dev.troupe.tx.TxMessage.Ticket;
 import dev.troupe.tx.TxMessage.Waits;
 import dev.troupe.tx.TxMessage.Write;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * Keeps a participant's transactions apart until they vote (§12.2). Keys are locked before they are
  * written. What is read is locked, too, or else validated when all the writes have their locks.
  */
 final class ConcurrencyControl {
-
-  /**
-   * Has not voted, so the participant may abort it alone. Each range has the version first read.
-   */
-  record Working(Ticket ticket, Address client, long since, Map<KeyRange, Long> reads) {}
 
   /** Writers that had their locks when it came may have an earlier timestamp. */
   private record SnapshotRead(ReadAt request, Set<TxId> writers, long deadline) {}
@@ -46,15 +38,25 @@ final class ConcurrencyControl {
   private final boolean woundWait;
   private final LockTable locks = new LockTable();
   private final OldVersions versions;
-  private final Map<TxId, Working> working = new TreeMap<>();
   private final Map<Caller, SnapshotRead> snapshotReads = new LinkedHashMap<>();
-  private final Ended ended = new Ended();
+  private final BiConsumer<TxId, Request> grant;
+  private final BiConsumer<TxId, Refused> wound;
   private boolean released;
 
-  ConcurrencyControl(SiteLog<ParticipantState> log, Site self) {
+  /**
+   * @param grant answers a request that may go on
+   * @param wound aborts a transaction, unless it has voted
+   */
+  ConcurrencyControl(
+      SiteLog<ParticipantState> log,
+      Site self,
+      BiConsumer<TxId, Request> grant,
+      BiConsumer<TxId, Refused> wound) {
     this.log = log;
     this.setup = log.setup;
     this.self = self;
+    this.grant = grant;
+    this.wound = wound;
     this.optimistic = setup.settings().concurrency() == TxSettings.Concurrency.OPTIMISTIC;
     this.woundWait = setup.settings().deadlocks() == TxSettings.Deadlocks.WOUND_WAIT;
     this.versions = new OldVersions(log.state().latest(), setup.settings().oldVersionBytes());
@@ -67,37 +69,17 @@ final class ConcurrencyControl {
   }
 
   void read(Read ask) {
-    if (!admit(ask.id(), ask.caller())) {
-      return;
-    }
     if (ask.forUpdate()) {
       claim(ask.id(), Exclusive.of(List.of(ask.range().from())), ask);
     } else if (optimistic) {
-      answer(ask.id(), ask);
+      grant.accept(ask.id(), ask);
     } else {
       claim(ask.id(), new Shared(ask.range()), ask);
     }
   }
 
   void lock(Lock ask) {
-    if (admit(ask.id(), ask.caller())) {
-      claim(ask.id(), Exclusive.of(ask.keys()), ask);
-    }
-  }
-
-  private boolean admit(TxId id, Caller caller) {
-    if (!working.containsKey(id) && !log.state().prepared().containsKey(id)) {
-      ended
-          .objection(id, self, working.size() + log.state().prepared().size(), setup.settings())
-          .ifPresentOrElse(
-              why -> log.reply(caller, why),
-              () ->
-                  working.put(
-                      id,
-                      new Working(
-                          log.nextTicket(), caller.address(), setup.now(), new LinkedHashMap<>())));
-    }
-    return working.containsKey(id);
+    claim(ask.id(), Exclusive.of(ask.keys()), ask);
   }
 
   private void claim(TxId id, Claim claim, Request request) {
@@ -114,20 +96,15 @@ final class ConcurrencyControl {
     SortedSet<TxId> blockers = locks.blockers(waiting);
     if (blockers.isEmpty()) {
       locks.grant(waiting);
-      answer(waiting.id(), waiting.request());
+      grant.accept(waiting.id(), waiting.request());
     } else if (woundWait) {
-      blockers.tailSet(waiting.id()).forEach(younger -> abort(younger, Ended.wounded(self)));
+      blockers.tailSet(waiting.id()).forEach(younger -> wound.accept(younger, Ended.wounded(self)));
     }
   }
 
-  private void answer(TxId id, Request request) {
-    Working own = working.get(id);
-    Map<String, byte[]> rows = Map.of();
-    if (request instanceof Read read) {
-      own.reads().putIfAbsent(read.range(), versions.version());
-      rows = read.range().in(log.state().rows());
-    }
-    log.reply(request.caller(), Sizes.granted(own.ticket(), rows, setup.settings()));
+  /** The version of what is read at this moment. */
+  long version() {
+    return versions.version();
   }
 
   void readAt(ReadAt ask) {
@@ -155,21 +132,10 @@ final class ConcurrencyControl {
                             + " no longer has the snapshot (troupe.tx.old-version-bytes)")));
   }
 
-  /** Ends the work, and returns the ranges that it has locked; empty if it may not commit. */
-  Optional<List<KeyRange>> validate(TxId id, Ticket ticket) {
-    Working own = working.get(id);
-    if (own == null || !own.ticket().equals(ticket)) {
-      return Optional.empty();
-    }
-    if (optimistic
-        && own.reads().entrySet().stream()
-            .anyMatch(read -> isStale(id, read.getKey(), read.getValue()))) {
-      abort(
-          id, new Refused(Reason.CONFLICT, "what it has read at " + self.name() + " has changed"));
-      return Optional.empty();
-    }
-    endWork(id, Ended.IN_ORDER);
-    return Optional.of(optimistic ? List.of() : List.copyOf(own.reads().keySet()));
+  /** Whether a transaction may not commit, as what it has read without locks may have changed. */
+  boolean isStale(TxId id, Map<KeyRange, Long> reads) {
+    return optimistic
+        && reads.entrySet().stream().anyMatch(read -> isStale(id, read.getKey(), read.getValue()));
   }
 
   private boolean isStale(TxId id, KeyRange range, long version) {
@@ -177,21 +143,11 @@ final class ConcurrencyControl {
     return beingWritten || versions.mayHaveChanged(range, version);
   }
 
-  Refused whyEnded(TxId id) {
-    return ended.why(id, self);
+  List<KeyRange> lockedAmong(Set<KeyRange> reads) {
+    return optimistic ? List.of() : List.copyOf(reads);
   }
 
-  /** Has no effect on a transaction that has voted. */
-  void abort(TxId id, Refused why) {
-    if (!log.state().prepared().containsKey(id)) {
-      endWork(id, why);
-      release(id);
-    }
-  }
-
-  private void endWork(TxId id, Refused why) {
-    working.remove(id);
-    ended.add(id, why);
+  void refuseWaiting(TxId id, Refused why) {
     locks.withdraw(id).forEach(waiting -> log.reply(waiting.request().caller(), why));
   }
 
@@ -224,10 +180,6 @@ final class ConcurrencyControl {
 
   void tick() {
     snapshotReads.values().removeIf(read -> setup.isOver(read.deadline()));
-    for (TxId id : List.copyOf(working.keySet())) {
-      Working own = working.get(id);
-      setup.whyNotWait(self, own.client(), own.since()).ifPresent(why -> abort(id, why));
-    }
     released = true;
     wake();
     if (!woundWait && !locks.waiting().isEmpty()) {

@@ -1,18 +1,17 @@
 package dev.troupe.tx;
 
-import dev.troupe.tx.TxEvent.Asked;
-import dev.troupe.tx.TxEvent.Committed;
-import dev.troupe.tx.TxEvent.Forgotten;
+import dev.troupe.tx.CoordinatorTransaction.Aborted;
+import dev.troupe.tx.CoordinatorTransaction.Collecting;
+import dev.troupe.tx.CoordinatorTransaction.Committed;
+import dev.troupe.tx.CoordinatorTransaction.Decided;
+import dev.troupe.tx.CoordinatorTransaction.Preparing;
+import dev.troupe.tx.CoordinatorTransaction.Unknown;
 import dev.troupe.tx.TxEvent.Heuristics;
 import dev.troupe.tx.TxException.Reason;
-import dev.troupe.tx.TxMessage.Abort;
-import dev.troupe.tx.TxMessage.Aborted;
 import dev.troupe.tx.TxMessage.Ack;
 import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Begin;
-import dev.troupe.tx.TxMessage.Branch;
 import dev.troupe.tx.TxMessage.Cancel;
-import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.Decide;
 import dev.troupe.tx.TxMessage.Dismiss;
 import dev.troupe.tx.TxMessage.Done;
@@ -22,12 +21,10 @@ import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.ListUnfinished;
 import dev.troupe.tx.TxMessage.Listed;
 import dev.troupe.tx.TxMessage.No;
-import dev.troupe.tx.TxMessage.Prepare;
 import dev.troupe.tx.TxMessage.Refused;
 import dev.troupe.tx.TxMessage.Report;
 import dev.troupe.tx.TxMessage.Request;
 import dev.troupe.tx.TxMessage.Resolve;
-import dev.troupe.tx.TxMessage.Ticket;
 import dev.troupe.tx.TxMessage.Waits;
 import dev.troupe.tx.TxMessage.Yes;
 import java.util.ArrayList;
@@ -35,6 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -44,13 +44,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The transaction coordinator (§12.3, §12.4). It also gives out timestamps, and finds deadlocks.
  *
- * <pre>
- * Collecting -Decide-&gt; Preparing -every Yes-&gt; Committed -every Ack-&gt; Forgotten
- *                          '-a No, silence, a crash-&gt; aborted, of which nothing is written
- * </pre>
- *
- * <p>An entity in doubt may be passivated, and then asks nobody. So a transaction with entities is
- * recorded before the vote, and its abort is repeated until each entity has answered.
+ * <p>It hands each message to the state of its transaction. {@code CoordinatorTransaction} has the
+ * states and their transitions.
  */
 public final class Coordinator {
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
@@ -58,32 +53,35 @@ public final class Coordinator {
   /** So that their list fits a message. Further ones wait at their resources. */
   private static final int MOST_HEURISTICS = 1024;
 
-  /** Has its timestamp; the client has yet to say who takes part. */
-  private record Collecting(Ticket ticket, long deadline) {}
+  final SiteLog<CoordinatorState> log;
+  final Ended ended = new Ended();
+  final Unknown unknown;
 
-  private record Preparing(
-      Decide request,
-      Map<String, Branch> awaited,
-      List<Site> writers,
-      Map<String, Long> receipts,
-      long since) {}
-
-  private final SiteLog<CoordinatorState> log;
   private final TxSetup setup;
   private final TxMeters meters;
-  private final Map<TxId, Collecting> collecting = new TreeMap<>();
-  private final Map<TxId, Preparing> preparing = new TreeMap<>();
-  private final Map<TxId, List<Site>> unacknowledged = new TreeMap<>();
-  private final Map<TxId, List<Site>> aborting = new TreeMap<>();
-  private final Ended ended = new Ended();
+  private final Transitions<CoordinatorTransaction> transitions;
   private final WaitForGraph waits = new WaitForGraph();
 
-  private Coordinator(SiteLog<CoordinatorState> log, TxMeters meters) {
+  /**
+   * These are kept apart, because a late Begin gets a ticket even if its transaction is further on.
+   * No client uses that second ticket.
+   */
+  private final Map<TxId, CoordinatorTransaction> collecting = new TreeMap<>();
+
+  /** Those that are preparing, committed or aborted. */
+  private final Map<TxId, CoordinatorTransaction> open = new TreeMap<>();
+
+  private Coordinator(
+      SiteLog<CoordinatorState> log,
+      TxMeters meters,
+      Transitions<CoordinatorTransaction> transitions) {
     this.log = log;
     this.setup = log.setup;
     this.meters = meters;
-    log.state().committed().values().forEach(this::awaitAcks);
-    log.state().asked().values().forEach(this::awaitAborts);
+    this.transitions = transitions;
+    this.unknown = new Unknown(this);
+    log.state().committed().forEach((id, decision) -> open.put(id, new Committed(this, decision)));
+    log.state().asked().forEach((id, undecided) -> open.put(id, new Aborted(this, undecided)));
     LOG.info(
         "{} has the identity {}",
         setup.coordinator().name(),
@@ -96,6 +94,11 @@ public final class Coordinator {
    * ReplicatedSite}.
    */
   public static Behavior<SiteCommand> create(TxSetup setup) {
+    return create(setup, (from, to) -> {});
+  }
+
+  static Behavior<SiteCommand> create(
+      TxSetup setup, Transitions<CoordinatorTransaction> transitions) {
     return Behaviors.setup(
         context -> {
           TxMeters meters = TxMeters.of(context.getSystem());
@@ -103,207 +106,153 @@ public final class Coordinator {
               setup,
               setup.coordinator(),
               CoordinatorState.EMPTY,
-              log -> new Coordinator(log, meters).role());
+              log -> new Coordinator(log, meters, transitions).role());
         });
   }
 
   private SiteActor.Role role() {
+    Handlers handlers =
+        new Handlers(this::refuse)
+            .on(Begin.class, this::onBegin)
+            .on(Decide.class, this::onDecide)
+            .on(Yes.class, inState(Yes::id, CoordinatorTransaction::onYes))
+            .on(No.class, inState(No::id, CoordinatorTransaction::onNo))
+            .on(Ack.class, inState(Ack::id, CoordinatorTransaction::onAck))
+            .on(
+                TxMessage.Aborted.class,
+                inState(TxMessage.Aborted::id, CoordinatorTransaction::onAborted))
+            .on(Inquire.class, inState(Inquire::id, CoordinatorTransaction::onInquire))
+            .on(GetTimestamp.class, this::onGetTimestamp)
+            .on(Waits.class, this::onWaits)
+            .on(Report.class, this::onReport)
+            .on(ListUnfinished.class, this::onListUnfinished)
+            .on(Resolve.class, this::onResolve)
+            .on(Dismiss.class, ask -> log.reply(ask.caller(), dismiss(ask)));
     return new SiteActor.Role(
-        this::on, this::tick, () -> meters.setHeuristics(setup.coordinator(), 0));
+        handlers::handle, this::tick, () -> meters.setHeuristics(setup.coordinator(), 0));
   }
 
-  private void on(TxMessage message) {
-    if (message instanceof Request request) {
-      onRequest(request);
-    } else if (message instanceof Yes yes) {
-      onYes(yes);
-    } else if (message instanceof No no) {
-      onNo(no);
-    } else if (message instanceof Ack ack) {
-      onAck(ack);
-    } else if (message instanceof Aborted aborted) {
-      onAborted(aborted);
-    } else if (message instanceof Report report) {
-      onReport(report);
-    } else if (message instanceof Inquire ask && !preparing.containsKey(ask.id())) {
-      log.send(
-          ask.participant(),
-          log.state().hasCommitted(ask.id())
-              ? commitAt(ask.participant(), ask.id())
-              : new Abort(ask.id()));
-    } else if (message instanceof Waits part) {
-      waits.update(
-          part,
-          (site, victim) ->
-              log.send(site, new Cancel(victim, "it was the youngest in a deadlock")));
+  private <M> Consumer<M> inState(
+      Function<M, TxId> idOf,
+      BiFunction<CoordinatorTransaction, M, CoordinatorTransaction> transition) {
+    return message -> {
+      TxId id = idOf.apply(message);
+      CoordinatorTransaction state = open.getOrDefault(id, unknown);
+      move(id, state, transition.apply(state, message));
+    };
+  }
+
+  private void onBegin(Begin ask) {
+    CoordinatorTransaction state = collecting.getOrDefault(ask.id(), unknown);
+    move(ask.id(), state, state.onBegin(ask));
+  }
+
+  private void onDecide(Decide ask) {
+    CoordinatorTransaction begun = collecting.get(ask.id());
+    if (begun == null || move(ask.id(), begun, begun.onDecide(ask)) instanceof Unknown) {
+      CoordinatorTransaction state = open.getOrDefault(ask.id(), unknown);
+      move(ask.id(), state, state.onDecide(ask));
     }
   }
 
-  private void onRequest(Request request) {
-    if (request instanceof Decide decide) {
-      onDecide(decide);
-    } else if (request instanceof Begin begin) {
-      log.reply(request.caller(), begin(begin.id()));
-    } else if (request instanceof GetTimestamp ask) {
-      log.reply(request.caller(), ask.identify() ? log.state().identity() : log.nextTicket());
-    } else if (request instanceof ListUnfinished) {
-      log.reply(request.caller(), new Listed(unfinished(), log.state().heuristicOutcomes()));
-    } else if (request instanceof Dismiss dismiss) {
-      log.reply(request.caller(), dismiss(dismiss));
-    } else if (request instanceof Resolve resolve && resolve.how() == Resolution.FORGET) {
-      boolean known = log.state().hasCommitted(resolve.id()) || aborting.containsKey(resolve.id());
-      forget(resolve.id());
-      log.reply(
-          request.caller(),
-          known
-              ? new Done()
-              : new Refused(Reason.REFUSED, "the coordinator knows no commit of " + resolve.id()));
+  /** Puts a transaction into its next state, and returns the state in which it stays. */
+  private CoordinatorTransaction move(
+      TxId id, CoordinatorTransaction from, CoordinatorTransaction to) {
+    if (!to.equals(from)) {
+      transitions.moved(from, to);
+      if (!(from instanceof Unknown)) {
+        tableOf(from).remove(id);
+      }
+      if (!(to instanceof Unknown)) {
+        tableOf(to).put(id, to);
+      }
+    }
+    return to instanceof Decided decided && decided.awaitsNobody()
+        ? move(id, decided, decided.forget())
+        : to;
+  }
+
+  private Map<TxId, CoordinatorTransaction> tableOf(CoordinatorTransaction state) {
+    return state instanceof Collecting ? collecting : open;
+  }
+
+  /** Why the transaction may not begin. */
+  Optional<Refused> objectionTo(TxId id) {
+    return ended.objection(
+        id, setup.coordinator(), collecting.size() + open.size(), setup.settings());
+  }
+
+  /** Aborted goes before Preparing, so that one tick does not send an Abort twice. */
+  private void tick() {
+    tick(collecting, Collecting.class);
+    tick(open, Aborted.class);
+    tick(open, Preparing.class);
+    tick(open, Committed.class);
+    waits.age();
+    meters.setHeuristics(setup.coordinator(), log.state().heuristicOutcomes().size());
+  }
+
+  private void tick(
+      Map<TxId, CoordinatorTransaction> table, Class<? extends CoordinatorTransaction> type) {
+    for (TxId id : List.copyOf(table.keySet())) {
+      CoordinatorTransaction state = table.get(id);
+      if (type.isInstance(state)) {
+        move(id, state, state.onTick());
+      }
+    }
+  }
+
+  private void onGetTimestamp(GetTimestamp ask) {
+    log.reply(ask.caller(), ask.identify() ? log.state().identity() : log.nextTicket());
+  }
+
+  private void onWaits(Waits part) {
+    waits.update(
+        part,
+        (site, victim) -> log.send(site, new Cancel(victim, "it was the youngest in a deadlock")));
+  }
+
+  private void refuse(Request request) {
+    String why = setup.coordinator().name() + " is the coordinator, not a participant";
+    log.reply(request.caller(), new Refused(Reason.REFUSED, why));
+  }
+
+  // ---- operators, and the heuristic outcomes that wait for them
+
+  private void onListUnfinished(ListUnfinished ask) {
+    List<Unfinished> all =
+        Stream.concat(describe(Committed.class), describe(Aborted.class)).toList();
+    log.reply(ask.caller(), new Listed(all, log.state().heuristicOutcomes()));
+  }
+
+  private Stream<Unfinished> describe(Class<? extends Decided> type) {
+    return open.values().stream().filter(type::isInstance).map(type::cast).map(Decided::describe);
+  }
+
+  private void onResolve(Resolve ask) {
+    TxId id = ask.id();
+    if (ask.how() != Resolution.FORGET) {
+      refuse(ask);
+    } else if (open.get(id) instanceof Decided decided) {
+      move(id, decided, decided.forget());
+      log.reply(ask.caller(), new Done());
     } else {
       log.reply(
-          request.caller(),
-          new Refused(
-              Reason.REFUSED,
-              setup.coordinator().name() + " is the coordinator, not a participant"));
-    }
-  }
-
-  private Answer begin(TxId id) {
-    if (!collecting.containsKey(id)) {
-      int open = collecting.size() + preparing.size() + unacknowledged.size() + aborting.size();
-      Optional<Refused> objection =
-          ended.objection(id, setup.coordinator(), open, setup.settings());
-      if (objection.isPresent()) {
-        return objection.get();
-      }
-      collecting.put(
-          id, new Collecting(log.nextTicket(), setup.after(setup.settings().voteTimeout())));
-    }
-    return collecting.get(id).ticket();
-  }
-
-  /** A ticket serves once, so that no transaction is put to the vote again after an abort. */
-  private void onDecide(Decide ask) {
-    Collecting begun = collecting.remove(ask.id());
-    if (begun != null && begun.ticket().equals(ask.ticket())) {
-      Preparing vote =
-          new Preparing(ask, new TreeMap<>(), new ArrayList<>(), new TreeMap<>(), setup.now());
-      ask.branches().forEach(branch -> vote.awaited().put(branch.site().id(), branch));
-      preparing.put(ask.id(), vote);
-      List<Site> entities =
-          ask.branches().stream().map(Branch::site).filter(Site::isEntity).toList();
-      if (!entities.isEmpty()) {
-        log.record(new Asked(ask.id(), entities, setup.clock().wallMillis()));
-      }
-      sendPrepares(vote);
-    } else if (!preparing.containsKey(ask.id())) {
-      log.reply(
           ask.caller(),
-          log.state()
-              .recent()
-              .outcome(ask.id(), ask.ticket(), ended.why(ask.id(), setup.coordinator())));
+          log.state().hasCommitted(id)
+              ? new Done()
+              : new Refused(Reason.REFUSED, "the coordinator knows no commit of " + id));
     }
   }
 
-  private void sendPrepares(Preparing vote) {
-    Decide ask = vote.request();
-    vote.awaited()
-        .values()
-        .forEach(
-            branch ->
-                log.send(branch.site(), new Prepare(ask.id(), ask.ticket().number(), branch)));
-  }
-
-  private void onYes(Yes yes) {
-    Preparing vote = preparing.get(yes.id());
-    Branch branch = vote == null ? null : vote.awaited().remove(yes.participant());
-    if (branch == null) {
-      return;
-    }
-    if (!yes.readOnly()) {
-      vote.writers().add(branch.site());
-    }
-    if (yes.receipt() != XaSession.NO_RECEIPT) {
-      vote.receipts().put(yes.participant(), yes.receipt());
-    }
-    if (vote.awaited().isEmpty()) {
-      commit(yes.id());
-    }
-  }
-
-  /** One that has only read knows nothing of a repeated Prepare, and its first vote counts. */
-  private void onNo(No no) {
-    if (preparing.containsKey(no.id())
-        && preparing.get(no.id()).awaited().containsKey(no.participant())) {
-      abort(no.id(), no.why());
-    }
-  }
-
-  /** If all have only read, no decision is written, and there is no second phase. */
-  private void commit(TxId id) {
-    Preparing vote = preparing.remove(id);
-    ended.add(id, Ended.IN_ORDER);
-    if (!vote.writers().isEmpty()) {
-      Committed decision =
-          new Committed(
-              id, List.copyOf(vote.writers()), setup.clock().wallMillis(), vote.receipts());
-      log.record(decision);
-      awaitAcks(decision);
-      sendCommits(id, vote.writers());
-    } else if (log.state().asked().containsKey(id)) {
-      log.record(new Forgotten(id));
-    }
-    log.reply(vote.request().caller(), new Done());
-  }
-
-  private void awaitAcks(Committed decision) {
-    unacknowledged.put(decision.id(), new ArrayList<>(decision.participants()));
-  }
-
-  private void sendCommits(TxId id, List<Site> participants) {
-    participants.forEach(site -> log.send(site, commitAt(site, id)));
-  }
-
-  private Commit commitAt(Site participant, TxId id) {
-    Committed decision = log.state().committed().get(id);
-    Map<String, Long> receipts = decision == null ? Map.of() : decision.receipts();
-    return new Commit(id, receipts.getOrDefault(participant.id(), XaSession.NO_RECEIPT));
-  }
-
-  private void abort(TxId id, Refused why) {
-    Decide ask = preparing.remove(id).request();
-    ended.add(id, why);
-    ask.branches().forEach(branch -> log.send(branch.site(), new Abort(id)));
-    log.reply(ask.caller(), why);
-    Optional.ofNullable(log.state().asked().get(id)).ifPresent(this::awaitAborts);
-  }
-
-  private void awaitAborts(Asked vote) {
-    aborting.put(vote.id(), new ArrayList<>(vote.entities()));
-  }
-
-  private void onAborted(Aborted answer) {
-    List<Site> awaited = aborting.get(answer.id());
-    if (awaited != null
-        && awaited.removeIf(site -> site.id().equals(answer.participant()))
-        && awaited.isEmpty()) {
-      forget(answer.id());
-    }
-  }
-
-  private void onAck(Ack ack) {
-    List<Site> awaited = unacknowledged.get(ack.id());
-    if (awaited != null && awaited.removeIf(site -> site.id().equals(ack.participant()))) {
-      if (ack.presumed() && !log.state().hasHeuristic(ack.id(), ack.participant())) {
-        meters.countPresumedCommit();
-        LOG.info(
-            "{} is presumed committed at {}: its branch is gone, and the database cannot tell whether"
-                + " a commit before a crash or a lost answer has ended it, or somebody by hand",
-            ack.id(),
-            ack.participant());
-      }
-      if (awaited.isEmpty()) {
-        forget(ack.id());
-      }
+  void notePresumedCommit(Ack ack) {
+    if (!log.state().hasHeuristic(ack.id(), ack.participant())) {
+      meters.countPresumedCommit();
+      LOG.info(
+          "{} is presumed committed at {}: its branch is gone, and the database cannot tell whether"
+              + " a commit before a crash or a lost answer has ended it, or somebody by hand",
+          ack.id(),
+          ack.participant());
     }
   }
 
@@ -334,58 +283,5 @@ public final class Coordinator {
     }
     log.record(new Heuristics(ask.id(), List.of()).asEvent());
     return new Done();
-  }
-
-  private void forget(TxId id) {
-    if (unacknowledged.remove(id) != null || aborting.remove(id) != null) {
-      log.record(new Forgotten(id));
-    }
-  }
-
-  private List<Unfinished> unfinished() {
-    Stream<Unfinished> commits =
-        log.state().committed().values().stream()
-            .map(
-                one ->
-                    new Unfinished(
-                        one.id(), true, one.sinceMillis(), ids(unacknowledged.get(one.id()))));
-    Stream<Unfinished> aborts =
-        aborting.keySet().stream()
-            .map(log.state().asked()::get)
-            .map(
-                one ->
-                    new Unfinished(
-                        one.id(), false, one.sinceMillis(), ids(aborting.get(one.id()))));
-    return Stream.concat(commits, aborts).toList();
-  }
-
-  private static List<String> ids(List<Site> sites) {
-    return sites.stream().map(Site::id).toList();
-  }
-
-  private void tick() {
-    collecting.values().removeIf(begun -> setup.isOver(begun.deadline()));
-    aborting.forEach((id, entities) -> entities.forEach(one -> log.send(one, new Abort(id))));
-    for (Preparing vote : List.copyOf(preparing.values())) {
-      whyNotWait(vote)
-          .ifPresentOrElse(
-              why -> abort(vote.request().id(), new Refused(Reason.UNAVAILABLE, why)),
-              () -> sendPrepares(vote));
-    }
-    unacknowledged.forEach(this::sendCommits);
-    waits.age();
-    meters.setHeuristics(setup.coordinator(), log.state().heuristicOutcomes().size());
-  }
-
-  private Optional<String> whyNotWait(Preparing vote) {
-    if (setup.hasPassed(setup.settings().voteTimeout(), vote.since())) {
-      return Optional.of(
-          "no vote of " + vote.awaited().keySet() + " within troupe.tx.vote-timeout");
-    }
-    return vote.awaited().values().stream()
-        .map(Branch::site)
-        .filter(site -> site.hosts().stream().allMatch(host -> setup.seemsLost(host, vote.since())))
-        .findFirst()
-        .map(site -> "no vote of " + site.id() + ", whose node is unreachable");
   }
 }

@@ -1,185 +1,233 @@
 package dev.troupe.tx;
 
-import dev.troupe.tx.TxEvent.CommittedAlone;
-import dev.troupe.tx.TxEvent.Finished;
-import dev.troupe.tx.TxEvent.Forgotten;
-import dev.troupe.tx.TxEvent.Prepared;
+import dev.troupe.tx.ParticipantTransaction.Decided;
+import dev.troupe.tx.ParticipantTransaction.Prepared;
+import dev.troupe.tx.ParticipantTransaction.Unknown;
+import dev.troupe.tx.ParticipantTransaction.Working;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Abort;
-import dev.troupe.tx.TxMessage.Ack;
-import dev.troupe.tx.TxMessage.Answer;
-import dev.troupe.tx.TxMessage.Branch;
+import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Cancel;
 import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.CommitAlone;
 import dev.troupe.tx.TxMessage.Done;
-import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.ListUnfinished;
 import dev.troupe.tx.TxMessage.Listed;
 import dev.troupe.tx.TxMessage.Lock;
-import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
 import dev.troupe.tx.TxMessage.Read;
 import dev.troupe.tx.TxMessage.ReadAt;
 import dev.troupe.tx.TxMessage.Refused;
 import dev.troupe.tx.TxMessage.Request;
 import dev.troupe.tx.TxMessage.Resolve;
-import dev.troupe.tx.TxMessage.Write;
-import dev.troupe.tx.TxMessage.Yes;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A table of keys and values that takes part in transactions (§12.3, §12.4).
  *
- * <pre>
- * Working -Prepare-&gt; Prepared (in doubt) -Commit or Abort-&gt; Finished
- *    '-a conflict, its time limit, a crash-&gt; aborted, of which nothing is written
- * </pre>
+ * <p>It hands each message to the state of its transaction. {@code ParticipantTransaction} has the
+ * states and their transitions.
  */
 public final class Participant {
-  private static final Logger LOG = LoggerFactory.getLogger(Participant.class);
+  final SiteLog<ParticipantState> log;
+  final Site self;
+  final ConcurrencyControl control;
+  final Ended ended = new Ended();
+  final Unknown unknown;
 
-  private final SiteLog<ParticipantState> log;
-  private final Site self;
-  private final Site coordinator;
-  private final ConcurrencyControl control;
+  private final Transitions<ParticipantTransaction> transitions;
 
-  private Participant(SiteLog<ParticipantState> log, Site self) {
+  /** Those that are working or prepared. */
+  private final Map<TxId, ParticipantTransaction> open = new TreeMap<>();
+
+  /**
+   * Those that an operator has decided. They are kept apart, because they do not count as open, and
+   * a late request may begin one of them again.
+   */
+  private final Map<TxId, Decided> resolved = new TreeMap<>();
+
+  private Participant(
+      SiteLog<ParticipantState> log, Site self, Transitions<ParticipantTransaction> transitions) {
     this.log = log;
     this.self = self;
-    this.coordinator = log.setup.coordinator();
-    this.control = new ConcurrencyControl(log, self);
+    this.transitions = transitions;
+    this.control = new ConcurrencyControl(log, self, this::grant, this::cancel);
+    this.unknown = new Unknown(this);
+    log.state().prepared().forEach((id, vote) -> open.put(id, new Prepared(this, vote)));
+    log.state()
+        .heuristics()
+        .forEach((id, commit) -> resolved.put(id, Decided.of(this, id, commit, true)));
   }
 
   /** To be spawned once, or given to {@link ReplicatedSite}. */
   public static Behavior<SiteCommand> create(TxSetup setup, Site self) {
+    return create(setup, self, (from, to) -> {});
+  }
+
+  static Behavior<SiteCommand> create(
+      TxSetup setup, Site self, Transitions<ParticipantTransaction> transitions) {
     return SiteActor.create(
-        setup, self, ParticipantState.EMPTY, log -> new Participant(log, self).role());
+        setup, self, ParticipantState.EMPTY, log -> new Participant(log, self, transitions).role());
   }
 
   private SiteActor.Role role() {
-    return new SiteActor.Role(this::on, this::tick, () -> {});
+    Handlers handlers =
+        new Handlers(this::refuse)
+            .on(Read.class, this::onRead)
+            .on(Lock.class, this::onLock)
+            .on(ReadAt.class, control::readAt)
+            .on(Cancel.class, ask -> cancel(ask.id(), new Refused(Reason.CONFLICT, ask.why())))
+            .on(CommitAlone.class, this::onCommitAlone)
+            .on(Prepare.class, this::onPrepare)
+            .on(Commit.class, this::onCommit)
+            .on(Abort.class, this::onAbort)
+            .on(ListUnfinished.class, this::onListUnfinished)
+            .on(Resolve.class, this::onResolve);
+    return new SiteActor.Role(
+        message -> {
+          handlers.handle(message);
+          control.wake();
+        },
+        this::tick,
+        () -> {});
   }
 
-  private void on(TxMessage message) {
-    if (message instanceof Request request) {
-      onRequest(request);
-    } else if (message instanceof Prepare prepare) {
-      log.send(coordinator, vote(prepare));
-    } else if (message instanceof Commit commit) {
-      onDecision(commit.id(), true);
-      log.send(coordinator, new Ack(commit.id(), self.name(), false)); // also if long forgotten
-    } else if (message instanceof Abort abort) {
-      onDecision(abort.id(), false);
-    } else if (message instanceof Cancel cancel) {
-      control.abort(cancel.id(), new Refused(Reason.CONFLICT, cancel.why()));
+  private void onRead(Read ask) {
+    if (admit(ask.id(), ask.caller())) {
+      control.read(ask);
     }
-    control.wake();
   }
 
-  private void onRequest(Request request) {
-    if (request instanceof Read read) {
-      control.read(read);
-    } else if (request instanceof Lock lock) {
-      control.lock(lock);
-    } else if (request instanceof ReadAt read) {
-      control.readAt(read);
-    } else if (request instanceof CommitAlone alone) {
-      log.reply(request.caller(), commitAlone(alone));
-    } else if (request instanceof ListUnfinished) {
-      log.reply(
-          request.caller(),
-          new Listed(
-              log.state().prepared().values().stream().map(this::describe).toList(), List.of()));
-    } else if (request instanceof Resolve resolve && resolve.how() != Resolution.FORGET) {
-      log.reply(request.caller(), resolve(resolve.id(), resolve.how() == Resolution.COMMIT));
+  private void onLock(Lock ask) {
+    if (admit(ask.id(), ask.caller())) {
+      control.lock(ask);
+    }
+  }
+
+  private boolean admit(TxId id, Caller caller) {
+    ParticipantTransaction state = stateOf(id);
+    return move(id, state, state.onWork(id, caller)) instanceof Working;
+  }
+
+  /** Why the transaction may not begin. */
+  Optional<Refused> objectionTo(TxId id) {
+    return ended.objection(id, self, open.size(), log.setup.settings());
+  }
+
+  /** Only a transaction that is working has requests that wait. */
+  private void grant(TxId id, Request request) {
+    ((Working) stateOf(id)).grant(request);
+  }
+
+  private void cancel(TxId id, Refused why) {
+    ParticipantTransaction state = stateOf(id);
+    move(id, state, state.onCancel(id, why));
+  }
+
+  private void onCommitAlone(CommitAlone ask) {
+    ParticipantTransaction state = stateOf(ask.id());
+    move(ask.id(), state, state.onCommitAlone(ask));
+  }
+
+  private void onPrepare(Prepare ask) {
+    ParticipantTransaction state = stateOf(ask.id());
+    move(ask.id(), state, state.onPrepare(ask));
+  }
+
+  private void onCommit(Commit commit) {
+    compareWithOperator(commit.id(), true);
+    ParticipantTransaction state = stateOf(commit.id());
+    move(commit.id(), state, state.onCommit(commit));
+  }
+
+  private void onAbort(Abort abort) {
+    compareWithOperator(abort.id(), false);
+    ParticipantTransaction state = stateOf(abort.id());
+    move(abort.id(), state, state.onAbort(abort.id()));
+  }
+
+  private ParticipantTransaction stateOf(TxId id) {
+    return open.getOrDefault(id, unknown);
+  }
+
+  /** Puts an open or unknown transaction into its next state, and returns that. */
+  private ParticipantTransaction move(
+      TxId id, ParticipantTransaction from, ParticipantTransaction to) {
+    if (to.equals(from)) {
+      return to;
+    }
+    transitions.moved(from, to);
+    if (to instanceof Working || to instanceof Prepared) {
+      open.put(id, to);
     } else {
-      log.reply(
-          request.caller(),
-          new Refused(Reason.REFUSED, self.name() + " is a participant, not the coordinator"));
+      open.remove(id);
     }
-  }
-
-  private TxMessage vote(Prepare ask) {
-    TxId id = ask.id();
-    List<Write> writes = ask.branch().writes();
-    if (!log.state().prepared().containsKey(id)) {
-      Optional<List<KeyRange>> reads = control.validate(id, ask.branch().ticket());
-      if (reads.isEmpty()) {
-        return new No(id, self.name(), control.whyEnded(id));
-      }
-      if (writes.isEmpty()) {
-        control.release(id); // the transaction takes no more locks anywhere
+    if (to instanceof Decided decided) {
+      if (decided.byOperator) {
+        resolved.put(id, decided);
       } else {
-        log.record(
-            new Prepared(id, ask.timestamp(), writes, reads.get(), log.setup.clock().wallMillis()));
+        transitions.moved(decided, unknown);
       }
     }
-    return new Yes(id, self.name(), writes.isEmpty(), XaSession.NO_RECEIPT);
+    return to;
   }
 
-  private Answer commitAlone(CommitAlone ask) {
-    Branch branch = ask.branch();
-    if (control.validate(ask.id(), branch.ticket()).isEmpty()) {
-      return log.state().recent().outcome(ask.id(), branch.ticket(), control.whyEnded(ask.id()));
-    }
-    if (!branch.writes().isEmpty()) {
-      control.beforeWriting(branch.writes(), ask.timestamp());
-      log.record(new CommittedAlone(ask.id(), ask.timestamp(), branch.writes()));
-    }
-    control.release(ask.id());
-    return new Done();
-  }
-
-  private void onDecision(TxId id, boolean commit) {
-    Boolean guess = log.state().heuristics().get(id);
-    if (guess != null) {
-      log.record(new Forgotten(id));
-      if (guess != commit) {
-        LOG.error(
-            "{} is not atomic: the coordinator says {}, and an operator has done the opposite at {}",
-            id,
-            commit ? "commit" : "abort",
-            self.name());
-      }
-    }
-    finish(new Finished(id, commit, false));
-    control.abort(id, Ended.IN_ORDER);
-  }
-
-  private void finish(Finished end) {
-    Prepared vote = log.state().prepared().get(end.id());
-    if (vote != null) {
-      if (end.committed()) {
-        control.beforeWriting(vote.writes(), vote.timestamp());
-      }
-      log.record(end);
-      control.release(end.id());
-    }
-  }
-
-  private Answer resolve(TxId id, boolean commit) {
-    finish(new Finished(id, commit, true));
-    return Objects.equals(log.state().heuristics().get(id), commit)
-        ? new Done()
-        : new Refused(Reason.REFUSED, id + " is not in doubt at " + self.name());
-  }
-
-  private Unfinished describe(Prepared vote) {
-    return new Unfinished(vote.id(), false, vote.sinceMillis(), List.of(coordinator.name()));
-  }
-
-  /** After its Yes a participant has no time limit: it blocks until the coordinator answers. */
   private void tick() {
+    tick(Working.class);
     control.tick();
-    Stream.concat(
-            log.state().prepared().keySet().stream(), log.state().heuristics().keySet().stream())
-        .forEach(id -> log.send(coordinator, new Inquire(id, self)));
+    tick(Prepared.class);
+    resolved.values().forEach(Decided::onTick);
+  }
+
+  private void tick(Class<? extends ParticipantTransaction> type) {
+    for (TxId id : List.copyOf(open.keySet())) {
+      ParticipantTransaction state = stateOf(id);
+      if (type.isInstance(state)) {
+        move(id, state, state.onTick());
+      }
+    }
+  }
+
+  private void refuse(Request request) {
+    String why = self.name() + " is a participant, not the coordinator";
+    log.reply(request.caller(), new Refused(Reason.REFUSED, why));
+  }
+
+  // ---- operators
+
+  private void onListUnfinished(ListUnfinished ask) {
+    List<Unfinished> all =
+        open.values().stream()
+            .filter(Prepared.class::isInstance)
+            .map(state -> ((Prepared) state).describe())
+            .toList();
+    log.reply(ask.caller(), new Listed(all, List.of()));
+  }
+
+  private void onResolve(Resolve ask) {
+    if (ask.how() == Resolution.FORGET) {
+      refuse(ask);
+      return;
+    }
+    TxId id = ask.id();
+    boolean commit = ask.how() == Resolution.COMMIT;
+    ParticipantTransaction state = stateOf(id);
+    move(id, state, state.onResolve(commit));
+    log.reply(
+        ask.caller(),
+        resolved.containsKey(id) && resolved.get(id).agreesWith(commit)
+            ? new Done()
+            : new Refused(Reason.REFUSED, id + " is not in doubt at " + self.name()));
+  }
+
+  private void compareWithOperator(TxId id, boolean commit) {
+    Decided guess = resolved.remove(id);
+    if (guess != null) {
+      transitions.moved(guess, guess.onCoordinatorsDecision(commit));
+    }
   }
 }

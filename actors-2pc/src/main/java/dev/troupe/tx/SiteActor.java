@@ -22,6 +22,9 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 /**
  * What the coordinator and a participant share as event-sourced actors, on whatever journal the
  * configuration names. One write serves all messages that have queued up.
+ *
+ * <p>A site has many transactions at once, so the states of the protocol belong to each of them:
+ * see {@link CoordinatorTransaction} and {@link ParticipantTransaction}.
  */
 final class SiteActor<S extends SiteState<S>>
     extends EventSourcedBehavior<SiteCommand, TxEvent, S> {
@@ -101,11 +104,12 @@ final class SiteActor<S extends SiteState<S>>
 
   @Override
   public CommandHandler<SiteCommand, TxEvent, S> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(TxMessage.class, this::onMessage)
-        .onCommand(Signal.TICK::equals, (SiteCommand tick) -> onTick())
-        .onAnyCommand(this::flush);
+    return (durable, command) -> {
+      if (command instanceof TxMessage message) {
+        return onMessage(message);
+      }
+      return command == Signal.TICK ? onTick() : flush();
+    };
   }
 
   private Effect<TxEvent, S> onMessage(TxMessage message) {

@@ -11,6 +11,7 @@ import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.tx.sim.World;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,11 @@ final class TxWorld extends World {
 
   /** By node, those that its failure detector suspects. */
   final Map<String, Set<String>> suspected = new HashMap<>();
+
+  /** The transitions that have occurred, each as the simple names of its two states. */
+  final Set<List<String>> atCoordinator = new HashSet<>();
+
+  final Set<List<String>> atParticipants = new HashSet<>();
 
   /** A message between two nodes. */
   record Sent(String from, Address to, TxMessage message) {}
@@ -116,13 +122,19 @@ final class TxWorld extends World {
     }
     for (Site site : List.of(coordinator, a, b)) {
       Function<TxSetup, Behavior<SiteCommand>> actor =
-          site.equals(coordinator) ? Coordinator::create : own -> Participant.create(own, site);
+          site.equals(coordinator)
+              ? own -> Coordinator.create(own, (from, to) -> note(atCoordinator, from, to))
+              : own -> Participant.create(own, site, (from, to) -> note(atParticipants, from, to));
       if (onGroup) {
         ReplicatedSite.start(root.getSystem(), setup, site, actor);
       } else if (site.hosts().get(0).node().equals(node.nodeName())) {
         root.spawnAnonymous(actor.apply(setup));
       }
     }
+  }
+
+  private static void note(Set<List<String>> seen, Object from, Object to) {
+    seen.add(List.of(from.getClass().getSimpleName(), to.getClass().getSimpleName()));
   }
 
   <T> CompletableFuture<T> client(String node, Function<Transactions, CompletionStage<T>> work) {

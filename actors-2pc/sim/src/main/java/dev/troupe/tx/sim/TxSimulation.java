@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays whole runs, each decided by a seed. An even seed plays the sharded store while shards move.
@@ -35,8 +36,12 @@ public record TxSimulation(String replay, Optional<Consumer<String>> trace)
 
   @Override
   public CountedReport run(long seed) {
-    Database database =
-        seed % 2 == 0 ? new StoreDatabase(seed, replay) : new TxDatabase(seed, replay);
+    return run(seed % 2 == 0 ? new StoreDatabase(seed, replay) : new TxDatabase(seed, replay));
+  }
+
+  /** For a test that looks into the database's world afterwards. */
+  @InternalApi
+  public CountedReport run(Database database) {
     try (World world = database.world()) {
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
