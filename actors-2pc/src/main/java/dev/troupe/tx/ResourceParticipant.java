@@ -1,9 +1,14 @@
 package dev.troupe.tx;
 
 import dev.troupe.net.Address;
+import dev.troupe.tx.ResourceTransaction.Forgetting;
+import dev.troupe.tx.ResourceTransaction.Heuristic;
+import dev.troupe.tx.ResourceTransaction.Open;
+import dev.troupe.tx.ResourceTransaction.Prepared;
+import dev.troupe.tx.ResourceTransaction.Unknown;
+import dev.troupe.tx.ResourceTransaction.Working;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Abort;
-import dev.troupe.tx.TxMessage.Ack;
 import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Cancel;
@@ -14,76 +19,41 @@ import dev.troupe.tx.TxMessage.Forget;
 import dev.troupe.tx.TxMessage.GetTimestamp;
 import dev.troupe.tx.TxMessage.Granted;
 import dev.troupe.tx.TxMessage.Identity;
-import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.ListUnfinished;
 import dev.troupe.tx.TxMessage.Listed;
 import dev.troupe.tx.TxMessage.Lock;
-import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
 import dev.troupe.tx.TxMessage.Refused;
 import dev.troupe.tx.TxMessage.Reply;
-import dev.troupe.tx.TxMessage.Report;
 import dev.troupe.tx.TxMessage.Request;
 import dev.troupe.tx.TxMessage.Resolve;
-import dev.troupe.tx.TxMessage.Ticket;
-import dev.troupe.tx.TxMessage.Yes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.japi.function.Function;
+import org.slf4j.Logger;
 
 /**
  * Speaks two-phase commit for a {@link Resource}, which is its only memory over a crash.
  *
- * <pre>
- * Working -Prepare-&gt; Preparing -&gt; Prepared -Commit or Abort-&gt; Committing or Aborting -&gt; ended
- * Committing or Aborting -by an operator-&gt; Resolved -the same decision-&gt; ended
- * Committing, Aborting or Resolved -another outcome-&gt; Heuristic -Forget-&gt; Forgetting -&gt; ended
- * </pre>
+ * <p>It asks the resource what is prepared, and hands each message to the state of its transaction.
+ * {@code ResourceTransaction} has the states and their transitions.
  */
 public final class ResourceParticipant {
-
-  private enum Phase {
-    WORKING,
-    PREPARING,
-    PREPARED,
-    COMMITTING,
-    ABORTING,
-    RESOLVED,
-    HEURISTIC,
-    FORGETTING
-  }
-
-  private static final class Open {
-    Phase phase;
-    Ticket ticket;
-    long since;
-    long sinceMillis;
-    boolean calling;
-
-    /** Null unless it was enlisted in this life. */
-    Address client;
-
-    /** Null unless a scan of the database has found the branch. */
-    BranchXid found;
-
-    /** Null unless an operator has decided. */
-    Resolution guess;
-
-    HeuristicOutcome outcome;
-  }
 
   private record Tick() implements SiteCommand {}
 
@@ -93,15 +63,16 @@ public final class ResourceParticipant {
 
   private record Returned(TxId id, Object value, Throwable failure) implements SiteCommand {}
 
+  final TxSetup setup;
+  final Site self;
+  final Resource resource;
+  final Ownership ownership;
+  final Ended ended = new Ended();
+
   private final ActorContext<SiteCommand> context;
-  private final TxSetup setup;
-  private final Site self;
-  private final Resource resource;
   private final Address address;
   private final TxMeters meters;
-  private final Ownership ownership;
   private final Map<TxId, Open> open = new TreeMap<>();
-  private final Ended ended = new Ended();
 
   /** Those for which a repeated Commit needs only its Ack. */
   private final Ended settled = new Ended();
@@ -154,7 +125,7 @@ public final class ResourceParticipant {
             return onFirstScan(recovered);
           } else if (command instanceof Request request) {
             why.ifPresent(refusal -> reply(request, refusal));
-          } else if (command instanceof Tick && !scanning) {
+          } else if (command instanceof Tick) {
             scan();
           }
           return Behaviors.same();
@@ -173,15 +144,46 @@ public final class ResourceParticipant {
       return recovering(Optional.of(new Refused(reason, why)));
     }
     onScan(recovered);
+    return serving();
+  }
+
+  private Behavior<SiteCommand> serving() {
+    Handlers handlers =
+        new Handlers(this::refuse)
+            .on(Lock.class, this::onLock)
+            .on(Cancel.class, cancel -> move(stateOf(cancel.id()).onCancel(Ended.IN_ORDER)))
+            .on(Prepare.class, ask -> move(stateOf(ask.id()).onPrepare(ask)))
+            .on(Commit.class, this::onCommit)
+            .on(Abort.class, abort -> move(stateOf(abort.id()).onAbort()))
+            .on(Forget.class, forget -> move(stateOf(forget.id()).onForget()))
+            .on(Reply.class, reply -> onIdentity(reply.answer()))
+            .on(ListUnfinished.class, this::onListUnfinished)
+            .on(Resolve.class, this::onResolve)
+            .on(Dismiss.class, this::onDismiss);
     return Behaviors.receive(SiteCommand.class)
-        .onAnyMessage(this::serving)
-        .onSignal(PostStop.class, stop -> onStop())
+        .onMessage(TxMessage.class, staying(handlers::handle))
+        .onMessage(Returned.class, staying(this::onReturned))
+        .onMessage(Tick.class, staying(tick -> onTick()))
+        .onMessage(RecoverAgain.class, staying(again -> scan()))
+        .onMessage(Recovered.class, staying(this::onScan))
+        .onSignal(PostStop.class, staying(stop -> onStop()))
         .build();
   }
 
+  private static <M> Function<M, Behavior<SiteCommand>> staying(Consumer<M> handler) {
+    return message -> {
+      handler.accept(message);
+      return Behaviors.same();
+    };
+  }
+
+  // ---- what earlier lives have prepared, and whose it is
+
   private void scan() {
-    scanning = true;
-    context.pipeToSelf(guarded(resource::recover), Recovered::new);
+    if (!scanning) {
+      scanning = true;
+      context.pipeToSelf(guarded(resource::recover), Recovered::new);
+    }
   }
 
   /**
@@ -206,7 +208,9 @@ public final class ResourceParticipant {
                 overdue);
       }
     } else {
-      recovered.prepared().stream().filter(this::isNew).forEach(id -> add(id, Phase.PREPARED));
+      recovered.prepared().stream()
+          .filter(this::isNew)
+          .forEach(id -> move(new Prepared(this, id, null)));
     }
     scanning = false;
     endedDuringScan.clear();
@@ -238,83 +242,40 @@ public final class ResourceParticipant {
   }
 
   private void adopt(TxId id) {
-    ownership.take(id).ifPresent(xid -> add(id, Phase.PREPARED).found = xid);
+    ownership.take(id).ifPresent(xid -> move(new Prepared(this, id, xid)));
   }
 
-  private Behavior<SiteCommand> onStop() {
-    open.keySet().stream().filter(id -> isIn(id, Phase.WORKING)).forEach(resource::abort);
-    meters.setHeuristics(self, 0);
-    return Behaviors.same();
+  // ---- transactions
+
+  private ResourceTransaction stateOf(TxId id) {
+    Open state = open.get(id);
+    return state != null ? state : new Unknown(this, id);
   }
 
-  private Behavior<SiteCommand> serving(SiteCommand command) {
-    if (command instanceof Lock lock && lacksIdentity()) {
+  /** Puts a transaction into its next state. */
+  private void move(ResourceTransaction next) {
+    if (next instanceof Open state) {
+      open.put(state.id, state);
+    } else {
+      open.remove(next.id);
+    }
+  }
+
+  private <S extends Open> Stream<S> all(Class<S> type) {
+    return open.values().stream().filter(type::isInstance).map(type::cast);
+  }
+
+  private void onLock(Lock lock) {
+    if (lacksIdentity()) {
       if (setup.isOver(identityDeadline)) {
         String why = self.name() + " has not heard from " + setup.coordinator().name() + " yet";
         reply(lock, new Refused(Reason.UNAVAILABLE, why));
       }
-    } else if (command instanceof Request request) {
-      reply(request, answer(request));
-    } else if (command instanceof Prepare prepare) {
-      onPrepare(prepare.id(), prepare.branch().ticket());
-    } else if (command instanceof Commit commit) {
-      onCommit(commit.id(), commit.receipt());
-    } else if (command instanceof Abort abort) {
-      onAbort(abort.id());
-    } else if (command instanceof Cancel cancel) {
-      cancel(cancel.id(), Ended.IN_ORDER);
-    } else if (command instanceof Forget forget) {
-      move(forget.id(), Phase.HEURISTIC, Phase.FORGETTING);
-    } else if (command instanceof Reply reply) {
-      onIdentity(reply.answer());
-    } else if (command instanceof Returned returned) {
-      onReturned(returned);
-    } else if (command instanceof RecoverAgain && !scanning) {
-      scan();
-    } else if (command instanceof Recovered recovered) {
-      onScan(recovered);
-    } else if (command instanceof Tick) {
-      onTick();
+    } else if (lock.keys().isEmpty()) {
+      reply(lock, enlist(lock.id(), lock.caller().address()));
+    } else {
+      refuse(lock);
     }
-    return Behaviors.same();
-  }
-
-  private Answer answer(Request request) {
-    if (request instanceof Lock lock && lock.keys().isEmpty()) {
-      return enlist(lock.id(), lock.caller().address());
-    } else if (request instanceof ListUnfinished) {
-      List<Unfinished> all = new ArrayList<>(ownership.unfinished());
-      List<String> awaited = List.of(setup.coordinator().name());
-      open.keySet().stream()
-          .filter(id -> isIn(id, Phase.PREPARED))
-          .forEach(id -> all.add(new Unfinished(id, false, open.get(id).sinceMillis, awaited)));
-      return new Listed(all, heuristics());
-    } else if (request instanceof Resolve resolve && resolve.how() != Resolution.FORGET) {
-      return resolve(resolve.id(), resolve.how());
-    } else if (request instanceof Dismiss dismiss) {
-      move(dismiss.id(), Phase.HEURISTIC, Phase.FORGETTING);
-      return isIn(dismiss.id(), Phase.FORGETTING) ? new Done() : dismiss.unknownAt(self);
-    }
-    return new Refused(Reason.REFUSED, self.name() + " is a resource, which can only be enlisted");
-  }
-
-  private List<HeuristicOutcome> heuristics() {
-    return open.values().stream()
-        .filter(own -> own.phase == Phase.HEURISTIC)
-        .map(own -> own.outcome)
-        .toList();
-  }
-
-  private Answer resolve(TxId id, Resolution how) {
-    adopt(id);
-    if (isIn(id, Phase.PREPARED)) {
-      open.get(id).guess = how;
-      end(id, how == Resolution.COMMIT, XaSession.NO_RECEIPT);
-    }
-    return isIn(id, how == Resolution.COMMIT ? Phase.COMMITTING : Phase.ABORTING)
-            || (open.containsKey(id) && open.get(id).guess == how)
-        ? new Done()
-        : new Refused(Reason.REFUSED, id + " is not in doubt at " + self.name());
   }
 
   private Answer enlist(TxId id, Address client) {
@@ -329,103 +290,86 @@ public final class ResourceParticipant {
         return new Refused(
             Reason.REFUSED, self.name() + " could not begin: " + TxException.describe(e));
       }
-      add(id, Phase.WORKING).client = client;
+      move(new Working(this, id, client));
     }
     return new Granted(open.get(id).ticket, Map.of());
   }
 
-  private Open add(TxId id, Phase phase) {
-    Open added = new Open();
-    added.phase = phase;
-    added.ticket = new Ticket(setup.random().nextLong(), 0);
-    added.since = setup.now();
-    added.sinceMillis = id.bornMillis();
-    open.put(id, added);
-    return added;
-  }
-
-  private void onPrepare(TxId id, Ticket ticket) {
-    if (isIn(id, Phase.WORKING) && open.get(id).ticket.equals(ticket)) {
-      move(id, Phase.WORKING, Phase.PREPARING);
-    } else if (isIn(id, Phase.PREPARED) && open.get(id).ticket.equals(ticket)) {
-      long receipt = database.map(xa -> xa.receipt(id)).orElse(XaSession.NO_RECEIPT);
-      tell(new Yes(id, self.name(), false, receipt));
-    } else if (!isIn(id, Phase.PREPARING)) {
-      tell(new No(id, self.name(), ended.why(id, self)));
-    }
-  }
-
   /** A Commit proves whose the branch is, whatever its mark, and whether or not it was listed. */
-  private void onCommit(TxId id, long receipt) {
-    adopt(id);
-    if (!open.containsKey(id) && database.isPresent() && !settled.has(id)) {
-      add(id, Phase.PREPARED);
-    }
-    if (isIn(id, Phase.PREPARED)) {
-      end(id, true, receipt);
-    } else if (isIn(id, Phase.RESOLVED) && open.get(id).guess == Resolution.ABORT) {
-      onHeuristic(id, true, "an operator has aborted it there");
-    } else if (isIn(id, Phase.RESOLVED) || !open.containsKey(id)) {
-      remove(id, true);
-      tell(new Ack(id, self.name(), false));
-    }
-  }
-
-  private void onAbort(TxId id) {
-    cancel(id, Ended.IN_ORDER);
-    if (isIn(id, Phase.PREPARED)) {
-      end(id, false, XaSession.NO_RECEIPT);
-    } else if (isIn(id, Phase.RESOLVED) && ownership.coordinator().isPresent()) {
-      Open own = open.get(id);
-      if (own.guess == Resolution.COMMIT && isSurelyOwn(own)) {
-        onHeuristic(id, false, "an operator has committed it there");
-      } else {
-        remove(id, false);
-      }
-    }
-  }
-
-  private boolean isSurelyOwn(Open own) {
-    return own.found == null || ownership.isOwn(own.found.mark());
-  }
-
-  /** A branch that may be another coordinator's is not missed at an abort. */
-  private void end(TxId id, boolean commit, long receipt) {
-    Open own = open.get(id);
-    boolean seenPrepared = own.found != null && (commit || isSurelyOwn(own));
-    database.ifPresent(xa -> xa.expect(id, seenPrepared, receipt));
-    move(id, Phase.PREPARED, commit ? Phase.COMMITTING : Phase.ABORTING);
-  }
-
-  private void cancel(TxId id, Refused why) {
-    ended.add(id, why);
-    move(id, Phase.WORKING, Phase.ABORTING);
+  private void onCommit(Commit commit) {
+    adopt(commit.id());
+    move(stateOf(commit.id()).onCommit(commit));
   }
 
   private void onReturned(Returned returned) {
-    TxId id = returned.id();
-    Open own = open.get(id);
-    own.calling = false;
-    if (own.phase == Phase.PREPARING) {
-      onVote(returned, own);
-    } else if (TxException.unwrap(returned.failure()) instanceof HeuristicException heuristic) {
-      onHeuristic(id, own.phase == Phase.COMMITTING, heuristic.getMessage());
-    } else if (returned.failure() != null) {
-      complain("end " + id, returned.failure());
-    } else if (own.phase == Phase.FORGETTING) {
-      remove(id, own.outcome.committed());
-    } else if (own.guess != null) {
-      own.phase = Phase.RESOLVED;
-    } else {
-      remove(id, own.phase == Phase.COMMITTING);
-      if (own.phase == Phase.COMMITTING) {
-        tell(new Ack(id, self.name(), returned.value() == XaBranch.Ending.PRESUMED_COMMITTED));
-      }
-    }
+    move(stateOf(returned.id()).onReturned(returned.value(), returned.failure()));
   }
 
-  private void remove(TxId id, boolean needsOnlyAck) {
-    open.remove(id);
+  private void onTick() {
+    if (ownership.coordinator().isEmpty()) {
+      askForIdentity();
+    }
+    List.copyOf(open.values()).forEach(state -> move(state.onTick()));
+    meters.setHeuristics(self, heuristics().size());
+  }
+
+  private void onStop() {
+    all(Working.class).map(state -> state.id).forEach(resource::abort);
+    meters.setHeuristics(self, 0);
+  }
+
+  // ---- operators
+
+  private void onListUnfinished(ListUnfinished ask) {
+    List<Unfinished> unfinished = new ArrayList<>(ownership.unfinished());
+    all(Prepared.class).forEach(state -> unfinished.add(state.describe()));
+    reply(ask, new Listed(unfinished, heuristics()));
+  }
+
+  private List<HeuristicOutcome> heuristics() {
+    return all(Heuristic.class).map(state -> state.outcome).toList();
+  }
+
+  private void onResolve(Resolve ask) {
+    if (ask.how() == Resolution.FORGET) {
+      refuse(ask);
+      return;
+    }
+    adopt(ask.id());
+    move(stateOf(ask.id()).onResolve(ask.how()));
+    reply(
+        ask,
+        stateOf(ask.id()).follows(ask.how())
+            ? new Done()
+            : new Refused(Reason.REFUSED, ask.id() + " is not in doubt at " + self.name()));
+  }
+
+  private void onDismiss(Dismiss ask) {
+    move(stateOf(ask.id()).onForget());
+    reply(ask, stateOf(ask.id()) instanceof Forgetting ? new Done() : ask.unknownAt(self));
+  }
+
+  private void refuse(Request request) {
+    String why = self.name() + " is a resource, which can only be enlisted";
+    reply(request, new Refused(Reason.REFUSED, why));
+  }
+
+  // ---- for the states
+
+  /** Empty if the resource is no {@link XaDatabase}. */
+  Optional<XaDatabase> database() {
+    return database;
+  }
+
+  /** Calls the resource. The result goes to the transaction's state. */
+  void call(TxId id, Supplier<CompletionStage<?>> call) {
+    context.pipeToSelf(
+        guarded(() -> call.get().<Object>thenApply(value -> value)),
+        (value, failure) -> new Returned(id, value, failure));
+  }
+
+  /** Notes that a transaction has ended at the resource. */
+  Unknown forget(TxId id, boolean needsOnlyAck) {
     ended.add(id, Ended.IN_ORDER);
     if (needsOnlyAck) {
       settled.add(id, Ended.IN_ORDER);
@@ -433,86 +377,18 @@ public final class ResourceParticipant {
     if (scanning) {
       endedDuringScan.add(id);
     }
+    return new Unknown(this, id);
   }
 
-  /** No Ack leaves before the coordinator has the outcome on record. */
-  private void onHeuristic(TxId id, boolean commit, String what) {
-    Open own = open.get(id);
-    own.phase = Phase.HEURISTIC;
-    own.outcome = new HeuristicOutcome(id, self.name(), commit, setup.clock().wallMillis(), what);
-    context.getLog().error("heuristic outcome: {}", own.outcome);
-    onTick(id, own);
+  boolean isSettled(TxId id) {
+    return settled.has(id);
   }
 
-  private void onVote(Returned vote, Open own) {
-    if (Objects.equals(vote.value(), true)) {
-      own.phase = Phase.PREPARED;
-      own.sinceMillis = setup.clock().wallMillis();
-    } else {
-      String cause = vote.failure() == null ? "" : ": " + TxException.describe(vote.failure());
-      boolean passes =
-          TxException.unwrap(vote.failure()) instanceof TxException typed
-              && typed.reason().passes();
-      ended.add(
-          vote.id(),
-          new Refused(
-              passes ? Reason.CONFLICT : Reason.REFUSED, self.name() + " has voted No" + cause));
-      move(vote.id(), Phase.PREPARING, Phase.ABORTING);
-    }
-    onPrepare(vote.id(), own.ticket);
+  Logger log() {
+    return context.getLog();
   }
 
-  private void onTick() {
-    if (ownership.coordinator().isEmpty()) {
-      askForIdentity();
-    }
-    open.forEach(this::onTick);
-    meters.setHeuristics(self, heuristics().size());
-  }
-
-  private void onTick(TxId id, Open own) {
-    if (own.phase == Phase.PREPARED || own.phase == Phase.RESOLVED) {
-      tell(new Inquire(id, self));
-    } else if (own.phase == Phase.HEURISTIC) {
-      ownership
-          .coordinator()
-          .filter(identity -> !identity.equals(Identity.NONE)) // which cannot read a Report
-          .ifPresent(any -> tell(new Report(own.outcome, self)));
-    } else if (own.phase != Phase.WORKING && !own.calling) {
-      move(id, own.phase, own.phase);
-    } else if (own.phase == Phase.WORKING) {
-      setup.whyNotWait(self, own.client, own.since).ifPresent(why -> cancel(id, why));
-    }
-  }
-
-  /** Makes the call that belongs to the next phase, if the transaction is in the one before. */
-  private void move(TxId id, Phase from, Phase to) {
-    if (!isIn(id, from)) {
-      return;
-    }
-    open.get(id).phase = to;
-    open.get(id).calling = true;
-    Supplier<CompletionStage<?>> call =
-        switch (to) {
-          case PREPARING -> () -> resource.prepare(id);
-          case COMMITTING -> () -> resource.commit(id);
-          case FORGETTING ->
-              () ->
-                  database.isPresent()
-                      ? database.get().forget(id)
-                      : CompletableFuture.completedFuture(id);
-          default -> () -> resource.abort(id);
-        };
-    context.pipeToSelf(
-        guarded(() -> call.get().<Object>thenApply(value -> value)),
-        (value, failure) -> new Returned(id, value, failure));
-  }
-
-  private boolean isIn(TxId id, Phase phase) {
-    return open.containsKey(id) && open.get(id).phase == phase;
-  }
-
-  private void tell(TxMessage message) {
+  void tell(TxMessage message) {
     setup.coordinator().send(setup.network(), message);
   }
 
@@ -520,7 +396,7 @@ public final class ResourceParticipant {
     setup.network().send(request.caller().address(), new Reply(request.caller().number(), answer));
   }
 
-  private void complain(String what, Throwable failure) {
+  void complain(String what, Throwable failure) {
     if (setup.isOver(quietUntil)) {
       quietUntil = setup.after(setup.settings().timeLimit());
       context.getLog().warn("{} could not {}, and is asked again", self.name(), what, failure);
