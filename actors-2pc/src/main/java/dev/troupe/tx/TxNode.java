@@ -18,7 +18,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -128,7 +127,8 @@ public final class TxNode implements Extension {
    * do so for one database.
    */
   public XaDatabase database(String name, XADataSource source) {
-    ExecutorService threads = Executors.newCachedThreadPool(work -> new Thread(work, "tx-" + name));
+    ExecutorService threads =
+        DatabaseThreads.create("tx-" + name, setup.settings().maxTransactions());
     system.classicSystem().registerOnTermination(threads::shutdown);
     XaDatabase database = new XaDatabase(resourceOn(node.name(), name), source, threads);
     resource(name, database);

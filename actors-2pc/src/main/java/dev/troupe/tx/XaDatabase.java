@@ -35,6 +35,7 @@ public final class XaDatabase implements Resource {
   private final Executor blocking;
   private final Map<TxId, XaBranch> branches = new ConcurrentHashMap<>();
   private final Map<TxId, Integer> executing = new ConcurrentHashMap<>();
+  private final Map<TxId, CompletableFuture<Void>> lastStatements = new ConcurrentHashMap<>();
   private volatile long mark = BranchXid.UNMARKED;
 
   /** {@code blocking} needs a thread for each transaction, as one may wait for another's commit. */
@@ -50,10 +51,26 @@ public final class XaDatabase implements Resource {
     CompletionStage<Void> enlisted = transaction.enlist(site);
     executing.merge(id, 1, Integer::sum);
     return enlisted
-        .thenCompose(done -> call(() -> branch(id).run(statements)))
+        .thenCompose(done -> runInOrder(id, statements))
         .whenComplete(
             (result, failure) ->
                 executing.compute(id, (same, count) -> count == 1 ? null : count - 1));
+  }
+
+  /**
+   * A transaction has one connection. Statements that wait for it take no thread, or they could use
+   * up those that another transaction needs for its commit.
+   */
+  private <T> CompletionStage<T> runInOrder(TxId id, Statements<T> statements) {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    CompletableFuture<Void> earlier = lastStatements.put(id, ended);
+    return (earlier != null ? earlier : CompletableFuture.<Void>completedFuture(null))
+        .thenCompose(free -> call(() -> branch(id).run(statements)))
+        .whenComplete(
+            (result, failure) -> {
+              lastStatements.remove(id, ended);
+              ended.complete(null);
+            });
   }
 
   @Override
