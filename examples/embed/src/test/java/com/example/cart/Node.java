@@ -27,6 +27,8 @@ final class Node implements AutoCloseable {
 
   private final Process process;
   private final CompletableFuture<URI> address = new CompletableFuture<>();
+
+  @SuppressWarnings("JdkObsolete") // one thread appends while another reads
   private final StringBuffer log = new StringBuffer();
 
   Node(Path dir, List<String> settings) throws IOException {
