@@ -7,7 +7,6 @@ import dev.troupe.frangipani.lock.LockEvent.Leased;
 import dev.troupe.frangipani.lock.LockMessage.Over;
 import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Recover;
-import dev.troupe.frangipani.lock.LockMessage.Recovered;
 import dev.troupe.frangipani.lock.LockMessage.Renew;
 import dev.troupe.frangipani.lock.LockMessage.Renewed;
 import dev.troupe.frangipani.lock.LockMessage.Roster;
@@ -30,7 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The lock server in one epoch: its clerks, their locks, and the recovery of the dead ones. */
+/** The lock server in one epoch: its clerks, their leases, and the recovery of the dead ones. */
 final class Clerks {
   /**
    * Petal forgets the writers of an epoch only at its end, so it gets a new one after so many
@@ -63,7 +62,6 @@ final class Clerks {
   private final NodeWorld world;
   private final Hints hints;
   private final Address self;
-  private final LockTable locks;
   private final SortedMap<Long, Session> byLease = new TreeMap<>();
   private final Map<Long, Session> byNonce = new HashMap<>();
   private ClerkTable table;
@@ -76,7 +74,6 @@ final class Clerks {
     this.hints = hints;
     this.self = self;
     this.table = table;
-    locks = new LockTable(table.rows().stream().map(Lease::id).toList(), this::tell);
     table.live().forEach(this::open);
     table.expired().forEach(this::askToRecover);
     send();
@@ -123,21 +120,10 @@ final class Clerks {
         unmount.clean() ? new Closed(session.lease.id()) : new Expired(session.lease.id()));
   }
 
-  List<LockEvent> onPacket(Packet packet) {
+  /** The steps that are new; none if the lease is over. */
+  List<Step> receive(Packet packet) {
     Session session = byLease.get(packet.lease());
-    if (session == null) {
-      return List.of();
-    }
-    List<LockEvent> events = new ArrayList<>();
-    for (Step step : session.channel.receive(packet)) {
-      if (step instanceof Recovered recovered) {
-        events.add(new Closed(recovered.lease()));
-      } else {
-        locks.onStep(session.lease.id(), step);
-      }
-    }
-    send();
-    return events;
+    return session == null ? List.of() : session.channel.receive(packet);
   }
 
   List<LockEvent> onTick() {
@@ -188,22 +174,19 @@ final class Clerks {
     return table.expired().stream().allMatch(dead -> leases.isOver(dead.id()));
   }
 
-  /** Acts on events that are durable. */
-  void follow(List<LockEvent> events, ClerkTable after) {
+  /** Acts on an event that is durable. */
+  void follow(LockEvent event, ClerkTable after) {
     table = after;
-    for (LockEvent event : events) {
-      if (event instanceof Leased leased) {
-        open(leased.lease());
-      } else if (event instanceof Expired expired) {
-        end(expired.lease());
-      } else if (event instanceof Assigned assigned) {
-        table.expired().stream()
-            .filter(dead -> dead.id() == assigned.lease())
-            .forEach(this::askToRecover);
-      } else if (event instanceof Closed closed) {
-        end(closed.lease());
-        locks.close(closed.lease());
-      }
+    if (event instanceof Leased leased) {
+      open(leased.lease());
+    } else if (event instanceof Expired expired) {
+      end(expired.lease());
+    } else if (event instanceof Assigned assigned) {
+      table.expired().stream()
+          .filter(dead -> dead.id() == assigned.lease())
+          .forEach(this::askToRecover);
+    } else if (event instanceof Closed closed) {
+      end(closed.lease());
     }
   }
 
@@ -227,7 +210,7 @@ final class Clerks {
     tell(dead.recoverer(), new Recover(dead.id(), dead.slot()));
   }
 
-  private void tell(long lease, Step step) {
+  void tell(long lease, Step step) {
     Session session = byLease.get(lease);
     if (session != null) {
       session.channel.add(step);
@@ -238,8 +221,7 @@ final class Clerks {
     byLease.values().forEach(session -> session.channel.send());
   }
 
-  LockStatus status() {
-    return new LockStatus(
-        locks.isRecovering(), byLease.size(), table.expired().size(), locks.size());
+  LockStatus status(boolean recovering, int locks) {
+    return new LockStatus(recovering, byLease.size(), table.expired().size(), locks);
   }
 }

@@ -1,11 +1,7 @@
 package dev.troupe.frangipani.lock;
 
-import dev.troupe.frangipani.lock.LockEvent.Started;
-import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Renew;
-import dev.troupe.frangipani.lock.LockMessage.Unmount;
 import dev.troupe.frangipani.petal.Hints;
-import dev.troupe.frangipani.petal.PetalMessage.FenceSet;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
@@ -31,7 +27,10 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one active lock server. {@link Clerks} decides; this actor journals what must outlive it. */
+/**
+ * The one active lock server. Its {@link LockServerState} handles the commands; this actor journals
+ * what must outlive it.
+ */
 public final class LockServer
     extends EventSourcedBehavior<LockServer.Command, LockEvent, ClerkTable> {
   /** Its name in the network and in the journal. */
@@ -44,9 +43,9 @@ public final class LockServer
     INSTANCE
   }
 
-  private record Received(KryoMessage message) implements Command {}
+  record Received(KryoMessage message) implements Command {}
 
-  private record Confirmed(Renew renew) implements Command {}
+  record Confirmed(Renew renew) implements Command {}
 
   private static final Logger LOG = LoggerFactory.getLogger(LockServer.class);
 
@@ -60,8 +59,7 @@ public final class LockServer
   private final Consumer<LockStatus> watcher;
   private final Address self;
 
-  /** Null until this run's epoch is durable. */
-  private Clerks clerks;
+  private LockServerState state;
 
   private LockServer(
       ActorContext<Command> context,
@@ -157,7 +155,7 @@ public final class LockServer
         .onSignal(
             RecoveryCompleted.instance(),
             table -> {
-              clerks = null;
+              state = new Starting(this);
               timers.startTimerWithFixedDelay(
                   Tick.INSTANCE, Tick.INSTANCE, Duration.ZERO, settings.tick());
             })
@@ -166,51 +164,36 @@ public final class LockServer
 
   @Override
   public CommandHandler<Command, LockEvent, ClerkTable> commandHandler() {
-    return (table, command) -> clerks == null ? begin() : serve(command);
+    return (table, command) -> state.onCommand(command);
   }
 
-  private Effect<LockEvent, ClerkTable> begin() {
-    return Effect()
-        .persist(new Started())
-        .thenRun(table -> clerks = new Clerks(settings, world, hints, self, table));
-  }
-
-  private Effect<LockEvent, ClerkTable> serve(Command command) {
-    if (command instanceof Received received) {
-      return journal(onMessage(received.message()), () -> {});
-    } else if (command instanceof Confirmed confirmed) {
-      return journal(clerks.answer(confirmed.renew()), () -> clerks.answer(confirmed.renew()));
+  void become(LockServerState next) {
+    if (next.getClass() != state.getClass()) {
+      LOG.debug(
+          "the lock server goes from {} to {}",
+          state.getClass().getSimpleName(),
+          next.getClass().getSimpleName());
     }
-    watcher.accept(clerks.status());
-    return journal(clerks.onTick(), () -> {});
+    state = next;
   }
 
-  private List<LockEvent> onMessage(KryoMessage message) {
-    if (message instanceof Packet packet) {
-      return clerks.onPacket(packet);
-    } else if (message instanceof Unmount unmount) {
-      return clerks.onUnmount(unmount);
-    } else if (message instanceof FenceSet set) {
-      return clerks.onFenceSet(set);
-    } else if (message instanceof Renew renew) {
-      clerks.hear(renew);
-      whenConfirmed.execute(() -> actor.tell(new Confirmed(renew)));
-    }
-    return List.of();
+  /** Runs {@code whenDurable} after the write. Without events it does nothing. */
+  Effect<LockEvent, ClerkTable> journal(List<LockEvent> events, Consumer<ClerkTable> whenDurable) {
+    return events.isEmpty()
+        ? Effect().none()
+        : Effect().persist(events).thenRun(whenDurable::accept);
   }
 
-  private Effect<LockEvent, ClerkTable> journal(List<LockEvent> events, Runnable then) {
-    if (events.isEmpty()) {
-      return Effect().none();
-    }
-    return Effect()
-        .persist(events)
-        .thenRun(
-            table -> {
-              LOG.info("leases of Frangipani: {}", events);
-              clerks.follow(events, table);
-              then.run();
-              clerks.send();
-            });
+  Clerks clerksOf(ClerkTable table) {
+    return new Clerks(settings, world, hints, self, table);
+  }
+
+  /** The renewal comes back as {@link Confirmed} if no later lock server has begun. */
+  void confirm(Renew renew) {
+    whenConfirmed.execute(() -> actor.tell(new Confirmed(renew)));
+  }
+
+  void report(LockStatus status) {
+    watcher.accept(status);
   }
 }

@@ -3,21 +3,19 @@ package dev.troupe.frangipani.lock;
 import dev.troupe.frangipani.lock.LockMessage.Grant;
 import dev.troupe.frangipani.lock.LockMessage.Holding;
 import dev.troupe.frangipani.lock.LockMessage.Release;
-import dev.troupe.frangipani.lock.LockMessage.Reported;
 import dev.troupe.frangipani.lock.LockMessage.Request;
 import dev.troupe.frangipani.lock.LockMessage.Revoke;
 import dev.troupe.frangipani.lock.LockMessage.Step;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
  * Who holds each lock, and who waits for it, first come first served. In the server's memory alone.
+ * This is the server's side of request, grant, revoke and release; {@link LockState} is the
+ * clerk's.
  */
 final class LockTable {
   private static final class Claim {
@@ -34,40 +32,33 @@ final class LockTable {
   private final Map<Long, List<Claim>> locks = new HashMap<>();
   private final BiConsumer<Long, Step> toClerk;
 
-  /**
-   * The leases of earlier servers whose locks are unknown. The server is recovering while there is
-   * one.
-   */
-  private final Set<Long> unreported;
-
-  LockTable(Collection<Long> earlier, BiConsumer<Long, Step> toClerk) {
-    this.unreported = new HashSet<>(earlier);
+  LockTable(BiConsumer<Long, Step> toClerk) {
     this.toClerk = toClerk;
   }
 
-  void onStep(long lease, Step step) {
-    if (step instanceof Request request) {
-      Claim claim = claim(request.lock(), lease);
-      claim.wanted = request.mode();
-      locks.get(request.lock()).remove(claim);
-      locks.get(request.lock()).add(claim);
-      decide(request.lock());
-    } else if (step instanceof Release release) {
-      Claim claim = claim(release.lock(), lease);
-      // Else a grant has crossed the release, and the clerk holds what that grant says.
-      if (claim.held == release.from()) {
-        claim.held = release.to();
-      }
-      decide(release.lock());
-    } else if (step instanceof Holding holding) {
-      claim(holding.lock(), lease).held = holding.mode();
-    } else if (step instanceof Reported) {
-      reported(lease);
-    }
+  /** Puts the clerk at the end of the lock's queue. */
+  void onRequest(long lease, Request request) {
+    Claim claim = claim(request.lock(), lease);
+    claim.wanted = request.mode();
+    locks.get(request.lock()).remove(claim);
+    locks.get(request.lock()).add(claim);
   }
 
-  /** Frees all locks of a lease whose log needs no replay. */
-  void close(long lease) {
+  void onRelease(long lease, Release release) {
+    Claim claim = claim(release.lock(), lease);
+    // Else a grant has crossed the release, and the clerk holds what that grant says.
+    if (claim.held == release.from()) {
+      claim.held = release.to();
+    }
+    dropEmptyClaims(release.lock());
+  }
+
+  void onHolding(long lease, Holding holding) {
+    claim(holding.lock(), lease).held = holding.mode();
+  }
+
+  /** Frees all locks of a lease whose log needs no replay, and returns their names. */
+  List<Long> close(long lease) {
     List<Long> freed = new ArrayList<>();
     locks.forEach(
         (lock, claims) -> {
@@ -75,14 +66,8 @@ final class LockTable {
             freed.add(lock);
           }
         });
-    freed.forEach(this::decide);
-    reported(lease);
-  }
-
-  private void reported(long lease) {
-    if (unreported.remove(lease) && unreported.isEmpty()) {
-      List.copyOf(locks.keySet()).forEach(this::decide);
-    }
+    freed.forEach(this::dropEmptyClaims);
+    return freed;
   }
 
   private Claim claim(long lock, long lease) {
@@ -96,15 +81,20 @@ final class LockTable {
     return claims.get(claims.size() - 1);
   }
 
-  private void decide(long lock) {
+  private void dropEmptyClaims(long lock) {
     List<Claim> claims = locks.get(lock);
     claims.removeIf(claim -> claim.held == Mode.NONE && claim.wanted == Mode.NONE);
     if (claims.isEmpty()) {
       locks.remove(lock);
     }
+  }
+
+  /** Grants the requests in their order, up to the first one that needs a revoke. */
+  void grantOrRevoke(long lock) {
+    List<Claim> claims = locks.getOrDefault(lock, List.of());
     for (Claim claim : claims) {
       if (claim.wanted != Mode.NONE) {
-        if (isRecovering() || revokeFor(claim, lock, claims)) {
+        if (revokeFor(claim, lock, claims)) {
           return;
         }
         claim.held = claim.wanted;
@@ -136,8 +126,8 @@ final class LockTable {
     return conflict;
   }
 
-  boolean isRecovering() {
-    return !unreported.isEmpty();
+  List<Long> names() {
+    return List.copyOf(locks.keySet());
   }
 
   int size() {
