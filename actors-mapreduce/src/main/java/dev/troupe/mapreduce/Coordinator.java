@@ -1,6 +1,11 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.mapreduce.JobState.Committing;
+import dev.troupe.mapreduce.JobState.Ended;
+import dev.troupe.mapreduce.JobState.Mapping;
+import dev.troupe.mapreduce.JobState.Reducing;
+import dev.troupe.mapreduce.JobState.Running;
 import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
 import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
@@ -24,19 +29,22 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandlerBuilder;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The master of one job (§3.2): it is mapping, reducing, done or failed ({@link JobPhase}). Which
+ * The master of one job (§3.2). It handles commands by the job's phase ({@link JobState}). Which
  * tasks are done, and where their output is, is journalled; who runs what, it learns from the
  * workers. So it goes on after its own crash, where the paper's master begins anew.
  */
-final class Coordinator
-    extends EventSourcedBehavior<Coordinator.Command, OfCoordinator, CoordinatorState> {
+final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoordinator, JobState> {
 
   /** What it is told on its own node. */
   sealed interface Command {}
@@ -68,13 +76,17 @@ final class Coordinator
 
   private record OutputMoved(Throwable failure) implements Command {}
 
+  private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
   private static final int SNAPSHOT_EVERY = 1_000;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final CoordinatorSetup setup;
   private final Scheduler scheduler;
+
+  /** Whether this run is journalled; its number keeps its attempts apart from earlier ones. */
   private boolean begun;
+
   private boolean moving;
 
   private Coordinator(
@@ -104,17 +116,17 @@ final class Coordinator
   }
 
   @Override
-  public CoordinatorState emptyState() {
-    return new CoordinatorState();
+  public JobState emptyState() {
+    return JobState.of(new CoordinatorState(), setup);
   }
 
   @Override
-  public EventHandler<CoordinatorState, OfCoordinator> eventHandler() {
-    return CoordinatorState::apply;
+  public EventHandler<JobState, OfCoordinator> eventHandler() {
+    return (state, event) -> state.after(event, setup);
   }
 
   @Override
-  public SignalHandler<CoordinatorState> signalHandler() {
+  public SignalHandler<JobState> signalHandler() {
     return newSignalHandlerBuilder()
         .onSignal(
             RecoveryCompleted.class,
@@ -134,40 +146,71 @@ final class Coordinator
   }
 
   @Override
-  public SnapshotAdapter<CoordinatorState> snapshotAdapter() {
+  public SnapshotAdapter<JobState> snapshotAdapter() {
     return new SnapshotAdapter<>() {
       @Override
-      public Object toJournal(CoordinatorState state) {
-        return state.toSnapshot();
+      public Object toJournal(JobState state) {
+        return state.progress.toSnapshot();
       }
 
       @Override
-      public CoordinatorState fromJournal(Object from) {
-        return CoordinatorState.of((CoordinatorSnapshot) from);
+      public JobState fromJournal(Object from) {
+        return JobState.of(CoordinatorState.of((CoordinatorSnapshot) from), setup);
       }
     };
   }
 
   @Override
-  public CommandHandler<Command, OfCoordinator, CoordinatorState> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(Begin.class, begin -> onBegin())
+  public CommandHandler<Command, OfCoordinator, JobState> commandHandler() {
+    // The first handler that matches takes the command.
+    CommandHandlerBuilder<Command, OfCoordinator, JobState> handlers = newCommandHandlerBuilder();
+    handlers.forAnyState().onCommand(Begin.class, (state, begin) -> onBegin(state));
+    handlers.forState(state -> !begun).onAnyCommand(this::ignore);
+
+    handlers.forStateType(Mapping.class).onCommand(Kill.class, this::onKill);
+    handlers.forStateType(Reducing.class).onCommand(Kill.class, this::onKill);
+    handlers
+        .forStateType(Committing.class)
+        .onCommand(OutputMoved.class, this::onOutputMoved)
+        .onCommand(Kill.class, this::ignore); // too late: the output may be in its place already
+    handlers
+        .forStateType(Running.class)
         .onCommand(Placed.class, this::onPlaced)
         .onCommand(Seen.class, this::onSeen)
         .onCommand(NodeLost.class, this::onNodeLost)
-        .onCommand(Check.class, (state, check) -> onCheck(state))
-        .onCommand(PartMoved.class, this::onPartMoved)
-        .onCommand(OutputMoved.class, this::onOutputMoved)
-        .onCommand(Kill.class, (state, kill) -> onKill(state))
-        .onAnyCommand(() -> Effect().none());
+        .onCommand(Check.class, this::onCheck)
+        .onCommand(PartMoved.class, this::onPartMoved);
+    handlers.forStateType(Ended.class).onCommand(Check.class, this::repeatResult);
+
+    handlers.forAnyState().onAnyCommand(this::ignore);
+    return handlers.build();
+  }
+
+  private Effect<OfCoordinator, JobState> ignore(JobState state, Command command) {
+    return Effect().none();
+  }
+
+  /** Every change of phase passes here. */
+  private EffectBuilder<OfCoordinator, JobState> journal(
+      JobState before, List<OfCoordinator> events) {
+    return Effect()
+        .persist(events)
+        .thenRun(
+            after -> {
+              if (after.getClass() != before.getClass()) {
+                LOG.debug(
+                    "job {} goes from {} to {}",
+                    setup.job(),
+                    before.getClass().getSimpleName(),
+                    after.getClass().getSimpleName());
+              }
+            });
   }
 
   // ---- its own life
 
-  private Effect<OfCoordinator, CoordinatorState> onBegin() {
-    return Effect()
-        .persist(new CoordinatorBegan(setup.job()))
+  private Effect<OfCoordinator, JobState> onBegin(JobState before) {
+    return journal(before, List.of(new CoordinatorBegan(setup.job())))
         .thenRun(
             state -> {
               begun = true;
@@ -181,28 +224,19 @@ final class Coordinator
             });
   }
 
-  private Effect<OfCoordinator, CoordinatorState> onPlaced(CoordinatorState state, Placed placed) {
+  private Effect<OfCoordinator, JobState> onPlaced(Running state, Placed placed) {
     scheduler.placed(placed.chunks());
     goOn(state);
     return Effect().none();
   }
 
-  private boolean isOver(CoordinatorState state) {
-    return !begun || state.end() != null;
-  }
-
-  private boolean isReduced(CoordinatorState state) {
-    return state.reduces().size() == setup.spec().reducers();
-  }
-
   /** After anything has changed: gives out tasks, or brings the job to its end. */
-  private void goOn(CoordinatorState state) {
-    if (isOver(state)) {
-      return;
-    }
-    if (!isReduced(state)) {
-      scheduler.giveOut(state);
-    } else if (!moving) {
+  private void goOn(JobState state) {
+    if (state instanceof Mapping) {
+      scheduler.giveOut(state.progress, true);
+    } else if (state instanceof Reducing) {
+      scheduler.giveOut(state.progress, false);
+    } else if (state instanceof Committing && !moving) {
       moving = true;
       context.pipeToSelf(
           setup.files().move(JobPaths.output(setup.job()), setup.spec().outputFolder(), false),
@@ -212,11 +246,8 @@ final class Coordinator
 
   // ---- workers
 
-  private Effect<OfCoordinator, CoordinatorState> onSeen(CoordinatorState state, Seen seen) {
-    if (isOver(state)) {
-      return Effect().none();
-    }
-    ReportReader reader = new ReportReader(setup, state, scheduler);
+  private Effect<OfCoordinator, JobState> onSeen(Running state, Seen seen) {
+    ReportReader reader = new ReportReader(setup, state.progress, scheduler);
     reader.read(seen.report());
     return persist(
         state,
@@ -227,49 +258,42 @@ final class Coordinator
         });
   }
 
-  private Effect<OfCoordinator, CoordinatorState> persist(
-      CoordinatorState before, List<OfCoordinator> events, Runnable then) {
+  private Effect<OfCoordinator, JobState> persist(
+      Running before, List<OfCoordinator> events, Runnable then) {
     if (events.isEmpty()) {
       then.run();
       goOn(before);
       return Effect().none();
     }
-    return Effect()
-        .persist(events)
+    return journal(before, events)
         .thenRun(
             state -> {
               then.run();
-              if (state.end() != null) {
+              if (state instanceof Ended) {
                 over(state);
               }
               goOn(state);
             });
   }
 
-  private Effect<OfCoordinator, CoordinatorState> onNodeLost(
-      CoordinatorState state, NodeLost lost) {
-    if (!isOver(state) && scheduler.isQuiet(lost.node())) {
+  private Effect<OfCoordinator, JobState> onNodeLost(Running state, NodeLost lost) {
+    if (scheduler.isQuiet(lost.node())) {
       scheduler.nodeLost(lost.node());
       goOn(state);
     }
     return Effect().none();
   }
 
-  private Effect<OfCoordinator, CoordinatorState> onCheck(CoordinatorState state) {
-    if (begun) {
-      setup.registry().tell(scheduler.status(state));
-    }
-    if (isOver(state)) {
-      return Effect().none();
-    }
+  private Effect<OfCoordinator, JobState> onCheck(Running state, Check check) {
+    setup.registry().tell(scheduler.status(state));
     scheduler.silentNodes().forEach(scheduler::nodeLost);
     return lose(state, scheduler.nodesGivenUp());
   }
 
   /** What workers have done that do not come back is to be done again (§3.3). */
-  private Effect<OfCoordinator, CoordinatorState> lose(CoordinatorState state, List<String> nodes) {
+  private Effect<OfCoordinator, JobState> lose(Running state, List<String> nodes) {
     List<Integer> maps =
-        state.maps().values().stream()
+        state.progress.maps().values().stream()
             .filter(done -> nodes.contains(done.worker().node()))
             .map(MapFinished::map)
             .toList();
@@ -293,20 +317,16 @@ final class Coordinator
     }
   }
 
-  private Effect<OfCoordinator, CoordinatorState> onPartMoved(
-      CoordinatorState state, PartMoved moved) {
+  private Effect<OfCoordinator, JobState> onPartMoved(Running state, PartMoved moved) {
     scheduler.endsMove(moved.attempt().task());
-    if (isOver(state)) {
-      return Effect().none();
-    }
     if (moved.failure() != null) {
       if (JobFilesException.isLasting(moved.failure())) {
         scheduler.partLost(moved.attempt());
       }
       return Effect().none(); // else again with the worker's next report
     }
-    return Effect()
-        .persist(new ReduceFinished(moved.attempt().task().number(), moved.counters()))
+    int reduce = moved.attempt().task().number();
+    return journal(state, List.of(new ReduceFinished(reduce, moved.counters())))
         .thenRun(
             after -> {
               scheduler.finished(moved.attempt());
@@ -314,32 +334,31 @@ final class Coordinator
             });
   }
 
-  private Effect<OfCoordinator, CoordinatorState> onOutputMoved(
-      CoordinatorState state, OutputMoved moved) {
+  private Effect<OfCoordinator, JobState> onOutputMoved(Committing state, OutputMoved moved) {
     moving = false;
-    if (isOver(state)) {
-      return Effect().none();
-    }
     if (moved.failure() == null) {
-      return finish("");
+      return finish(state, "");
     }
     return JobFilesException.isLasting(moved.failure())
-        ? finish("the result cannot be put in its place: " + moved.failure().getMessage())
+        ? finish(state, "the result cannot be put in its place: " + moved.failure().getMessage())
         : Effect().none(); // again with the next check
   }
 
-  /** Too late when the output is on its way to its place: it may be there already. */
-  private Effect<OfCoordinator, CoordinatorState> onKill(CoordinatorState state) {
-    return isOver(state) || isReduced(state) ? Effect().none() : finish(JobRegistry.KILLED);
+  private Effect<OfCoordinator, JobState> onKill(Running state, Kill kill) {
+    return finish(state, JobRegistry.KILLED);
   }
 
-  private Effect<OfCoordinator, CoordinatorState> finish(String error) {
-    return Effect()
-        .persist(new JobFinished(error, setup.clock().wallMillis()))
-        .thenRun(state -> over(state));
+  private Effect<OfCoordinator, JobState> finish(Running state, String error) {
+    return journal(state, List.of(new JobFinished(error, setup.clock().wallMillis())))
+        .thenRun(this::over);
   }
 
-  private void over(CoordinatorState state) {
+  private Effect<OfCoordinator, JobState> repeatResult(Ended state, Check check) {
+    setup.registry().tell(scheduler.status(state));
+    return Effect().none();
+  }
+
+  private void over(JobState state) {
     scheduler.stopAll();
     setup.registry().tell(scheduler.status(state));
   }

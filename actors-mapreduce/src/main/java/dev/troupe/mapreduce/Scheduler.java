@@ -174,12 +174,15 @@ final class Scheduler {
 
   // ---- giving out
 
-  /** Gives idle tasks, and those that need a second attempt, to workers that are free. */
-  void giveOut(CoordinatorState state) {
+  /**
+   * Gives idle tasks, and those that need a second attempt, to workers that are free.
+   *
+   * @param mapping whether it gives out map tasks, or reduce tasks
+   */
+  void giveOut(CoordinatorState state, boolean mapping) {
     if (near == null) {
       return;
     }
-    boolean mapping = state.maps().size() < setup.splits().size();
     List<TaskId> idle = idle(state, mapping);
     Set<String> nodes = workers.nodes();
     List<Waiting> waiting = new ArrayList<>();
@@ -265,9 +268,10 @@ final class Scheduler {
 
   // ---- what people see
 
-  JobStatus status(CoordinatorState state) {
+  JobStatus status(JobState job) {
+    CoordinatorState state = job.progress;
     int splits = setup.splits().size();
-    JobPhase phase = phase(state);
+    JobPhase phase = job.phase;
     // Output that is lost when nobody needs it any more is no map task that is not done.
     int mapped = phase == JobPhase.DONE ? splits : state.maps().size();
     return new JobStatus(
@@ -283,13 +287,6 @@ final class Scheduler {
         state.end() == null ? "" : state.end().error(),
         setup.acceptedMillis(),
         state.end() == null ? 0 : state.end().millis());
-  }
-
-  private JobPhase phase(CoordinatorState state) {
-    if (state.end() != null) {
-      return state.end().error().isEmpty() ? JobPhase.DONE : JobPhase.FAILED;
-    }
-    return state.maps().size() < setup.splits().size() ? JobPhase.MAPPING : JobPhase.REDUCING;
   }
 
   private TaskCount count(TaskId.Kind kind, int total, int done) {

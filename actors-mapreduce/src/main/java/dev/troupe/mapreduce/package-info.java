@@ -4,9 +4,9 @@
  *
  * <p>Reading order: {@link dev.troupe.mapreduce.MapReduceMessage} is what the participants say to
  * each other, {@code MapReduceRules} what a coordinator decides, {@link
- * dev.troupe.mapreduce.MapReduceEvent} what survives its crash. Then the actors: {@link
- * dev.troupe.mapreduce.JobRegistry}, {@code Coordinator}, {@link dev.troupe.mapreduce.Worker},
- * {@code TaskAttempt}, {@code SegmentFetcher}.
+ * dev.troupe.mapreduce.MapReduceEvent} what survives its crash, {@code JobState} the phases of a
+ * job. Then the actors: {@link dev.troupe.mapreduce.JobRegistry}, {@code Coordinator}, {@link
+ * dev.troupe.mapreduce.Worker}, {@code TaskAttempt}, {@code SegmentFetcher}.
  *
  * <p>Where it differs from the paper:
  *
