@@ -12,11 +12,16 @@ final class Counting implements AutoCloseable {
 
   private final Screen screen;
   private final String what;
+  private long added;
   private volatile long shownNanos = System.nanoTime();
 
   Counting(PrintWriter err, String what) {
     this.screen = new Screen(err, Progress.isTerminal(), Duration.ofSeconds(10));
     this.what = what;
+  }
+
+  void addOne() {
+    show(++added);
   }
 
   void show(long count) {

@@ -4,12 +4,10 @@ import dev.troupe.app.frangipani.FsConnection;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** The commands of Frangipani. */
 @Command(
@@ -18,34 +16,30 @@ import picocli.CommandLine.Spec;
       "Reads and writes files in Frangipani, the shared file system.",
       "Each command is a workstation of its own. Its changes are durable when it exits with 0."
     },
+    modelTransformer = FsCommand.OwnOptions.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
       "Paths in Frangipani begin with '/'. '-' is standard input or output.",
-      "Paths to read may have *, ? and [abc] as in a shell; quote them."
+      "Paths to read may have *, ? and [abc] as in a shell; quote them.",
+      "In ls and stat, a folder's length is the number of its entries."
     },
     subcommands = {
-      FsCopyCommands.Put.class,
-      FsCopyCommands.Get.class,
-      FsCopyCommands.Cat.class,
-      FsNameCommands.Ls.class,
-      FsNameCommands.Mkdir.class,
-      FsNameCommands.Rm.class,
-      FsNameCommands.Mv.class,
-      FsNameCommands.Stat.class,
+      CopyCommands.Put.class,
+      CopyCommands.Get.class,
+      CopyCommands.Cat.class,
+      NameCommands.Ls.class,
+      NameCommands.Mkdir.class,
+      NameCommands.Rm.class,
+      NameCommands.Mv.class,
+      NameCommands.Stat.class,
       FsDiskCommands.Df.class,
       FsSnapshotCommand.class,
       FsDiskCommands.Check.class,
     })
-final class FsCommand implements Runnable {
-  @Spec private CommandSpec spec;
-  @Mixin private final LocalOptions cluster = new LocalOptions();
-
-  @Option(
-      names = "--json",
-      scope = ScopeType.INHERIT,
-      description = "Print one JSON object and nothing else.")
-  boolean json;
+final class FsCommand extends FileCommand.Group {
+  private final Reading reading = new Reading();
+  private final Holes holes = new Holes();
 
   @Option(
       names = "--timeout",
@@ -55,13 +49,33 @@ final class FsCommand implements Runnable {
       description = "How long each step may wait, 1 to 3600 (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
-  FsConnection connect(Optional<String> snapshot) {
-    TimeLimit.check(timeoutSeconds, 1);
-    return new FsConnection(cluster.require(), snapshot, Duration.ofSeconds(timeoutSeconds));
+  static final class Reading {
+    @Option(
+        names = "--snapshot",
+        paramLabel = "NAME",
+        description = "Read this snapshot, not the live files.")
+    private String snapshot;
+  }
+
+  static final class Holes {
+    @Option(names = "--sparse", description = "Turn each MiB of zeros into a hole.")
+    private boolean sparse;
+  }
+
+  static final class OwnOptions implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec fs) {
+      addOptions(fs, ((FsCommand) fs.userObject()).reading, "ls", "stat", "cat", "get");
+      addOptions(fs, ((FsCommand) fs.userObject()).holes, "put", "get");
+      return fs;
+    }
   }
 
   @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "Missing command after `fs`.");
+  RemoteFiles connect() {
+    TimeLimit.check(timeoutSeconds, 1);
+    Duration limit = Duration.ofSeconds(timeoutSeconds);
+    Optional<String> snapshot = Optional.ofNullable(reading.snapshot);
+    return new FrangipaniFiles(new FsConnection(cluster.require(), snapshot, limit), holes.sparse);
   }
 }

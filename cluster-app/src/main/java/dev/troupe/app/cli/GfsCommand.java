@@ -2,45 +2,62 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.gfs.GfsConnection;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Option;
 
-/** The commands of the file system. */
+/** The commands of GFS. */
 @Command(
     name = "gfs",
     description = "Reads and writes files in GFS, the Google File System.",
+    modelTransformer = GfsCommand.OwnOptions.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
       "Paths in GFS begin with '/'. '-' is standard input or output.",
-      "Paths to read may have *, ? and [abc] as in a shell; quote them."
+      "Paths to read may have *, ? and [abc] as in a shell; quote them.",
+      "cat and get read the records of a file that append has written."
     },
     subcommands = {
-      GfsCopyCommands.Put.class,
-      GfsCopyCommands.Get.class,
-      GfsCopyCommands.Cat.class,
-      GfsCopyCommands.Append.class,
-      GfsNameCommands.Ls.class,
-      GfsNameCommands.Mkdir.class,
-      GfsNameCommands.Rm.class,
-      GfsNameCommands.Mv.class,
-      GfsNameCommands.Stat.class,
-      GfsNameCommands.Locations.class,
+      CopyCommands.Put.class,
+      CopyCommands.Get.class,
+      CopyCommands.Cat.class,
+      GfsChunkCommands.Append.class,
+      NameCommands.Ls.class,
+      NameCommands.Mkdir.class,
+      NameCommands.Rm.class,
+      NameCommands.Mv.class,
+      NameCommands.Stat.class,
+      GfsChunkCommands.Locations.class,
     })
-final class GfsCommand implements Runnable {
+final class GfsCommand extends FileCommand.Group {
+  private final Writing writing = new Writing();
 
-  @Spec private CommandSpec spec;
+  static final class Writing {
+    @Option(
+        names = "--replication",
+        paramLabel = "N",
+        description = "Replicas of each chunk (default: troupe.gfs.replication).")
+    private int replication;
 
-  @Mixin private final LocalOptions cluster = new LocalOptions();
+    @Option(
+        names = "--chunk-size",
+        paramLabel = "BYTES",
+        description = "Size of each chunk (default: troupe.gfs.chunk-size).")
+    private long chunkSize;
+  }
 
-  GfsConnection connect() {
-    return GfsConnection.open(cluster.require());
+  static final class OwnOptions implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec gfs) {
+      addOptions(gfs, ((GfsCommand) gfs.userObject()).writing, "put");
+      return gfs;
+    }
   }
 
   @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "Missing command after `gfs`.");
+  RemoteFiles connect() {
+    return new GfsFiles(
+        GfsConnection.open(cluster.require()), writing.replication, writing.chunkSize);
   }
 }

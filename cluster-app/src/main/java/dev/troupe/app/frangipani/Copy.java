@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.Parallel;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.frangipani.FileKind;
 import dev.troupe.frangipani.FrangipaniClient;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Copies between this machine and Frangipani, in either direction. A file gets its name when it is
@@ -58,13 +61,9 @@ public final class Copy {
   private final Drafts drafts;
   private final Options options;
   private final Map<Path, Step> steps = new LinkedHashMap<>();
-  private final byte[] buffer = new byte[ZEROS.length];
-
-  /** The steps whose drafts are whole and wait for their names. */
-  private final List<Step> batch = new ArrayList<>();
 
   /** Drafts stay open until their sync, as their mode may forbid to open them again. */
-  private final Map<Step, FileChannel> unsynced = new LinkedHashMap<>();
+  private final Map<Step, FileChannel> unsynced = new ConcurrentHashMap<>();
 
   public Copy(FsConnection connection, Options options) {
     this.drafts = connection.drafts();
@@ -119,22 +118,34 @@ public final class Copy {
 
   /** Carries out the plan. */
   public void run(Progress progress) throws IOException {
+    run(List.of(), new Parallel(1), progress);
+  }
+
+  /** Adds steps that another copy has planned, and writes the drafts of each batch in parallel. */
+  @InternalApi
+  public void run(List<Step> more, Parallel parallel, Progress progress) throws IOException {
+    for (Step step : more) {
+      add(step);
+    }
     try (Closeable unpublished = this::discard) {
-      long published = progress.bytes();
+      List<Step> batch = new ArrayList<>();
+      long bytes = 0;
       for (Step step : steps.values()) {
         if (step.kind() == FileKind.DIRECTORY) {
           makeFolder(step);
         } else {
           FileTrees.makeFolder(step.to().toAbsolutePath().getParent());
-          attempt(step, () -> draft(step, progress));
           batch.add(step);
+          bytes += step.bytes();
         }
-        if (batch.size() == BATCH_FILES || progress.bytes() - published >= BATCH_BYTES) {
-          publish();
-          published = progress.bytes();
+        if (batch.size() == BATCH_FILES || bytes >= BATCH_BYTES) {
+          publish(
+              parallel.map(batch, Step::bytes, file -> attempt(file, () -> draft(file, progress))));
+          batch.clear();
+          bytes = 0;
         }
       }
-      publish();
+      publish(parallel.map(batch, Step::bytes, file -> attempt(file, () -> draft(file, progress))));
     }
   }
 
@@ -163,7 +174,7 @@ public final class Copy {
   }
 
   /** All syncs come first: a rename between two of them could make the second write again. */
-  private void publish() {
+  private void publish(List<Step> batch) {
     for (Step step : List.copyOf(unsynced.keySet())) {
       attempt(
           step,
@@ -176,7 +187,6 @@ public final class Copy {
     for (Step step : batch) {
       attempt(step, () -> drafts.publish(step.to(), options.replace()));
     }
-    batch.clear();
   }
 
   private void discard() throws IOException {
@@ -187,9 +197,10 @@ public final class Copy {
     }
   }
 
-  private static void attempt(Step step, Action action) {
+  private static Step attempt(Step step, Action action) {
     try {
       action.run();
+      return step;
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCode.FAILED,
@@ -215,7 +226,7 @@ public final class Copy {
                 FileChannel.open(
                     draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode));
     unsynced.put(step, out);
-    transfer(in, out, progress);
+    transfer(in, out, step.bytes(), progress);
     if (replaces) {
       drafts.takeModeOf(step.to());
     } else if (step.to().getFileSystem().equals(FileSystems.getDefault())) {
@@ -230,7 +241,10 @@ public final class Copy {
             : PosixFilePermissions.fromString("rw-r--r--"));
   }
 
-  private void transfer(InputStream in, FileChannel out, Progress progress) throws IOException {
+  private void transfer(InputStream in, FileChannel out, long expected, Progress progress)
+      throws IOException {
+    // A pipe says that it has no bytes.
+    byte[] buffer = new byte[expected == 0 ? ZEROS.length : (int) Math.min(expected, ZEROS.length)];
     long size = 0;
     for (int read; (read = in.readNBytes(buffer, 0, buffer.length)) > 0; size += read) {
       if (!options.sparse() || !Arrays.equals(buffer, 0, read, ZEROS, 0, read)) {

@@ -1,5 +1,6 @@
 package dev.troupe.app.frangipani;
 
+import dev.troupe.app.DraftNames;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
 /** The files that a copy writes beside their targets. A failure or Ctrl-C deletes them. */
 final class Drafts implements AutoCloseable {
@@ -24,7 +24,7 @@ final class Drafts implements AutoCloseable {
 
   synchronized <T> T begin(Path target, Maker<T> maker) throws IOException {
     requireOpen();
-    Path draft = target.resolveSibling(".troupe-" + UUID.randomUUID() + ".part");
+    Path draft = DraftNames.newDraft(target);
     T made = maker.make(draft);
     byTarget.put(target, draft);
     return made;

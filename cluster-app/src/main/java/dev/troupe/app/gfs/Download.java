@@ -1,6 +1,7 @@
 package dev.troupe.app.gfs;
 
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.DraftNames;
 import dev.troupe.app.ExitCode;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
@@ -15,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -49,8 +50,16 @@ public final class Download {
    *     else it is the new name of the only source
    */
   public List<Step> plan(List<String> sources, String target, boolean recursive) {
+    return plan(sources, target, recursive, false);
+  }
+
+  /** With {@code targetIsCopy} the target is the new name even if it is a folder. */
+  @InternalApi
+  public List<Step> plan(
+      List<String> sources, String target, boolean recursive, boolean targetIsCopy) {
     Path to = Path.of(target);
-    boolean intoFolder = sources.size() > 1 || target.endsWith("/") || Files.isDirectory(to);
+    boolean intoFolder =
+        !targetIsCopy && (sources.size() > 1 || target.endsWith("/") || Files.isDirectory(to));
     if (intoFolder && Files.exists(to) && !Files.isDirectory(to)) {
       throw CommandFailure.usage(target + " is a file, not a folder for several files");
     }
@@ -85,7 +94,7 @@ public final class Download {
     }
     Path folder = step.to().toAbsolutePath().getParent();
     Files.createDirectories(folder);
-    Path part = folder.resolve(".troupe-" + UUID.randomUUID() + ".part");
+    Path part = DraftNames.newDraft(step.to());
     part.toFile().deleteOnExit();
     try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE_NEW)) {
       copy(step.from(), out, progress);

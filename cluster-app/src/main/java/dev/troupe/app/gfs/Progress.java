@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bytes that are copied: a bar and the rate on standard error, if that is a terminal. */
+/**
+ * Shows the copied bytes and the rate on standard error. A terminal gets a bar. A log gets a line
+ * every ten seconds, if the total is known.
+ */
 public final class Progress implements AutoCloseable {
 
   /** What is done sooner needs no bar. */
@@ -30,7 +33,7 @@ public final class Progress implements AutoCloseable {
    */
   public Progress(PrintWriter err, long total) {
     this.terminal = isTerminal();
-    this.screen = new Screen(err, terminal, Duration.ofDays(1));
+    this.screen = new Screen(err, terminal, Duration.ofSeconds(10));
     this.total = total;
   }
 
@@ -49,7 +52,9 @@ public final class Progress implements AutoCloseable {
     long now = done.addAndGet(bytes);
     long nanos = System.nanoTime();
     long shown = shownNanos.get();
-    if (terminal && nanos - shown >= INTERVAL_NANOS && shownNanos.compareAndSet(shown, nanos)) {
+    if ((terminal || total > 0)
+        && nanos - shown >= INTERVAL_NANOS
+        && shownNanos.compareAndSet(shown, nanos)) {
       screen.progress(total == 0 ? 0 : Math.min(now, total), total, text(now, nanos));
     }
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.StreamConverters;
@@ -52,11 +53,20 @@ public final class Upload {
    */
   public List<Step> plan(List<String> sources, String target, boolean recursive)
       throws IOException {
+    return plan(sources, target, recursive, false);
+  }
+
+  /** With {@code targetIsCopy} the target is the new name even if it is a folder. */
+  @InternalApi
+  public List<Step> plan(
+      List<String> sources, String target, boolean recursive, boolean targetIsCopy)
+      throws IOException {
     Optional<FileStatus> there = paths.stat(target);
     boolean intoFolder =
-        sources.size() > 1
-            || target.endsWith("/")
-            || there.filter(file -> file.kind() == FileKind.FOLDER).isPresent();
+        !targetIsCopy
+            && (sources.size() > 1
+                || target.endsWith("/")
+                || there.filter(file -> file.kind() == FileKind.FOLDER).isPresent());
     if (intoFolder && there.filter(file -> file.kind() != FileKind.FOLDER).isPresent()) {
       throw CommandFailure.usage(target + " is a file in GFS, not a folder for several files");
     }

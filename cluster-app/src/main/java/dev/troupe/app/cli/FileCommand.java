@@ -1,0 +1,138 @@
+package dev.troupe.app.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.gfs.Progress;
+import dev.troupe.app.ops.Json;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** Each command below {@code gfs} and {@code fs} connects, works, disconnects and prints. */
+abstract class FileCommand implements Callable<Integer> {
+  /** {@code gfs} or {@code fs}. */
+  abstract static class Group implements Runnable {
+    @Spec private CommandSpec spec;
+    @Mixin final LocalOptions cluster = new LocalOptions();
+
+    @Option(
+        names = "--json",
+        scope = ScopeType.INHERIT,
+        description = "Print one JSON object and nothing else.")
+    private boolean json;
+
+    abstract RemoteFiles connect();
+
+    /** Gives shared commands the options that only this system has. */
+    static void addOptions(CommandSpec group, Object options, String... commands) {
+      for (String name : commands) {
+        CommandSpec command = group.subcommands().get(name).getCommandSpec();
+        CommandSpec.forAnnotatedObject(options).options().forEach(command::addOption);
+      }
+    }
+
+    @Override
+    public void run() {
+      throw new ParameterException(
+          spec.commandLine(), "Missing command after `" + spec.name() + "`.");
+    }
+  }
+
+  @Spec CommandSpec spec;
+
+  /** {@code --json} prints this when the changes are durable. */
+  final ObjectNode result = Json.MAPPER.createObjectNode();
+
+  int status = ExitCode.OK;
+
+  abstract void work(RemoteFiles files) throws IOException;
+
+  @Override
+  public final Integer call() throws Exception {
+    RemoteFiles files = group(spec).connect();
+    try (files) {
+      work(files);
+    } catch (IOException | RuntimeException e) {
+      return files.explain(e);
+    }
+    if (json() && !result.isEmpty()) {
+      spec.commandLine().getOut().println(result.toPrettyString());
+    }
+    spec.commandLine().getOut().flush();
+    return status;
+  }
+
+  private static Group group(CommandSpec command) {
+    return command.userObject() instanceof Group group ? group : group(command.parent());
+  }
+
+  boolean json() {
+    return group(spec).json;
+  }
+
+  /** Prints a line for people, which {@code --json} leaves out. */
+  void say(String format, Object... values) {
+    if (!json()) {
+      spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
+    }
+  }
+
+  PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  void summarize(Progress progress) {
+    result
+        .put("bytes", progress.bytes())
+        .put("seconds", Math.round(progress.seconds() * 1000) / 1000.0);
+  }
+
+  static List<String> expand(RemoteFiles files, List<String> patterns) throws IOException {
+    List<String> paths = new ArrayList<>();
+    for (String pattern : patterns) {
+      paths.addAll(files.matching(pattern, false));
+    }
+    return paths;
+  }
+
+  /** Returns all paths but the last, which is the target. */
+  List<String> sources(RemoteFiles files, List<String> paths) {
+    SourcesAndTarget.check(spec, paths);
+    if (files.isStrict() && paths.contains("")) { // an unset variable must not mean "here"
+      throw CommandFailure.usage("a path is empty");
+    }
+    return paths.subList(0, paths.size() - 1);
+  }
+
+  /** Maps each source to its new path. */
+  static UnaryOperator<String> destinations(String target, boolean intoFolder, int sources) {
+    if (sources > 1 && !intoFolder) {
+      throw CommandFailure.usage(target + " is no folder that could take several files");
+    }
+    return source -> intoFolder ? inside(target, source) : target;
+  }
+
+  static String inside(String folder, String source) {
+    return isNameless(source) ? folder : folder.replaceAll("/+$", "") + "/" + name(source);
+  }
+
+  static boolean isNameless(String path) {
+    return List.of("", ".", "..").contains(name(path));
+  }
+
+  static String name(String path) {
+    String bare = path.replaceAll("/+$", "");
+    return bare.substring(bare.lastIndexOf('/') + 1);
+  }
+}

@@ -1,0 +1,257 @@
+package dev.troupe.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.DraftNames;
+import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.Json;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands that {@code troupe gfs} and {@code troupe fs} share, on one node in this JVM. */
+class FileCommandsTest {
+  @TempDir static Path data;
+  private static NodesInThisJvm nodes;
+  @TempDir Path here;
+
+  @BeforeAll
+  static void start() {
+    NodesInThisJvm.configure(
+        data, "troupe.node.roles = [store, gfs, frangipani]\ntroupe.gfs.replication = 1");
+    nodes = new NodesInThisJvm(data, 1, AllServices::start);
+    nodes.remember();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    nodes.stop();
+  }
+
+  /**
+   * Returns the standard output of a success, and the standard error of a failure. {@code ~} is
+   * this test's local folder, and {@code @} its folder in the cluster.
+   */
+  private String troupe(int status, String line) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    String[] words =
+        Stream.concat(
+                Stream.of(line.split(" "))
+                    .map(word -> word.replace("@", "/" + here.getFileName()))
+                    .map(word -> word.replace("~", here.toString())),
+                Stream.of("--data=" + data))
+            .toArray(String[]::new);
+    assertThat(
+            TroupeCommand.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(words))
+        .as("%s: %s%s", line, out, err)
+        .isEqualTo(status);
+    return (status == 0 ? out : err).toString();
+  }
+
+  private JsonNode json(String line) throws IOException {
+    return Json.MAPPER.readTree(troupe(0, line + " --json"));
+  }
+
+  private Path write(String name, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    new Random(name.hashCode()).nextBytes(bytes);
+    Files.createDirectories(here.resolve(name).getParent());
+    return Files.write(here.resolve(name), bytes);
+  }
+
+  private Map<Path, Integer> tree(String name) throws IOException {
+    Path top = here.resolve(name);
+    Map<Path, Integer> hashes = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(top)) {
+      for (Path file : all.toList()) {
+        hashes.put(
+            top.relativize(file),
+            Files.isDirectory(file) ? 0 : Arrays.hashCode(Files.readAllBytes(file)));
+      }
+    }
+    return hashes;
+  }
+
+  private static void assertCopied(JsonNode report, long bytes, int skipped) {
+    assertThat(report.path("bytes").asLong()).as("bytes of %s", report).isEqualTo(bytes);
+    assertThat(report.path("skipped").asInt(-1)).as("skipped of %s", report).isEqualTo(skipped);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
+  void aFolderComesBackAsItWas(String system) throws IOException {
+    for (int i = 0; i < 40; i++) {
+      write("tree/%s/%s".formatted(i % 3, i), i % 10 == 9 ? (1 << 20) + i : i * 100);
+    }
+    Files.createDirectory(here.resolve("tree/empty"));
+    JsonNode put = json(system + " put -r ~/tree @");
+    assertThat(put.findValuesAsText(system.equals("gfs") ? "path" : "to")).hasSize(45).isSorted();
+    assertThat(put.has("skipped")).isFalse();
+    troupe(0, system + " get -r --parallel 16 @ ~/back");
+    assertThat(tree("back")).isEqualTo(tree("tree"));
+  }
+
+  /** The source has a folder of its own name, as many projects have. */
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
+  void theSameCommandWithResumeCopiesWhatIsMissing(String system) throws IOException {
+    write("tree/whole", (2 << 20) + 1);
+    write("tree/tree/empty", 0);
+    write("tree/tree/missing", 7);
+    troupe(0, system + " put -r ~/tree @/tree");
+    troupe(0, system + " rm @/tree/tree/missing");
+    assertCopied(json(system + " put -r ~/tree @/tree --resume"), 7, 2);
+
+    troupe(0, system + " get -r @/tree ~/back");
+    Files.delete(here.resolve("back/tree/missing"));
+    assertCopied(json(system + " get -r @/tree ~/back --resume"), 7, 2);
+    assertThat(tree("back")).isEqualTo(tree("tree"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
+  void aCopyIntoAnExistingFolderIsResumedThere(String system) throws IOException {
+    write("tree/first", 5);
+    troupe(0, system + " mkdir @/other");
+    assertThat(troupe(2, system + " put -r --resume ~/tree @")).contains("cannot tell", "-T");
+    troupe(0, system + " put -r ~/tree @");
+    write("tree/second", 3);
+    assertCopied(json(system + " put -r --resume ~/tree @"), 3, 1);
+    assertCopied(json(system + " get -r --resume @/tree ~"), 0, 2);
+
+    troupe(0, system + " put -r -T ~/tree @");
+    write("back/other", 1);
+    troupe(0, system + " get -r -T @/tree ~/back");
+    troupe(0, system + " stat @/second");
+    assertThat(here.resolve("back/second")).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
+  void aChangedFileIsNotWholeAndNeedsForce(String system) throws IOException {
+    int length = (1 << 20) + 9;
+    Path file = write("file", length);
+    troupe(0, system + " put ~/file @/file");
+    troupe(0, system + " get @/file ~/back");
+    FileTime time = Files.getLastModifiedTime(file);
+    byte[] changed = Files.readAllBytes(file);
+    changed[length - 1] ^= 1;
+    Files.setLastModifiedTime(Files.write(file, changed), time);
+
+    assertThat(troupe(1, system + " put --resume ~/file @/file")).contains("/file");
+    assertCopied(json(system + " put --resume -f ~/file @/file"), length, 0);
+    assertThat(troupe(1, system + " get --resume @/file ~/back")).contains("-f");
+    assertCopied(json(system + " get --resume -f @/file ~/back"), length, 0);
+    assertThat(here.resolve("back")).hasBinaryContent(changed);
+
+    Files.write(here.resolve("back"), Arrays.copyOf(changed, 1 << 20));
+    assertCopied(json(system + " get --resume -f @/file ~/back"), length, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
+  void resumeDeletesOnlyTheDraftsOfItsOwnTargets(String system) throws IOException {
+    write("tree/file", 5);
+    troupe(0, system + " put -r ~/tree @");
+    Path back = Files.createDirectory(here.resolve("back"));
+    Path left = Files.writeString(DraftNames.newDraft(back.resolve("file")), "half");
+    Path foreign = Files.writeString(DraftNames.newDraft(back.resolve("another")), "half");
+    assertCopied(json(system + " get -r --resume @ ~/back"), 5, 0);
+    assertThat(left).doesNotExist();
+    assertThat(foreign).exists();
+  }
+
+  @Test
+  void resumeDeletesDraftsInFrangipaniAndComparesLinksAsLinks() throws IOException {
+    write("tree/a", 0);
+    write("tree/b", 0);
+    Path link = Files.createSymbolicLink(here.resolve("tree/link"), Path.of("a"));
+    Path draft = Files.writeString(DraftNames.newDraft(here.resolve("tree/a")), "half");
+    troupe(0, "fs put -r ~/tree @");
+    Files.delete(draft);
+    assertCopied(json("fs put -r --resume ~/tree @"), 0, 3);
+    assertThat(troupe(0, "fs ls @")).doesNotContain(".part");
+
+    Files.delete(link);
+    Files.createSymbolicLink(link, Path.of("b"));
+    assertThat(troupe(1, "fs put -r --resume ~/tree @")).contains("/link exists");
+    assertThat(troupe(1, "fs put --resume ~/tree/a @/link")).contains("/link exists");
+    assertThat(troupe(1, "fs get --resume @/a ~/tree/link")).contains("/link exists");
+  }
+
+  @Test
+  void aFileOfRecordsIsWholeUntilItGetsAnotherRecord() throws IOException {
+    write("record", 6);
+    troupe(0, "gfs append ~/record @/log");
+    troupe(0, "gfs get @/log ~/log");
+    assertCopied(json("gfs get --resume @/log ~/log"), 0, 1);
+    troupe(0, "gfs append ~/record @/log");
+    assertCopied(json("gfs get --resume -f @/log ~/log"), 12, 0);
+    write("log", 13);
+    assertCopied(json("gfs get --resume -f @/log ~/log"), 12, 0);
+  }
+
+  @Test
+  void gfsCopiesSourcesOfOneNameInTheirOrder() throws IOException {
+    Path slow = write("a/file", 3 << 20);
+    Path quick = write("b/file", 1);
+    troupe(0, "gfs put -r ~/a ~/b @");
+    troupe(1, "gfs get @/*/file ~/back");
+    assertThat(here.resolve("back/file")).hasSameBinaryContentAs(slow);
+    troupe(0, "gfs get -f @/*/file ~/back");
+    assertThat(here.resolve("back/file")).hasSameBinaryContentAs(quick);
+    assertThat(troupe(2, "gfs get -f --resume @/*/file ~/back")).contains("same target");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
+  void namesAreListedMovedAndDeleted(String system) throws IOException {
+    write("a1", 1234);
+    write("a2", 0);
+    troupe(0, system + " put ~/a1 ~/a2 @/");
+    troupe(0, system + " mkdir @/old");
+    assertThat(json(system + " mv @/a? @/old").path("moved")).hasSize(2);
+    String columns = system.equals("gfs") ? "plain    1" : "file   0[0-7]{3}";
+    assertThat(troupe(0, system + " ls -r @").lines())
+        .hasSize(3)
+        .element(1)
+        .asString()
+        .matches(columns + " {11}1,234  [-0-9]{10} \\d\\d:\\d\\d  /.*/old/a1");
+    assertThat(troupe(0, system + " stat @/old/a1")).contains("length       1234");
+
+    assertThat(troupe(2, system + " rm @/old/a1 @/old")).contains("-r deletes");
+    assertThat(json(system + " ls @/old").path("files"))
+        .as("fs checks all paths first, and gfs goes as far as it can")
+        .hasSize(system.equals("gfs") ? 1 : 2);
+    assertThat(json(system + " rm -r -f @/missing @/o*").path("deleted")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
+  void wrongOptionsAreRefused(String system) {
+    assertThat(troupe(2, system + " put --parallel 0 ~ @")).contains("1 to 16");
+    assertThat(troupe(2, system + " put --parallel 17 ~ @")).contains("1 to 16");
+    assertThat(troupe(2, system + " put -T ~/a ~/b @")).contains("one source");
+    String foreign = system.equals("gfs") ? "--sparse" : "--replication=1";
+    assertThat(troupe(2, system + " put " + foreign + " ~ @")).contains("Unknown option");
+  }
+}
