@@ -105,6 +105,22 @@ class JobEndsTest {
     }
   }
 
+  /** Random runs seldom kill a job between the rename of its output and the answer. */
+  @Test
+  void aKillComesTooLateWhenTheOutputIsInItsPlace() {
+    try (OneOwner jobs = world()) {
+      FileStore store = jobs.world.store;
+      jobs.putText("/text", 100);
+      jobs.ask(client -> client.submit("job", SPEC));
+      jobs.world.sim.runUntil(
+          () -> store.below(JobPaths.output("job")).size() == SPEC.reducers(), LIMIT);
+      jobs.world.trouble.begin(Duration.ofSeconds(10), 0);
+      jobs.world.sim.runUntil(() -> store.exists("/out"), LIMIT);
+      assertThat(jobs.ask(client -> client.kill("job")).phase()).isEqualTo(JobPhase.REDUCING);
+      assertThat(jobs.awaitEnd("job", LIMIT).phase()).isEqualTo(JobPhase.DONE);
+    }
+  }
+
   @Test
   void aJobThatIsDoneLeavesItsOutputAlone() throws IOException {
     try (OneOwner jobs = world()) {

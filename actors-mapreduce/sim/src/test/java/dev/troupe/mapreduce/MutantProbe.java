@@ -2,7 +2,7 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.testkit.mutant.Probe;
 
-/** Looks for one mistake, seed by seed. */
+/** Looks for one mistake, seed by seed, and then with {@link JobEndsTest}. */
 final class MutantProbe {
 
   private MutantProbe() {}
@@ -18,6 +18,7 @@ final class MutantProbe {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim mapreduce", seed, simulation::run);
     }
+    Probe.tests("dev.troupe.mapreduce", "(?!.*JobEndsTest$).*");
     Probe.survived();
   }
 }
