@@ -283,6 +283,12 @@ class FloorsTest {
     slices().matching("dev.troupe.raft.(*)..").should().beFreeOfCycles().check(HOUSE);
   }
 
+  /** The services import {@code node}, which finds them by the ServiceLoader. */
+  @Test
+  void packagesOfTheAppFormNoCycle() {
+    slices().matching("dev.troupe.app.(*)..").should().beFreeOfCycles().check(HOUSE);
+  }
+
   @Test
   void behavioursAndTheirRulesTakeTimeChanceAndThreadsFromOutside() {
     noClasses()

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 
 /**
@@ -39,7 +40,7 @@ public record ChunkServerSettings(
    * @throws ConfigException that names the key, if a value is missing or out of its bounds
    */
   public static ChunkServerSettings of(Config application) {
-    CheckedConfig config = new CheckedConfig(application);
+    CheckedConfig config = new CheckedConfig(application, "troupe.gfs");
     String sync = config.text("sync");
     if (!sync.equals("ack") && !sync.equals("flush")) {
       throw config.bad("sync", "must be ack or flush, but is " + sync);

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 
 /**
@@ -26,7 +27,7 @@ public record ClientSettings(
    * @throws ConfigException that names the key, if a value is missing or out of its bounds
    */
   public static ClientSettings of(Config application) {
-    CheckedConfig config = new CheckedConfig(application);
+    CheckedConfig config = new CheckedConfig(application, "troupe.gfs");
     return new ClientSettings(
         config.timer("client.time-limit"),
         config.timer("client.master-wait"),

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 import java.util.List;
 
@@ -63,7 +64,7 @@ public record GfsSettings(
    * @throws ConfigException that names the key, if a value is missing or out of its bounds
    */
   public static GfsSettings of(Config application) {
-    CheckedConfig config = new CheckedConfig(application);
+    CheckedConfig config = new CheckedConfig(application, "troupe.gfs");
     Duration lease = config.duration("lease");
     Duration heartbeat = config.duration("heartbeat");
     if (heartbeat.multipliedBy(3).compareTo(lease) > 0) {

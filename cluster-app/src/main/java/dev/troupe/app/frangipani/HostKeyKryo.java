@@ -1,17 +1,24 @@
 package dev.troupe.app.frangipani;
 
+import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of the {@link HostKeyKeeper}'s messages and its event, for life. */
-@InternalApi
-public final class HostKeyKryo {
-  private HostKeyKryo() {}
+final class HostKeyKryo implements KryoModule {
+  @Override
+  public int firstId() {
+    return 977;
+  }
 
-  /** Part of the node's module. */
-  public static void register(KryoTable table) {
-    table.add(965, HostKeyKeeper.Keys.class);
-    table.add(966, HostKeyKeeper.Ask.class);
-    table.add(967, HostKeyKeeper.Told.class);
+  @Override
+  public int lastId() {
+    return 979;
+  }
+
+  @Override
+  public void register(KryoTable table) {
+    table.add(977, HostKeyKeeper.Keys.class);
+    table.add(978, HostKeyKeeper.Ask.class);
+    table.add(979, HostKeyKeeper.Told.class);
   }
 }

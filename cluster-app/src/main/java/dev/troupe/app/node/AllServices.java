@@ -1,29 +1,31 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.frangipani.FrangipaniService;
-import dev.troupe.app.gfs.GfsService;
-import dev.troupe.app.mapreduce.MapReduceService;
-import dev.troupe.app.zookeeper.ZooKeeperService;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** The systems that nodes can play: the one place that lists them. */
+/**
+ * The systems that a node can run: the store, and those that {@code
+ * META-INF/services/dev.troupe.app.node.NodeService} names. So this package imports none of theirs.
+ */
 public final class AllServices {
 
   /** In the order in which they start. */
   private static final List<NodeService> ALL =
-      List.of(
-          new StoreService(),
-          new GfsService(),
-          new MapReduceService(),
-          new FrangipaniService(),
-          new ZooKeeperService());
+      Stream.concat(
+              Stream.<NodeService>of(new StoreService()),
+              ServiceLoader.load(NodeService.class, NodeService.class.getClassLoader()).stream()
+                  .map(ServiceLoader.Provider::get))
+          .toList();
 
   private static final SortedSet<String> NAMES =
       ALL.stream().map(NodeService::name).collect(Collectors.toCollection(TreeSet::new));
@@ -49,6 +51,13 @@ public final class AllServices {
    */
   static void check(Config complete) {
     ALL.forEach(service -> service.check(complete));
+  }
+
+  /** What a node's HTTP port answers at the routes of the services that it does not run. */
+  static Map<String, NodeService.Route> routesWithoutRole(ActorSystem<?> system) {
+    Map<String, NodeService.Route> routes = new TreeMap<>();
+    ALL.forEach(service -> routes.putAll(service.routesWithoutRole(system)));
+    return routes;
   }
 
   /** How the services of these roles share a node's heap. */

@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.Pinning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,23 +35,20 @@ final class AutoHome {
   static void store(NodeSettings node, String role, String home) {
     if (!stored(node, role).equals(Optional.of(home))) {
       try {
-        Disk.replace(file(node.data(), role), home + "\n");
+        Disk.replace(Pinning.homeFile(node.data(), role), home + "\n");
       } catch (IOException e) { // a full disk ends no start; the next one tries again
-        LoggerFactory.getLogger(AutoHome.class).warn("cannot write {}", file(node.data(), role), e);
+        LoggerFactory.getLogger(AutoHome.class)
+            .warn("cannot write {}", Pinning.homeFile(node.data(), role), e);
       }
     }
   }
 
   private static Optional<String> stored(NodeSettings node, String role) {
-    Path file = file(node.data(), role);
+    Path file = Pinning.homeFile(node.data(), role);
     try {
       return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  static Path file(Path data, String role) {
-    return data.resolve(role + ".home");
   }
 }

@@ -1,8 +1,8 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.ops.Pinning;
 import dev.troupe.net.Network;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +18,7 @@ import org.apache.pekko.actor.typed.Behavior;
 public interface Masters {
 
   /** By role, the setting that pins its participant. */
-  Map<String, String> SETTINGS =
-      Map.of("gfs", "troupe.gfs.master-node", "mapreduce", "troupe.mapreduce.registry-node");
+  Map<String, String> SETTINGS = Pinning.SETTINGS;
 
   /** What one run of a participant is given. */
   interface Run {
@@ -54,10 +53,6 @@ public interface Masters {
 
   /** All are pinned if a setting names a node, or the folder was made with pinned ones. */
   static boolean arePinned(Config config, Path data) {
-    return SETTINGS.entrySet().stream()
-        .anyMatch(
-            role ->
-                !config.getString(role.getValue()).equals("auto")
-                    || Files.exists(AutoHome.file(data, role.getKey())));
+    return Pinning.isOn(config, data);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import dev.troupe.app.ops.Ports;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -40,16 +41,12 @@ public record Member(
 
   /** The host as it stands in addresses. */
   String hostInAddress() {
-    return inAddress(host);
+    return Ports.inAddress(host);
   }
 
   /** Host and port in one. */
   public static String withPort(String host, int port) {
-    return inAddress(host) + ":" + port;
-  }
-
-  private static String inAddress(String host) {
-    return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    return Ports.inAddress(host) + ":" + port;
   }
 
   /**

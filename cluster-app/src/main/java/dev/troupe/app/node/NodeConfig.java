@@ -5,10 +5,10 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.FoundPlace;
+import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.net.tls.MutualTls;
 import dev.troupe.replicated.RaftJournal;
@@ -137,7 +137,7 @@ public final class NodeConfig {
               + RoleVoters.MASTERS.file(settings));
     }
     if (!settings.votes()
-        || !settings.roles().contains(GfsService.NAME)
+        || !settings.roles().contains(GfsNode.ROLE)
         || Masters.arePinned(config, settings.data())
         || !config.getString(JOURNAL_PLUGIN).equals("troupe.journal")) {
       return config;

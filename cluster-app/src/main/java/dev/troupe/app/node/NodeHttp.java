@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
-import dev.troupe.app.zookeeper.TreeRoutes;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +67,7 @@ final class NodeHttp {
 
   private NodeHttp(NodeSystem node, Map<String, NodeService.Route> routes) {
     // The service's own routes replace those that tell of its absence.
-    this.routes = new TreeMap<>(TreeRoutes.of(node.system(), Optional.empty()));
+    this.routes = new TreeMap<>(AllServices.routesWithoutRole(node.system()));
     this.routes.putAll(routes);
     this.node = node;
     this.others = StatusExchange.start(node);

@@ -1,7 +1,5 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.frangipani.HostKeyKryo;
-import dev.troupe.app.gfs.LostChunks;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
@@ -15,7 +13,7 @@ public final class NodeKryo implements KryoModule {
 
   @Override
   public int lastId() {
-    return 979;
+    return 974;
   }
 
   @Override
@@ -24,11 +22,9 @@ public final class NodeKryo implements KryoModule {
     table.add(961, Beacon.class);
     table.add(962, JoinRequest.class);
     table.add(963, JoinReply.class);
-    HostKeyKryo.register(table); // 965 to 967
     table.add(970, StatusExchange.Ask.class);
     table.add(971, StatusExchange.Told.class);
     table.add(972, NonVoterList.Entry.class);
     table.add(973, NonVoterList.Entries.class);
-    table.add(975, LostChunks.class);
   }
 }

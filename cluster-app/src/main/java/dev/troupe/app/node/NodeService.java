@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -70,6 +71,11 @@ public interface NodeService {
    * {@link Masters}.
    */
   default void standBy(NodeContext node) {}
+
+  /** What a node without its role answers at its {@link Running#routes}; by default 404. */
+  default Map<String, Route> routesWithoutRole(ActorSystem<?> system) {
+    return Map.of();
+  }
 
   /**
    * Moves the service's data away from a node that is to be removed, and says how far that is. It

@@ -1,7 +1,7 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.NonVoterFormation.View;
+import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
     SeedLookup lookup = new SeedLookup(system, settings.data());
     Optional<VoterIds> own =
         Optional.of(settings.data())
-            .filter(data -> settings.roles().contains(GfsService.NAME))
+            .filter(data -> settings.roles().contains(GfsNode.ROLE))
             .map(VoterIds::new);
     Behavior<Object> behavior =
         Behaviors.setup(

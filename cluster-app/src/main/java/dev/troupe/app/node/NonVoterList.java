@@ -1,10 +1,10 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import dev.troupe.cluster.Directory;
+import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class NonVoterList implements Extension {
 
     /** Every service with data needs this role. */
     boolean holdsData() {
-      return roles.contains(GfsService.NAME);
+      return roles.contains(GfsNode.ROLE);
     }
   }
 

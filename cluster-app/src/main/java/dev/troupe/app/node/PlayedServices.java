@@ -1,12 +1,12 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
 import dev.troupe.app.metrics.RemotingMeters;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.ClusterSettings;
+import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
@@ -80,7 +80,7 @@ final class PlayedServices implements NodeServices {
       masterGroup =
           Optional.of(
               new MasterGroup(
-                  system, settings, cluster, () -> member.masters().node(GfsService.NAME)));
+                  system, settings, cluster, () -> member.masters().node(GfsNode.ROLE)));
     } else {
       member.masters(); // notes the homes of pinned ones
     }
@@ -88,7 +88,7 @@ final class PlayedServices implements NodeServices {
         new NodeContext(system, settings, member.network(), cluster, new NodeMasters(member));
     retirement = new Retirement(node, services);
     for (NodeService service : services) {
-      if (masterGroup.isPresent() && service.name().equals(GfsService.NAME)) {
+      if (masterGroup.isPresent() && service.name().equals(GfsNode.ROLE)) {
         running.put(MasterGroup.NAME, masterGroup.get().start());
       }
       if (settings.roles().contains(service.name())) {
@@ -111,7 +111,7 @@ final class PlayedServices implements NodeServices {
   /** A pinned participant without a setting of its own lives with the master of GFS. */
   private boolean mayHaveMasters(NodeSettings settings, NodeService service) {
     return running.containsKey(MasterGroup.NAME)
-        || (settings.roles().contains(GfsService.NAME)
+        || (settings.roles().contains(GfsNode.ROLE)
             && !Masters.SETTINGS.containsKey(service.name()));
   }
 

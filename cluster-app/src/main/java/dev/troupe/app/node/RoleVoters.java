@@ -1,15 +1,15 @@
 package dev.troupe.app.node;
 
-import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
-import dev.troupe.app.zookeeper.ZooKeeperService;
+import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
 import dev.troupe.zookeeper.ZooKeeperMember;
+import dev.troupe.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +27,10 @@ import org.slf4j.LoggerFactory;
  * its log says who is in the cluster, so {@code troupe members} changes all these groups.
  */
 public record RoleVoters(String group, String role) {
-  static final RoleVoters MASTERS = new RoleVoters(MasterGroup.NAME, GfsService.NAME);
+  static final RoleVoters MASTERS = new RoleVoters(MasterGroup.NAME, GfsNode.ROLE);
 
   public static final RoleVoters ZOOKEEPER =
-      new RoleVoters(ZooKeeperMember.GROUP, ZooKeeperService.NAME);
+      new RoleVoters(ZooKeeperMember.GROUP, ZooKeeperNode.ROLE);
 
   private static final Duration STORE_RECOVERY = Duration.ofMinutes(2);
 

@@ -6,8 +6,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.app.zookeeper.ZooKeeperService;
 import dev.troupe.net.tls.PemFiles;
+import dev.troupe.zookeeper.ZooKeeperNode;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -95,10 +95,10 @@ final class SettingsReader {
     List<String> usual =
         ConfigFactory.defaultReference().getStringList(NodeSettings.SECTION + ".roles");
     require(
-        !roles.contains(ZooKeeperService.NAME) || roles.equals(new TreeSet<>(usual)),
+        !roles.contains(ZooKeeperNode.ROLE) || roles.equals(new TreeSet<>(usual)),
         "roles",
         "must not have zookeeper on a node with seeds, as ZooKeeper's port needs a vote: give its clients the voters' ports");
-    roles.remove(ZooKeeperService.NAME);
+    roles.remove(ZooKeeperNode.ROLE);
     return roles;
   }
 

@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.node.Masters;
 import java.util.List;
 
 /**
@@ -34,7 +33,7 @@ public final class KeptNodes {
       List<String> roles = configuredRoles(config, place);
       boolean isHome =
           roles.stream()
-              .filter(Masters.SETTINGS::containsKey)
+              .filter(Pinning.SETTINGS::containsKey)
               .anyMatch(role -> home(cluster, config, role).equals(place.name()));
       return isHome ? roles.stream().filter(role -> !LEFT.contains(role)).toList() : List.of();
     } catch (ConfigException e) {
@@ -61,11 +60,10 @@ public final class KeptNodes {
 
   /** Empty unless the masters are pinned. */
   private static String home(ClusterFile cluster, Config config, String role) {
-    if (cluster.firstPlaces().stream()
-        .noneMatch(place -> Masters.arePinned(config, place.data()))) {
+    if (cluster.firstPlaces().stream().noneMatch(place -> Pinning.isOn(config, place.data()))) {
       return "";
     }
-    String named = config.getString(Masters.SETTINGS.get(role));
+    String named = config.getString(Pinning.SETTINGS.get(role));
     if (!named.equals("auto")) {
       return named;
     }

@@ -1,6 +1,5 @@
 package dev.troupe.app.ops;
 
-import dev.troupe.app.node.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,7 +63,7 @@ public final class NodeConfigWriter {
 
   private static String seeds(ClusterFile cluster) {
     return cluster.voters().stream()
-        .map(voter -> quoted(Member.withPort(voter.host(), voter.cluster())))
+        .map(voter -> quoted(Ports.inAddress(voter.host()) + ":" + voter.cluster()))
         .collect(Collectors.joining(", ", "seeds = [", "]"));
   }
 

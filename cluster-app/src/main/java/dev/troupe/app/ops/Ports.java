@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Which ports are free. */
 public final class Ports {
@@ -78,5 +79,11 @@ public final class Ports {
       }
     }
     return true;
+  }
+
+  /** A host as it stands before a port: an IPv6 address has brackets. */
+  @InternalApi
+  public static String inAddress(String host) {
+    return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
   }
 }

@@ -6,6 +6,9 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The coordination service: each node that plays it has a member of its group, and a port. */
 public final class ZooKeeperService implements NodeService {
@@ -25,6 +28,11 @@ public final class ZooKeeperService implements NodeService {
   @Override
   public long spareHeapBytes(Config config) {
     return ZooKeeperSettings.of(config).heapBytes();
+  }
+
+  @Override
+  public Map<String, Route> routesWithoutRole(ActorSystem<?> system) {
+    return TreeRoutes.of(system, Optional.empty());
   }
 
   @Override

@@ -15,7 +15,10 @@ public interface KryoModule {
    */
   int firstId();
 
-  /** The largest id that this module may use, at most {@value KryoTable#LAST_ID}. */
+  /**
+   * The largest id that this module may use; for an application, at most {@value
+   * KryoTable#LAST_ID}.
+   */
   int lastId();
 
   /**

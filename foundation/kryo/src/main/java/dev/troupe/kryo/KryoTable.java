@@ -30,11 +30,16 @@ public final class KryoTable {
    */
   @Deprecated public static final int FIRST_FREE_ID = FIRST_MODULE_ID;
 
-  /** No module of Troupe uses this id or a larger one. */
+  /** The ids from here to {@link #LAST_ID} are for applications: no module of Troupe uses them. */
   public static final int FIRST_APPLICATION_ID = 1_000;
 
-  /** The largest id there is, so that the table stays a small array. */
+  /** The largest id of an application, so that the table stays a small array. */
   public static final int LAST_ID = 65_535;
+
+  /** Troupe's further systems have 200 ids each from here on, as those below 1,000 are taken. */
+  static final int FIRST_SYSTEM_ID = 70_000;
+
+  static final int LAST_SYSTEM_ID = 74_999;
 
   /**
    * One line of the table.
@@ -117,7 +122,8 @@ public final class KryoTable {
 
   /** What follows is added by this module, within this range. */
   void enter(String name, int first, int last) {
-    if (first > last || first < 0 || last > LAST_ID) {
+    boolean fits = first < FIRST_SYSTEM_ID ? first >= 0 && last <= LAST_ID : last <= LAST_SYSTEM_ID;
+    if (first > last || !fits) {
       throw new KryoTableException(
           "module " + name + " has no range of ids: " + first + " to " + last);
     }

@@ -103,6 +103,22 @@ class KryoTableTest {
   }
 
   @Test
+  void thereIsRoomForTwentyFiveMoreSystemsBesideAllIdsOfApplications() {
+    KryoTable table = new KryoTable();
+    table.enter("application", KryoTable.FIRST_APPLICATION_ID, KryoTable.LAST_ID);
+    for (int system = 0; system < 25; system++) {
+      table.enter("system " + system, 70_000 + 200 * system, 70_199 + 200 * system);
+    }
+    KryoCodec codec =
+        KryoCodec.of(new TestModule(74_800, 74_999, last -> last.add(74_999, A.class)));
+    assertThat(codec.fromBytes(codec.toBytes(new A(7)))).isEqualTo(new A(7));
+    for (int[] range : new int[][] {{65_535, 65_536}, {69_999, 70_000}, {74_999, 75_000}}) {
+      assertThatThrownBy(() -> new KryoTable().enter("wrong", range[0], range[1]))
+          .hasMessageContaining("has no range of ids");
+    }
+  }
+
+  @Test
   void overlappingRangesNameBothModules() {
     KryoModule one = new TestModule(9000, 9010, table -> {});
     KryoModule two = withName(new TestModule(9010, 9019, table -> {}));

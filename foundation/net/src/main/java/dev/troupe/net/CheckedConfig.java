@@ -1,0 +1,67 @@
+package dev.troupe.net;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * One section of an application's configuration. Whoever asks for a value that is missing or out of
+ * its bounds gets a {@link ConfigException} that names the key. A new system's settings class reads
+ * through this.
+ *
+ * @param section such as {@code troupe.gfs}
+ */
+@InternalApi
+public record CheckedConfig(Config config, String section) {
+
+  private static final Duration LEAST = Duration.ofMillis(1);
+  private static final Duration MOST = Duration.ofDays(365);
+
+  /** Pekko kills an actor that asks for a timer of more than 248 days; a longer wait is cut. */
+  private static final Duration LONGEST_WAIT = Duration.ofDays(24);
+
+  public String text(String key) {
+    return config.getString(path(key));
+  }
+
+  /** From 1 ms to 365 days. */
+  public Duration duration(String key) {
+    Duration value = config.getDuration(path(key));
+    if (value.compareTo(LEAST) < 0 || value.compareTo(MOST) > 0) {
+      throw bad(key, "must be from 1 ms to 365 days");
+    }
+    return value;
+  }
+
+  /** A duration for which a timer is set. */
+  public Duration timer(String key) {
+    Duration value = duration(key);
+    return value.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : value;
+  }
+
+  public int count(String key, int least, int most) {
+    return (int) within(key, config.getInt(path(key)), least, most);
+  }
+
+  public long bytes(String key, long least, long most) {
+    return within(key, config.getBytes(path(key)), least, most);
+  }
+
+  private long within(String key, long value, long least, long most) {
+    if (value < least || value > most) {
+      String bounds = most == Long.MAX_VALUE ? "at least " + least : least + " to " + most;
+      throw bad(key, "must be " + bounds + ", but is " + value);
+    }
+    return value;
+  }
+
+  /** To be thrown where a value does not fit the others. */
+  public ConfigException bad(String key, String why) {
+    return new ConfigException.BadValue(config.getValue(path(key)).origin(), path(key), why);
+  }
+
+  private String path(String key) {
+    return section + "." + key;
+  }
+}
