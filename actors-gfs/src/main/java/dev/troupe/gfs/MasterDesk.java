@@ -44,6 +44,7 @@ final class MasterDesk {
   private final GfsSettings settings;
   private final Address self;
   private final MasterServers servers;
+  private final MasterArrivals arrivals;
   private final MasterLocations locations;
   private final MasterLeases leases;
   private final MasterChunks chunks;
@@ -61,7 +62,8 @@ final class MasterDesk {
     this.settings = settings;
     this.self = self;
     this.servers = new MasterServers(settings);
-    this.locations = new MasterLocations(settings, servers, sinceNanos);
+    this.arrivals = new MasterArrivals(settings);
+    this.locations = new MasterLocations(settings, servers, arrivals, sinceNanos);
     this.leases = new MasterLeases(settings, servers, locations);
     this.chunks = new MasterChunks(settings, servers, locations, leases, self, random);
     this.copies = new MasterCopies(settings, servers, locations, leases, chunks, random);
@@ -85,6 +87,7 @@ final class MasterDesk {
       replicaLost(turn, lost);
     } else if (message instanceof NodeReachable hint) {
       servers.hint(hint);
+      arrivals.hint(hint, servers.get(hint.node()) != null, turn.nanos());
     }
   }
 
@@ -245,6 +248,7 @@ final class MasterDesk {
     boolean newLife = servers.get(part.server().node(), part.life()) == null;
     MasterServer server = servers.register(part, turn.nanos());
     if (server != null) {
+      arrivals.registered(server.node());
       if (newLife) {
         leases.endAllOf(server.node());
         server.replicas.replaceAll((handle, replica) -> tornIfShort(turn.state(), replica));
@@ -344,6 +348,7 @@ final class MasterDesk {
 
   void tick(MasterTurn turn) {
     locations.tick(turn.nanos());
+    arrivals.tick(turn.nanos());
     servers.dropMissing(turn.nanos());
     chunks.tick(turn);
     revocations.tick(turn, (request, untilNanos) -> change(turn, request, untilNanos));

@@ -177,6 +177,9 @@ final class MasterLeases {
     if (chunk.isNew() && locations.staying(turn).isEmpty()) {
       return new Refused(ask.id(), Refusal.NO_ROOM, "all chunkservers retire");
     }
+    if (!locations.mayBegin(turn, chunk, file)) {
+      return new Refused(ask.id(), Refusal.NOT_YET, "not all chunkservers have registered yet");
+    }
     return chunk.isNew()
         ? new Refused(ask.id(), Refusal.NO_ROOM, "no chunkserver has room for one more chunk")
         : new Refused(ask.id(), Refusal.NOT_YET, "no chunkserver that has the chunk answers");

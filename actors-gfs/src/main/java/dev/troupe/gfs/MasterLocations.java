@@ -13,6 +13,7 @@ import java.util.TreeSet;
 final class MasterLocations {
   private final GfsSettings settings;
   private final MasterServers servers;
+  private final MasterArrivals arrivals;
   private final long sinceNanos;
   private long tickNanos;
   private long awaitsUntilNanos;
@@ -20,9 +21,11 @@ final class MasterLocations {
   /**
    * @param sinceNanos when this life of the master began
    */
-  MasterLocations(GfsSettings settings, MasterServers servers, long sinceNanos) {
+  MasterLocations(
+      GfsSettings settings, MasterServers servers, MasterArrivals arrivals, long sinceNanos) {
     this.settings = settings;
     this.servers = servers;
+    this.arrivals = arrivals;
     this.sinceNanos = sinceNanos;
     this.tickNanos = sinceNanos;
     this.awaitsUntilNanos = sinceNanos + settings.master().missingAfter().toNanos();
@@ -56,7 +59,8 @@ final class MasterLocations {
   boolean mayBegin(MasterTurn turn, MasterChunk chunk, MasterFile file) {
     List<MasterServer> known = chunk.isNew() ? staying(turn) : servers.withGood(chunk);
     int expected = Math.max(file.replication(), turn.state().holders().of(chunk).size());
-    return LeaseRules.mayBegin(known, expected, hasJustBegun(turn));
+    return LeaseRules.mayBegin(
+        known, expected, hasJustBegun(turn) || arrivals.expectsMore(turn.nanos()));
   }
 
   /** The registered chunkservers that do not retire. */

@@ -13,6 +13,7 @@ import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
@@ -73,6 +74,21 @@ final class MasterHost {
       for (Directory.Node other : directory.playing(GfsNode.ROLE)) {
         node.network().send(master, new NodeReachable(other.name(), other.reachable()));
       }
+      for (String voter : votersStillJoining()) {
+        node.network().send(master, new NodeReachable(voter, true));
+      }
     }
+  }
+
+  /**
+   * A majority has elected this master, which needs no membership. While the directory shows fewer
+   * nodes than that, the cluster is still forming.
+   */
+  private List<String> votersStillJoining() {
+    Set<String> voters = node.settings().voters().keySet();
+    Set<String> known = directory.nodes().keySet();
+    return known.size() > voters.size() / 2
+        ? List.of()
+        : voters.stream().filter(voter -> !known.contains(voter)).toList();
   }
 }

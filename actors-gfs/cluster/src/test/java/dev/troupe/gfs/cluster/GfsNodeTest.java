@@ -63,6 +63,24 @@ class GfsNodeTest {
   }
 
   @Test
+  void theFirstFileHasAllReplicasThoughTheMasterIsOlderThanTheCluster() {
+    TroupeCluster nodes =
+        TroupeCluster.ofVoters(3)
+            .config(
+                """
+                troupe.gfs { heartbeat = 100ms, server-lease = 200ms, master.start-wait = 200ms }
+                pekko.cluster.typed.receptionist.distributed-data.gossip-interval = 1s
+                """)
+            .with(GfsNode::get);
+    try (TroupeCluster cluster = nodes.start()) {
+      Gfs gfs = cluster.on(cluster.mastersNode(), GfsNode::get).client();
+      await(gfs.writeString("/first", "kept thrice"));
+
+      assertThat(await(gfs.locations("/first")).get(0).nodes()).hasSize(3);
+    }
+  }
+
+  @Test
   void membersWithoutChunksUseThoseOfOthersUntilTheLastOne() {
     TroupeCluster nodes =
         TroupeCluster.ofVoters(1)
