@@ -49,9 +49,10 @@ class UpgradeSoak {
   @AutoClose private KillRun load;
   private Commands commands;
 
+  /** As the manual advises, Raft keeps its direct connections until all nodes are upgraded. */
   @BeforeEach
   void startOldNodesUnderLoad() {
-    trio = new Trio(folder).withAllSystems().with(MANY_SNAPSHOTS);
+    trio = new Trio(folder).withAllSystems().with(MANY_SNAPSHOTS).withLanes(true);
     commands = new Commands(trio);
     Trio.ALL.forEach(node -> trio.startFrom(old, node));
     awaitInStep();
@@ -68,6 +69,7 @@ class UpgradeSoak {
     upgrade(1);
     lead(0);
     upgrade(2);
+    moveRaftToArtery();
     judge("upgrade-followers-first");
   }
 
@@ -84,6 +86,7 @@ class UpgradeSoak {
     upgrade(1);
     lead(2);
     upgrade(2);
+    moveRaftToArtery();
     judge("upgrade-leaders-first");
   }
 
@@ -96,6 +99,15 @@ class UpgradeSoak {
     stop(node);
     trio.startFrom(next, node);
     endStep(name(node) + " is upgraded");
+  }
+
+  private void moveRaftToArtery() throws Exception {
+    trio.withLanes(false);
+    for (int node : Trio.ALL) {
+      stop(node);
+      trio.startFrom(next, node);
+      endStep(name(node) + " moves Raft to Artery");
+    }
   }
 
   private void stop(int node) throws Exception {
