@@ -52,7 +52,11 @@ final class NodesInThisJvm {
     for (int node = 0; node < count; node++) {
       start(node);
     }
-    await(() -> cluster.view().nodes().stream().allMatch(NodeView::ready));
+    await(
+        () -> {
+          lives.values().forEach(life -> life.getNow(null)); // throws what has ended a start
+          return cluster.view().nodes().stream().allMatch(NodeView::ready);
+        });
   }
 
   private NodesInThisJvm(ClusterFile file, NodeServices.Factory factory) {
