@@ -44,47 +44,50 @@
         <include>README.md</include>
         <include>docs/*.md</include>
         <include>docs/*/*.md</include>
-        <include>actors-*/*.md</include>
-        <include>actors-*/*/*.md</include>
-        <include>actors-*/src/main/resources/*.conf</include>
-        <include>actors-*/*/src/main/resources/*.conf</include>
-        <include>foundation/*/*.md</include>
-        <include>foundation/*/src/main/resources/*.conf</include>
-        <include>benchmarks/README.md</include>
+        <include>*/README.md</include>
+        <include>foundation/*/README.md</include>
         <include>examples/*/README.md</include>
         <include>src/test/README.md</include>
-        <include>cluster-app/*.md</include>
-        <include>cluster-app/src/main/resources/*.conf</include>
+        <include>*/src/main/resources/*.conf</include>
+        <include>*/*/src/main/resources/*.conf</include>
+        <include>examples/*/pom.xml</include>
+        <include>examples/*/src/**</include>
         <!-- What the pages link to; PageLinksTest names a file that is missing here. -->
-        <include>actors-*/src/test/java/dev/troupe/*/example/WithoutClusterTest.java</include>
-        <include>actors-*/sim/src/test/resources/mutants.txt</include>
+        <include>actors-2pc/sim/src/test/java/dev/troupe/tx/StateDiagramsTest.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/CoordinatorTransaction.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/EntityParticipant.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/ParticipantTransaction.java</include>
+        <include>actors-2pc/src/main/java/dev/troupe/tx/ResourceTransaction.java</include>
         <include>actors-2pc/src/test/java/dev/troupe/tx/example/Seats.java</include>
         <include>actors-cluster/testkit/src/test/java/dev/troupe/cluster/testkit/Counting.java</include>
-        <include>actors-frangipani/cluster/src/test/java/dev/troupe/frangipani/cluster/FrangipaniNodeTest.java</include>
+        <include>actors-frangipani/sim/src/test/java/dev/troupe/frangipani/StateDiagramsTest.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Finding.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/Layout.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/LockState.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/LockTable.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Recovering.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Serving.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Starting.java</include>
         <include>actors-frangipani/src/test/java/dev/troupe/frangipani/TestVolume.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/ChunkServer.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsMessage.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/Master.java</include>
+        <include>actors-mapreduce/sim/src/test/java/dev/troupe/mapreduce/StateDiagramTest.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/Coordinator.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/JobRegistry.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/MapReduceMessage.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/MapReduceRules.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/TaskAttempt.java</include>
-        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/Worker.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/JobState.java</include>
+        <include>actors-raft-journal/sim/src/test/resources/mutants.txt</include>
         <include>actors-raft/sim/src/test/java/dev/troupe/raft/example/StockMachine.java</include>
-        <include>actors-raft/sim/src/test/resources/scripts/README.md</include>
-        <include>actors-raft/src/main/java/dev/troupe/raft/script/package-info.java</include>
-        <include>actors-raft/src/test/java/dev/troupe/raft/example/Order*.java</include>
-        <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/CounterWorld.java</include>
-        <include>foundation/testkit/src/test/java/dev/troupe/testkit/real/RealClusterTest.java</include>
+        <include>actors-raft/sim/src/test/resources/mutants.txt</include>
+        <include>actors-raft/src/test/java/dev/troupe/raft/example/OrderCall.java</include>
+        <include>actors-raft/src/test/java/dev/troupe/raft/example/OrdersMachine.java</include>
         <include>actors-zookeeper/src/test/java/dev/troupe/zookeeper/recipe/RecipesTest.java</include>
         <include>actors-zookeeper/src/test/resources/forms.txt</include>
+        <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/CounterWorld.java</include>
+        <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/Ledger.java</include>
+        <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/LedgerTest.java</include>
         <include>packaging/distribution/Dockerfile</include>
-        <include>examples/*/pom.xml</include>
-        <include>examples/*/src/**</include>
         <include>pom.xml</include>
+        <include>scripts/redis-suite-differences.txt</include>
         <include>scripts/zookeeper-standin/zookeeper-classes.txt</include>
       </includes>
       <fileMode>0644</fileMode>

@@ -87,7 +87,7 @@ final class MasterDesk {
       replicaLost(turn, lost);
     } else if (message instanceof NodeReachable hint) {
       servers.hint(hint);
-      arrivals.hint(hint, servers.get(hint.node()) != null, turn.nanos());
+      arrivals.hint(hint, turn.nanos());
     }
   }
 
@@ -248,7 +248,6 @@ final class MasterDesk {
     boolean newLife = servers.get(part.server().node(), part.life()) == null;
     MasterServer server = servers.register(part, turn.nanos());
     if (server != null) {
-      arrivals.registered(server.node());
       if (newLife) {
         leases.endAllOf(server.node());
         server.replicas.replaceAll((handle, replica) -> tornIfShort(turn.state(), replica));
@@ -277,6 +276,7 @@ final class MasterDesk {
       turn.send(beat.server(), new Unknown(self, beat.life()));
       return;
     }
+    arrivals.heartbeat(server.node(), turn.nanos());
     turn.send(
         server.address,
         new HeartbeatSeen(

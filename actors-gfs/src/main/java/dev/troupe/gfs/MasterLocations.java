@@ -57,7 +57,10 @@ final class MasterLocations {
 
   /** Whether enough holders are known for a new version, see {@link LeaseRules#mayBegin}. */
   boolean mayBegin(MasterTurn turn, MasterChunk chunk, MasterFile file) {
-    List<MasterServer> known = chunk.isNew() ? staying(turn) : servers.withGood(chunk);
+    List<MasterServer> known =
+        chunk.isNew()
+            ? staying(turn).stream().filter(server -> server.hasReported).toList()
+            : servers.withGood(chunk);
     int expected = Math.max(file.replication(), turn.state().holders().of(chunk).size());
     return LeaseRules.mayBegin(
         known, expected, hasJustBegun(turn) || arrivals.expectsMore(turn.nanos()));

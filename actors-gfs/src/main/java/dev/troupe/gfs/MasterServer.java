@@ -34,6 +34,9 @@ final class MasterServer {
 
   private final TreeMap<Long, Garbage> garbage = new TreeMap<>();
 
+  /** Whether a heartbeat has told its free space. Until then it gets no new chunk. */
+  boolean hasReported;
+
   /** What new chunks may take; 0 before its first heartbeat. */
   long freeBytes;
 
@@ -70,6 +73,7 @@ final class MasterServer {
   void heard(GfsMessage.Heartbeat beat, long nanos) {
     heardNanos = nanos;
     unreachable = false;
+    hasReported = true;
     freeBytes = beat.freeBytes();
     usedBytes = beat.usedBytes();
     draining = beat.draining();
