@@ -44,8 +44,10 @@ class ReadmeTest {
       ZooKeeperNode zooKeeper = ZooKeeperNode.get(system);
       ZooKeeperClient client = zooKeeper.client().toCompletableFuture().join();
       var created = client.create("/greeting", new byte[0], CreateMode.PERSISTENT);
+      var read = created.thenCompose(done -> client.getData(done.path()));
 
       assertThat(created.toCompletableFuture().join().path()).isEqualTo("/greeting");
+      assertThat(read.toCompletableFuture().join().data()).isEmpty();
     } finally {
       system.terminate();
       system.getWhenTerminated().toCompletableFuture().get();
