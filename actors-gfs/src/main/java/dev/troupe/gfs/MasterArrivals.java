@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.NodeReachable;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The chunkservers that the cluster knows, but that have sent this master no heartbeat yet. A
@@ -9,50 +10,30 @@ import java.util.TreeMap;
  * it acknowledge the first writes with the one replica on its own node.
  */
 final class MasterArrivals {
-  private static final class Node {
-    final long firstNanos;
-    long lastNanos;
-    boolean arrived;
-
-    Node(long nanos) {
-      this.firstNanos = nanos;
-    }
-  }
-
   private final long suspectNanos;
-  private final long missingNanos;
-  private final TreeMap<String, Node> nodes = new TreeMap<>();
+
+  /** By node, when the cluster last called it reachable. */
+  private final TreeMap<String, Long> hinted = new TreeMap<>();
+
+  private final TreeSet<String> arrived = new TreeSet<>();
 
   MasterArrivals(GfsSettings settings) {
     this.suspectNanos = settings.master().suspectAfter().toNanos();
-    this.missingNanos = settings.master().missingAfter().toNanos();
   }
 
   void hint(NodeReachable hint, long nanos) {
-    if (hint.reachable()) {
-      heardOf(hint.node(), nanos);
+    if (hint.reachable() && !arrived.contains(hint.node())) {
+      hinted.put(hint.node(), nanos);
     }
   }
 
-  void heartbeat(String name, long nanos) {
-    heardOf(name, nanos).arrived = true;
+  void heartbeat(String node) {
+    arrived.add(node);
+    hinted.remove(node);
   }
 
-  private Node heardOf(String name, long nanos) {
-    Node node = nodes.computeIfAbsent(name, unknown -> new Node(nanos));
-    node.lastNanos = nanos;
-    return node;
-  }
-
-  /** Each is expected while the hints go on, and for {@code missing-after} at most. */
+  /** A chunkserver is expected while the hints go on. */
   boolean expectsMore(long nanos) {
-    return nodes.values().stream()
-        .filter(node -> !node.arrived && nanos - node.lastNanos < suspectNanos)
-        .anyMatch(node -> nanos - node.firstNanos < missingNanos);
-  }
-
-  /** Forgets the nodes that have left the cluster. */
-  void tick(long nanos) {
-    nodes.values().removeIf(node -> nanos - node.lastNanos > missingNanos);
+    return hinted.values().stream().anyMatch(last -> nanos - last < suspectNanos);
   }
 }

@@ -276,7 +276,7 @@ final class MasterDesk {
       turn.send(beat.server(), new Unknown(self, beat.life()));
       return;
     }
-    arrivals.heartbeat(server.node(), turn.nanos());
+    arrivals.heartbeat(server.node());
     turn.send(
         server.address,
         new HeartbeatSeen(
@@ -348,7 +348,6 @@ final class MasterDesk {
 
   void tick(MasterTurn turn) {
     locations.tick(turn.nanos());
-    arrivals.tick(turn.nanos());
     servers.dropMissing(turn.nanos());
     chunks.tick(turn);
     revocations.tick(turn, (request, untilNanos) -> change(turn, request, untilNanos));

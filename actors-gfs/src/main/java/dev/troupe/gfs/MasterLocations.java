@@ -63,7 +63,9 @@ final class MasterLocations {
             : servers.withGood(chunk);
     int expected = Math.max(file.replication(), turn.state().holders().of(chunk).size());
     return LeaseRules.mayBegin(
-        known, expected, hasJustBegun(turn) || arrivals.expectsMore(turn.nanos()));
+        known,
+        expected,
+        hasJustBegun(turn) || (awaitsReports(turn) && arrivals.expectsMore(turn.nanos())));
   }
 
   /** The registered chunkservers that do not retire. */

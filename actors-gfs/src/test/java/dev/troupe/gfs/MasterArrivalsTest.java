@@ -66,8 +66,14 @@ class MasterArrivalsTest {
   }
 
   @Test
-  void itWaitsNoLongerThanMissingAfter() {
-    assertThat(write(29, true)).isEmpty();
-    assertThat(write(3, true)).containsOnly(1);
+  void aMemberThatComesLaterHoldsUpNoWrite() {
+    world.sim.runFor(Duration.ofMinutes(1));
+    assertThat(write(1, true)).containsOnly(1);
+  }
+
+  @Test
+  void itWaitsOnlyUntilTheMasterHasRunForMissingAfter() {
+    assertThat(write(18, true)).isEmpty();
+    assertThat(write(4, true)).containsOnly(1);
   }
 }
