@@ -7,18 +7,18 @@ import dev.troupe.kryo.KryoTable;
 final class HostKeyKryo implements KryoModule {
   @Override
   public int firstId() {
-    return 977;
+    return 965;
   }
 
   @Override
   public int lastId() {
-    return 979;
+    return 969;
   }
 
   @Override
   public void register(KryoTable table) {
-    table.add(977, HostKeyKeeper.Keys.class);
-    table.add(978, HostKeyKeeper.Ask.class);
-    table.add(979, HostKeyKeeper.Told.class);
+    table.add(965, HostKeyKeeper.Keys.class);
+    table.add(966, HostKeyKeeper.Ask.class);
+    table.add(967, HostKeyKeeper.Told.class);
   }
 }

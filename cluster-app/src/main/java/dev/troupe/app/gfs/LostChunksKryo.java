@@ -12,7 +12,7 @@ final class LostChunksKryo implements KryoModule {
 
   @Override
   public int lastId() {
-    return 976;
+    return 979;
   }
 
   @Override

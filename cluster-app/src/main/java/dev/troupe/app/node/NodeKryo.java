@@ -13,7 +13,7 @@ public final class NodeKryo implements KryoModule {
 
   @Override
   public int lastId() {
-    return 974;
+    return 964;
   }
 
   @Override
@@ -22,9 +22,5 @@ public final class NodeKryo implements KryoModule {
     table.add(961, Beacon.class);
     table.add(962, JoinRequest.class);
     table.add(963, JoinReply.class);
-    table.add(970, StatusExchange.Ask.class);
-    table.add(971, StatusExchange.Told.class);
-    table.add(972, NonVoterList.Entry.class);
-    table.add(973, NonVoterList.Entries.class);
   }
 }
