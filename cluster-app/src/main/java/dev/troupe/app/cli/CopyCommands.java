@@ -36,7 +36,7 @@ final class CopyCommands {
       }
       Resumption earlier = new Resumption(files, put);
       if (options.resume && !options.targetIsCopy && sources.size() == 1) {
-        options.targetIsCopy = earlier.hasMade(target, sources.get(0));
+        options.targetIsCopy = earlier.hasMade(target, sources.get(0), options.force);
       }
       Plan<?> plan =
           put ? files.put(sources, target, options) : files.get(sources, target, options);

@@ -187,7 +187,10 @@ record FrangipaniFiles(FsConnection connection, boolean sparse) implements Remot
       }
     }
     if (options.resume) {
-      DraftNames.deleteDrafts(all.steps().stream().map(Copy.Step::to));
+      DraftNames.deleteDrafts(
+          all.steps().stream()
+              .filter(step -> step.kind() != FileKind.DIRECTORY)
+              .map(Copy.Step::to));
     }
     Copy rest = new Copy(connection, new Copy.Options(options.recursive, options.force, sparse));
     return new Plan<>(

@@ -110,7 +110,10 @@ record GfsFiles(GfsConnection connection, int replication, long chunkSize) imple
     Download download = new Download(connection);
     var all = download.plan(sources, target, options.recursive, options.targetIsCopy);
     if (options.resume) {
-      DraftNames.deleteDrafts(all.stream().map(Download.Step::to));
+      DraftNames.deleteDrafts(
+          all.stream()
+              .filter(step -> step.from().kind() != FileKind.FOLDER)
+              .map(Download.Step::to));
     }
     return new Plan<>(
         all,

@@ -24,8 +24,10 @@ record Resumption(RemoteFiles files, boolean put) {
   /**
    * Whether the earlier run made the target as the copy of a folder. The same command line means
    * "into the target" once that exists, so we look which of the two has only names of the source.
+   *
+   * @param force files are replaced, so a guess must not lead into a folder that may be another's
    */
-  boolean hasMade(String target, String source) throws IOException {
+  boolean hasMade(String target, String source, boolean force) throws IOException {
     String inner =
         FileCommand.inside(
             target, put ? Path.of(source).toAbsolutePath().normalize().toString() : source);
@@ -35,7 +37,8 @@ record Resumption(RemoteFiles files, boolean put) {
       return false;
     }
     boolean isCopy = all.get().containsAll(there.get());
-    if (isCopy == names(inner, !put).filter(all.get()::containsAll).isPresent()) {
+    if ((isCopy && force && !there.get().isEmpty())
+        || isCopy == names(inner, !put).filter(all.get()::containsAll).isPresent()) {
       throw CommandFailure.usage(
           "cannot tell where the copy is: add -T if it is %s, or write %s/ if it is %s"
               .formatted(target, target, inner));

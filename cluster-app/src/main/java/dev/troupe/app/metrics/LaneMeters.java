@@ -29,7 +29,7 @@ public final class LaneMeters {
         "dropped.messages",
         "Messages lost on this side: too large, no receiver, or no connection",
         LaneCounters::dropped);
-    meters.gauge("connections", "Open connections of the data lane", LaneCounters::connections);
+    meters.gauge("connections", "Open data connections", LaneCounters::connections);
     meters.gauge("waiting.bytes", "Bytes that wait for a socket", LaneCounters::waitingBytes);
   }
 

@@ -147,6 +147,20 @@ class FileCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gfs", "fs"})
+  void resumeReplacesNoFileInAFolderThatOnlyLooksLikeTheCopy(String system) throws IOException {
+    write("tree/README", 5);
+    write("backup/README", 9);
+    troupe(0, system + " put -r ~/tree @/tree");
+    troupe(0, system + " put -r ~/backup @/backup");
+
+    assertThat(troupe(2, system + " put -r -f --resume ~/tree @/backup")).contains("cannot tell");
+    assertThat(troupe(2, system + " get -r -f --resume @/tree ~/backup")).contains("cannot tell");
+    assertThat(here.resolve("backup/README")).hasSize(9);
+    assertCopied(json(system + " put -r -f -T --resume ~/tree @/backup"), 5, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gfs", "fs"})
   void aChangedFileIsNotWholeAndNeedsForce(String system) throws IOException {
     int length = (1 << 20) + 9;
     Path file = write("file", length);
