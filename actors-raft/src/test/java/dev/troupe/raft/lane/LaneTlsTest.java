@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,8 +43,12 @@ import scala.Option;
 class LaneTlsTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  /** The mutant hunt runs this test from {@code sim/}, one folder further down. */
   private static final Path PEM =
-      Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls");
+      Path.of(Files.isDirectory(Path.of("../foundation")) ? ".." : "../..")
+          .resolve("foundation/net/src/test/resources/dev/troupe/net/tls");
+
   private static final String NAME = "here";
   private static final Object MESSAGE = new Lanes.Where("a message of any kind");
   private static final int HANDSHAKE = 22;

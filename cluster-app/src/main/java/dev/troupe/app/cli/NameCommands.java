@@ -50,11 +50,12 @@ final class NameCommands {
         entries.add(entry);
       }
       String path = entry.path("path").asText();
+      String modified = MINUTE.format(Instant.parse(entry.path("modified").asText()));
       say(
           "%s %,15d  %s  %s%s",
           files.firstColumns(entry),
           entry.path("length").asLong(),
-          MINUTE.format(Instant.parse(entry.path("modified").asText())),
+          modified,
           path,
           entry.has("target") ? " -> " + entry.path("target").asText() : "");
       if (recursive && RemoteFiles.isFolder(entry)) {
