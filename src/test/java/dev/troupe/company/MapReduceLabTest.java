@@ -28,6 +28,7 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The tests of a well-known course's first lab, by their names, on real processes: three nodes, of
  * which two have a worker for one task at a time.
  */
+@Tag("slow")
 class MapReduceLabTest {
 
   private static final int FILES = 8;

@@ -18,11 +18,13 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members over real sockets with real journals, in one JVM. */
 @Order(1)
+@Tag("slow")
 class RaftOverArteryTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.Jedis;
@@ -31,6 +32,7 @@ import redis.clients.jedis.Transaction;
 
 /** Jedis at voters, and at nodes that forward. */
 @Timeout(240)
+@Tag("slow")
 class StoreNodeTest {
   private static final Duration LIMIT = ofSeconds(60);
   private static final String PATIENT =
