@@ -47,6 +47,18 @@
       <groupId>dev.troupe</groupId>
       <artifactId>actors-mapreduce</artifactId>
     </dependency>
+    <!-- The command line prepares a job with it. -->
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-mapreduce-cluster</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-raft</artifactId>
