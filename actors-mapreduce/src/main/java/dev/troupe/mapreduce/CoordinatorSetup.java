@@ -15,6 +15,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param splits one for each map task
  * @param acceptedMillis time of day at which the job was accepted
  * @param registry is told regularly how the job stands, the last time again and again
+ * @param attempts is told of each attempt that begins or ends
  */
 record CoordinatorSetup(
     int number,
@@ -26,4 +27,5 @@ record CoordinatorSetup(
     NodeClock clock,
     Network network,
     JobFiles files,
-    ActorRef<JobStatus> registry) {}
+    ActorRef<JobStatus> registry,
+    AttemptListener attempts) {}

@@ -329,7 +329,8 @@ public final class JobRegistry
                     clock,
                     network,
                     files,
-                    standings)),
+                    standings,
+                    (attempt, node, outcome, why) -> {})),
             "coordinator-" + job.coordinator() + "-" + spawned++);
     context.watchWith(coordinator, new CoordinatorStopped(job.coordinator(), coordinator));
     return coordinator;
