@@ -1,0 +1,54 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.net.NodeClock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The last report of each worker that the registry has heard of lately. */
+final class KnownWorkers {
+
+  private record Heard(WorkerReport report, long nanos) {}
+
+  private final NodeClock clock;
+  private final Duration timeout;
+
+  /** The longest silent first. */
+  private final Map<String, Heard> heard = new LinkedHashMap<>();
+
+  KnownWorkers(NodeClock clock, Duration timeout) {
+    this.clock = clock;
+    this.timeout = timeout;
+  }
+
+  void take(WorkerReport report) {
+    heard.remove(report.worker().node());
+    heard.put(report.worker().node(), new Heard(report, clock.monotonicNanos()));
+    forgetSilent();
+  }
+
+  private void forgetSilent() {
+    long now = clock.monotonicNanos();
+    var oldest = heard.values().iterator();
+    while (oldest.hasNext() && now - oldest.next().nanos() >= timeout.toNanos()) {
+      oldest.remove();
+    }
+  }
+
+  /** By the names of their nodes. */
+  List<WorkerReport> reports() {
+    forgetSilent();
+    return heard.values().stream()
+        .map(Heard::report)
+        .sorted(Comparator.comparing(report -> report.worker().node()))
+        .toList();
+  }
+
+  /** How many tasks they can run at once. */
+  int slots() {
+    return reports().stream().mapToInt(WorkerReport::slots).sum();
+  }
+}
