@@ -69,7 +69,8 @@
     <netty.version>4.2.20.Final</netty.version>      <!-- sockets of the client protocols -->
     <scala.version>2.13.18</scala.version>           <!-- Pekko's own language; pinned so that one is on the path -->
     <typesafe-config.version>1.4.10</typesafe-config.version> <!-- settings; pinned likewise -->
-    <jackson.version>2.22.4</jackson.version>        <!-- JSON of status and tools -->
+    <jackson.version>2.22.4</jackson.version>        <!-- JSON of status and tools; JSON Lines as a job's input -->
+    <fastcsv.version>4.4.0</fastcsv.version>         <!-- CSV as a job's input -->
     <picocli.version>4.7.7</picocli.version>         <!-- command line -->
     <jedis.version>8.0.2</jedis.version>             <!-- client of the key-value commands and of the demo -->
     <micrometer.version>1.17.2</micrometer.version>  <!-- metrics of a node, in Prometheus' text format -->
@@ -347,6 +348,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.luaj</groupId>
