@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
+import java.util.List;
 import java.util.Locale;
 
 /** Parameters of a job that decide how its input is read. */
@@ -8,6 +9,9 @@ public final class InputParameters {
 
   /** Character set of text that does not say it by a byte-order mark. */
   public static final String ENCODING = "input.encoding";
+
+  /** What becomes of bytes that are no text: {@code fail}, or {@code replace} by U+FFFD. */
+  public static final String MALFORMED = "input.malformed";
 
   /** The most bytes that a record, or a key or value that is emitted, may have. */
   public static final String MAX_RECORD = "record.max-bytes";
@@ -26,5 +30,19 @@ public final class InputParameters {
               Locale.ROOT, "%s must be from 1 to %,d, not %,d", MAX_RECORD, LARGEST, bytes));
     }
     return (int) bytes;
+  }
+
+  static boolean replacesMalformed(Parameters parameters) {
+    return choice(parameters, MALFORMED, "fail", "replace").equals("replace");
+  }
+
+  /** Which of these values the parameter has; the first if it is not set. */
+  static String choice(Parameters parameters, String name, String... values) {
+    String value = parameters.get(name, values[0]);
+    if (!List.of(values).contains(value)) {
+      throw new IllegalArgumentException(
+          "%s must be %s, not '%s'".formatted(name, String.join(" or ", values), value));
+    }
+    return value;
   }
 }

@@ -17,7 +17,8 @@ final class LineCut implements SplitCut {
   /** Where the last line so far begins that is the split's; -1 if there is none yet. */
   private long line;
 
-  private boolean lineEndSoFar = true;
+  private boolean feedSoFar;
+  private boolean returnSoFar;
   private boolean complete;
 
   LineCut(Split split, TextEncoding encoding, int maxRecord) {
@@ -56,7 +57,7 @@ final class LineCut implements SplitCut {
   /** All of it lies within the split: only its last line end matters. */
   private int takeWhole(byte[] bytes, int offset, int length) {
     for (int i = length - 1; i >= 0; i--) {
-      if (bytes[offset + i] == '\n') {
+      if (bytes[offset + i] == '\n' || bytes[offset + i] == '\r') {
         line = position + i + 1;
         break;
       }
@@ -68,16 +69,18 @@ final class LineCut implements SplitCut {
   private void takeByte(byte next) {
     int unit = encoding.unit();
     int inUnit = (int) (position % unit);
-    lineEndSoFar = (inUnit == 0 || lineEndSoFar) && next == encoding.lineEnd()[inUnit];
+    feedSoFar = (inUnit == 0 || feedSoFar) && next == encoding.lineFeed()[inUnit];
+    returnSoFar = (inUnit == 0 || returnSoFar) && next == encoding.lineReturn()[inUnit];
     position++;
-    boolean lineEnds = lineEndSoFar && inUnit == unit - 1;
+    // A line is whole at its CR. An LF behind that is for the next split to pass over.
+    boolean lineEnds = (feedSoFar || returnSoFar) && inUnit == unit - 1;
     if (lineEnds && position < range.end()) {
       line = position;
     }
     if (position >= range.end()) {
       // Of a line that is too long, enough is taken to see that.
-      complete =
-          lineEnds || line < 0 || position >= fileLength || position - line > maxRecord + 2L * unit;
+      boolean tooLong = position - line > maxRecord + 2L * unit + encoding.markLength();
+      complete = lineEnds || line < 0 || position >= fileLength || tooLong;
     }
   }
 }

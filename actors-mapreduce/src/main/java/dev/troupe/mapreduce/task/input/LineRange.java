@@ -19,6 +19,10 @@ record LineRange(long begin, long end, long from) {
     return new LineRange(begin, end, Math.max(0, begin - unit));
   }
 
+  long length() {
+    return Math.max(0, end - begin);
+  }
+
   boolean isEmpty() {
     return begin >= end;
   }

@@ -1,71 +1,97 @@
 package dev.troupe.mapreduce.task.input;
 
-import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 
-/**
- * Lines of text. A line ends with a line feed, or a carriage return and a line feed, which are not
- * part of it, or with the file.
- */
-final class LineReader implements RecordReader<Long, String> {
+/** Lines of text, without their ends. A line in UTF-8 is decoded only if somebody asks for it. */
+final class LineReader implements Lines {
 
-  private static final int FIRST_BYTES = 256 << 10;
-
-  private final InputStream in;
+  private final LineScanner scanner;
   private final TextEncoding encoding;
-  private final LineRange range;
+  private final boolean utf8;
   private final int maxRecord;
   private final BadInput bad;
 
-  private byte[] buffer = new byte[FIRST_BYTES];
+  private boolean checks = true;
+  private boolean malformed;
 
-  /** The next line begins here in the buffer, and here in the file. */
-  private int next;
+  /** Null until the line is decoded. */
+  private String text;
 
-  private long nextOffset;
-  private int filled;
-  private boolean atEnd;
-  private boolean begun;
-  private long key;
-  private String value;
+  /** Whether the scanner's bytes are not the line's in UTF-8. */
+  private boolean converts;
+
+  /** Null until the line is converted. */
+  private byte[] converted;
 
   /** The stream begins where {@link LineCut#from()} says. */
   LineReader(InputStream in, Split split, TextEncoding encoding, int maxRecord, BadInput bad) {
-    this.in = in;
     this.encoding = encoding;
     this.maxRecord = maxRecord;
     this.bad = bad;
-    range = LineRange.of(split, encoding);
-    nextOffset = range.from();
+    utf8 = encoding.charset().equals(StandardCharsets.UTF_8);
+    scanner = new LineScanner(in, LineRange.of(split, encoding), encoding, maxRecord);
   }
 
   @Override
   public boolean next() {
-    if (!begun) {
-      begun = true;
-      if (range.begin() > 0 && !range.isEmpty()) {
-        skipLine();
-      }
-    }
-    while (nextOffset < range.end()) {
-      int end = findLineEnd();
-      if (end < 0) {
-        bad.found(nextOffset, tooLong());
-        skipLine();
-      } else if (end == next && atEnd && end == filled) {
-        return false;
-      } else if (readLine(end)) {
+    while (nextOfAny()) {
+      if (!scanner.isTooLong() && !malformed) {
         return true;
       }
+      bad.found(place(), scanner.isTooLong() ? tooLong() : noText());
     }
     return false;
+  }
+
+  /** Goes to the next line even if it {@link #isTooLong} or {@link #isMalformed}. */
+  boolean nextOfAny() {
+    if (!scanner.next()) {
+      return false;
+    }
+    text = null;
+    converted = null;
+    boolean valid = scanner.isTooLong() || (utf8 ? isValidUtf8() : decodes());
+    converts = !utf8 || !valid;
+    malformed = !valid && !encoding.replaces();
+    if (!valid && encoding.replaces()) {
+      bad.replaced();
+    }
+    return true;
+  }
+
+  private boolean isValidUtf8() {
+    return scanner.isAscii()
+        || !checks
+        || Utf8Check.isValid(scanner.buffer(), scanner.from(), scanner.length());
+  }
+
+  private boolean decodes() {
+    // Bytes that are no text become this character, which may also stand in the text itself.
+    if (value().indexOf('\ufffd') < 0) {
+      return true;
+    }
+    try {
+      ByteBuffer bytes = ByteBuffer.wrap(scanner.buffer(), scanner.from(), scanner.length());
+      encoding.charset().newDecoder().decode(bytes);
+      return true;
+    } catch (CharacterCodingException e) {
+      return false;
+    }
+  }
+
+  /** If so, only the line's place is known. */
+  boolean isTooLong() {
+    return scanner.isTooLong();
+  }
+
+  /** Whether the line has bytes that are no text, and that the job does not want replaced. */
+  boolean isMalformed() {
+    return malformed;
   }
 
   private String tooLong() {
@@ -76,158 +102,79 @@ final class LineReader implements RecordReader<Long, String> {
         InputParameters.MAX_RECORD);
   }
 
-  /**
-   * Where in the buffer the next line ends: at a line feed, or at the end of all; -1 if it is too
-   * long.
-   */
-  private int findLineEnd() {
-    int unit = encoding.unit();
-    int at = next;
-    while (true) {
-      at = unit == 1 ? scan(at) : scanUnits(at);
-      if (at + unit <= filled) {
-        return at - next <= maxRecord ? at : -1;
-      }
-      if (atEnd) {
-        return filled - next <= maxRecord ? filled : -1;
-      }
-      if (at - next > maxRecord) {
-        return -1;
-      }
-      int scanned = at - next;
-      fill();
-      at = next + scanned;
-    }
+  /** What the user is told about a line that {@link #isMalformed}. */
+  String noText() {
+    return ("this line is no text in %s; -D %s=replace reads on and replaces the bad bytes, or"
+            + " -D %s=... says what it is in, such as windows-1252")
+        .formatted(encoding.charset(), InputParameters.MALFORMED, InputParameters.ENCODING);
   }
 
-  private int scan(int from) {
-    byte[] bytes = buffer;
-    int end = filled;
-    int at = from;
-    while (at < end && bytes[at] != '\n') {
-      at++;
-    }
-    return at;
+  BadInput.Place place() {
+    return new BadInput.Place(scanner.offset(), scanner.number());
   }
 
-  private int scanUnits(int from) {
-    int unit = encoding.unit();
-    int at = from;
-    while (at + unit <= filled && !encoding.isLineEnd(buffer, at)) {
-      at += unit;
-    }
-    return at;
+  /** How the line ends; empty if with the file. */
+  String ending() {
+    return scanner.ending();
   }
 
-  /** Makes a value of the line, and goes behind it; false if it is bad and left out. */
-  private boolean readLine(int end) {
-    int unit = encoding.unit();
-    int from = next;
-    long offset = nextOffset;
-    boolean hasLineEnd = end + unit <= filled;
-    int after = hasLineEnd ? end + unit : end;
-    nextOffset += after - next;
-    next = after;
-    if (offset == 0) {
-      from += encoding.markLength();
-    }
-    int to = end;
-    if (hasLineEnd && to - unit >= from && encoding.isReturn(buffer, to - unit)) {
-      to -= unit;
-    }
-    if (!hasLineEnd && from == to) {
-      return false; // The file has nothing but a byte-order mark.
-    }
-    key = offset;
-    value = decode(from, to - from);
-    if (value == null) {
-      bad.found(
-          offset,
-          "this line is no text in %s; -D %s=... says what it is in, such as ISO-8859-1"
-              .formatted(encoding.charset(), InputParameters.ENCODING));
-    }
-    return value != null;
+  /** How many bytes the line has in the file, without its end. */
+  int storedLength() {
+    return scanner.length();
   }
 
-  /** Null if the bytes are no text. */
-  private String decode(int from, int length) {
-    String text = new String(buffer, from, length, encoding.charset());
-    // Bytes that are none become this character, which may also stand in the text itself.
-    if (text.indexOf('\ufffd') < 0 || encoding.charset().equals(StandardCharsets.ISO_8859_1)) {
-      return text;
-    }
-    try {
-      return encoding
-          .charset()
-          .newDecoder()
-          .decode(ByteBuffer.wrap(buffer, from, length))
-          .toString();
-    } catch (CharacterCodingException e) {
-      return null;
-    }
-  }
-
-  /** Goes behind the next line end, however far that is, without keeping what lies before it. */
-  private void skipLine() {
-    int unit = encoding.unit();
-    while (true) {
-      int at = scanUnits(next);
-      if (at + unit <= filled) {
-        nextOffset += at + unit - next;
-        next = at + unit;
-        return;
-      }
-      nextOffset += at - next;
-      next = at;
-      if (atEnd) {
-        nextOffset += filled - next;
-        next = filled;
-        return;
-      }
-      fill();
-    }
-  }
-
-  /** Reads more behind what is left, which moves to the beginning of the buffer. */
-  private void fill() {
-    int left = filled - next;
-    if (left > buffer.length / 2) {
-      buffer = Arrays.copyOfRange(buffer, next, next + 2 * buffer.length);
-    } else {
-      System.arraycopy(buffer, next, buffer, 0, left);
-    }
-    next = 0;
-    filled = left;
-    try {
-      int count = in.read(buffer, filled, buffer.length - filled);
-      atEnd = count < 0;
-      filled += Math.max(0, count);
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+  @Override
+  public void keepMalformed() {
+    checks = false;
   }
 
   @Override
   public Long key() {
-    return key;
+    return scanner.offset();
   }
 
   @Override
   public String value() {
-    return value;
+    if (text == null) {
+      // Decoding ISO-8859-1 is a plain copy.
+      text =
+          new String(
+              scanner.buffer(),
+              scanner.from(),
+              scanner.length(),
+              utf8 && scanner.isAscii() ? StandardCharsets.ISO_8859_1 : encoding.charset());
+    }
+    return text;
+  }
+
+  @Override
+  public byte[] array() {
+    if (!converts) {
+      return scanner.buffer();
+    }
+    if (converted == null) {
+      converted = value().getBytes(StandardCharsets.UTF_8);
+    }
+    return converted;
+  }
+
+  @Override
+  public int offset() {
+    return converts ? 0 : scanner.from();
+  }
+
+  @Override
+  public int length() {
+    return converts ? array().length : scanner.length();
   }
 
   @Override
   public long bytesRead() {
-    return Math.max(0, nextOffset - range.begin());
+    return scanner.bytesRead();
   }
 
   @Override
   public void close() {
-    try {
-      in.close();
-    } catch (IOException e) {
-      throw FaultException.disk(e);
-    }
+    scanner.close();
   }
 }

@@ -13,11 +13,13 @@ import java.util.Map;
  * In which character set a file is, and how its lines end there.
  *
  * @param charset without anything that depends on a mark: UTF-16LE rather than UTF-16
- * @param lineEnd the bytes of a line feed; it is looked for at multiples of their number
+ * @param lineFeed the bytes of a line feed; it is looked for at multiples of their number
  * @param lineReturn the bytes of a carriage return
  * @param markLength bytes of the byte-order mark at the beginning of the file
+ * @param replaces whether bytes that are no text become U+FFFD, or make their line a bad record
  */
-record TextEncoding(Charset charset, byte[] lineEnd, byte[] lineReturn, int markLength) {
+record TextEncoding(
+    Charset charset, byte[] lineFeed, byte[] lineReturn, int markLength, boolean replaces) {
 
   private record Mark(Charset charset, byte[] bytes) {
     static Mark of(Charset charset) {
@@ -51,14 +53,15 @@ record TextEncoding(Charset charset, byte[] lineEnd, byte[] lineReturn, int mark
    * InputParameters#ENCODING}; else UTF-8, or UTF-16 if each other byte there is a zero.
    */
   static TextEncoding of(byte[] head, Parameters parameters) {
+    boolean replaces = InputParameters.replacesMalformed(parameters);
     for (Mark mark : MARKS) {
       if (mark.begins(head)) {
-        return of(mark.charset, mark.bytes.length);
+        return of(mark.charset, mark.bytes.length, replaces);
       }
     }
     String wanted = parameters.get(InputParameters.ENCODING, "");
     Charset charset = wanted.isEmpty() ? unmarked(head) : named(wanted);
-    return of(BIG_ENDIAN.getOrDefault(charset.name(), charset), 0);
+    return of(BIG_ENDIAN.getOrDefault(charset.name(), charset), 0, replaces);
   }
 
   /** Without a mark, two characters of ASCII in UTF-16 are valid UTF-8 too, but never meant so. */
@@ -81,24 +84,26 @@ record TextEncoding(Charset charset, byte[] lineEnd, byte[] lineReturn, int mark
     }
   }
 
-  private static TextEncoding of(Charset charset, int markLength) {
-    byte[] lineEnd = charset.canEncode() ? "\n".getBytes(charset) : new byte[0];
+  private static TextEncoding of(Charset charset, int markLength, boolean replaces) {
+    byte[] lineFeed = charset.canEncode() ? "\n".getBytes(charset) : new byte[0];
     boolean known =
-        lineEnd.length == 2 || lineEnd.length == 4 || (lineEnd.length == 1 && lineEnd[0] == '\n');
+        lineFeed.length == 2
+            || lineFeed.length == 4
+            || (lineFeed.length == 1 && lineFeed[0] == '\n');
     if (!known) {
       throw new IllegalArgumentException(
           "%s: the ends of lines cannot be found in %s"
               .formatted(InputParameters.ENCODING, charset.name()));
     }
-    return new TextEncoding(charset, lineEnd, "\r".getBytes(charset), markLength);
+    return new TextEncoding(charset, lineFeed, "\r".getBytes(charset), markLength, replaces);
   }
 
   int unit() {
-    return lineEnd.length;
+    return lineFeed.length;
   }
 
-  boolean isLineEnd(byte[] bytes, int at) {
-    return isUnit(bytes, at, lineEnd);
+  boolean isFeed(byte[] bytes, int at) {
+    return isUnit(bytes, at, lineFeed);
   }
 
   boolean isReturn(byte[] bytes, int at) {

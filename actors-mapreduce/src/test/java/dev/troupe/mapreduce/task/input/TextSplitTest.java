@@ -73,11 +73,12 @@ class TextSplitTest {
         "dos\r\nlines\r\n",
         "a carriage\rreturn within\nand at the end\r",
         "\n\n",
+        "\r\r\n\n\r",
         "a line that is longer than several of the splits\nß€😀\nend",
       })
   void eachLineIsReadOnce(String text) {
-    List<String> expected = new ArrayList<>(List.of(text.split("\r?\n", -1)));
-    if (text.endsWith("\n")) {
+    List<String> expected = new ArrayList<>(List.of(text.split("\r\n|\r|\n", -1)));
+    if (text.endsWith("\n") || text.endsWith("\r")) {
       expected.remove(expected.size() - 1);
     }
     for (String mark : List.of("", "\ufeff")) {
@@ -138,7 +139,8 @@ class TextSplitTest {
     byte[] file = "fine\nna\u00efve\n".getBytes(StandardCharsets.ISO_8859_1);
     assertThatThrownBy(() -> lines(file, 100, 100))
         .isInstanceOf(FaultException.class)
-        .hasMessageContaining("/in/file, at byte 5")
+        .hasMessageContaining("/in/file, at byte 5, line 2:")
+        .hasMessageContaining("-D input.malformed=replace")
         .hasMessageContaining("-D input.encoding=");
     assertThat(lines(file, 3, 100, Map.of("input.encoding", "ISO-8859-1"), strict))
         .containsExactly("fine", "na\u00efve");
