@@ -2,9 +2,13 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.ReduceTask.Segment;
 import dev.troupe.mapreduce.task.TaskFailure;
@@ -60,13 +64,19 @@ final class AttemptWork {
   }
 
   CompletionStage<Result> map(RunMap order) {
-    return begin()
-        .thenCompose(
-            own ->
-                setup
-                    .files()
-                    .head(order.spec(), order.split())
-                    .thenCompose(head -> fetchAndMap(order, own, head)));
+    return begin().thenCompose(own -> map(withItsMapper(order), own));
+  }
+
+  private RunMap withItsMapper(RunMap order) {
+    JobSpec spec = MapperInputs.ofTask(order.spec(), id.task().number());
+    return new RunMap(id, spec, order.split(), order.skip());
+  }
+
+  private CompletionStage<Result> map(RunMap order, Path own) {
+    return setup
+        .files()
+        .head(order.spec(), order.split())
+        .thenCompose(head -> fetchAndMap(order, own, head));
   }
 
   private CompletionStage<Result> fetchAndMap(RunMap order, Path own, byte[] head) {
@@ -83,32 +93,39 @@ final class AttemptWork {
         .thenCompose(done -> jars.of(id.job(), order.spec()))
         .thenCombine(
             work(own),
-            (jar, work) ->
-                new MapTask(id, order.spec(), order.split(), input, head, order.skip(), work, jar))
+            (job, work) ->
+                new MapTask(
+                    id, job.spec(), order.split(), input, head, order.skip(), work, job.jar()))
         .thenCompose(task -> orStopped(() -> setup.runner().map(task, this::ran)))
         .thenCompose(
             result ->
-                disk.get(
-                    () -> {
-                      folder.keep(id, result);
-                      return new Result(
-                          result.lengths().stream().mapToLong(Long::longValue).toArray(),
-                          result.counters());
-                    }));
+                order.spec().isMapOnly() ? save(result.output(), result.counters()) : keep(result));
+  }
+
+  private CompletionStage<Result> keep(MapResult result) {
+    return disk.get(
+        () -> {
+          folder.keep(id, result);
+          return new Result(
+              result.lengths().stream().mapToLong(Long::longValue).toArray(), result.counters());
+        });
   }
 
   CompletionStage<Result> reduce(RunReduce order, Path own, List<Segment> segments) {
     return jars.of(id.job(), order.spec())
         .thenCombine(
             work(own),
-            (jar, work) -> new ReduceTask(id, order.spec(), segments, order.skip(), work, jar))
+            (job, work) -> new ReduceTask(id, job.spec(), segments, order.skip(), work, job.jar()))
         .thenCompose(task -> orStopped(() -> setup.runner().reduce(task, this::ran)))
-        .thenCompose(
-            result ->
-                setup
-                    .files()
-                    .save(result.output(), JobPaths.draft(id), bytes -> progress.accept(1))
-                    .thenApply(done -> new Result(new long[0], result.counters())));
+        .thenCompose(result -> save(result.output(), result.counters()));
+  }
+
+  /** A part of the job's output waits as a draft until the coordinator gives it its name. */
+  private CompletionStage<Result> save(Path part, SortedMap<String, Long> counters) {
+    return setup
+        .files()
+        .save(part, JobPaths.draft(id), bytes -> progress.accept(1))
+        .thenApply(done -> new Result(new long[0], counters));
   }
 
   /** The runner's folder must be empty. */
@@ -163,6 +180,9 @@ final class AttemptWork {
       return Fault.of(
           JobFilesException.isLasting(cause) ? Fault.Kind.BAD_INPUT : Fault.Kind.DISK,
           cause.getMessage());
+    }
+    if (cause instanceof InvalidJobException) {
+      return Fault.of(Fault.Kind.BAD_JOB, cause.getMessage());
     }
     if (cause instanceof UncheckedIOException) {
       return Fault.of(Fault.Kind.DISK, "the worker's disk: " + cause.getCause());

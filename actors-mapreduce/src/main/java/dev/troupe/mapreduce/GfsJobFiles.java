@@ -238,6 +238,11 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
+  public CompletionStage<Done> makeFolder(String path) {
+    return said(gfs.mkdirs(path).thenApply(made -> Done.getInstance()));
+  }
+
+  @Override
   public CompletionStage<Done> delete(String path) {
     return said(orIfMissing(gfs.delete(path, true), Done::getInstance));
   }

@@ -76,6 +76,12 @@ public interface JobFiles {
    */
   CompletionStage<Done> move(String from, String to, boolean overwrite);
 
+  /** Makes a folder and those above it: the output of a map-only job that has no input. */
+  default CompletionStage<Done> makeFolder(String path) {
+    return CompletableFuture.failedStage(
+        new JobFilesException(true, path + ": the file system has no empty folders", null));
+  }
+
   /** Deletes a file, or a folder with all that is in it; what is not there is fine. */
   CompletionStage<Done> delete(String path);
 

@@ -1,17 +1,36 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Libraries;
+import dev.troupe.mapreduce.task.SideFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 
-/** Brings each job's classes to this node once. Safe for all threads. */
+/** Brings each job's jars and side files to this node once. Safe for all threads. */
 final class JobJars {
+
+  /**
+   * What a task on this node needs of its job.
+   *
+   * @param spec tells where the side files are
+   * @param jar has the job's classes, or names the jars that do; none for a job of the class path
+   */
+  record Local(JobSpec spec, Optional<Path> jar) {}
+
+  private static final String SIDE_FILES = "files";
+  private static final String ALL_JARS = "all.jar";
 
   private final JobFiles files;
   private final LocalDisk disk;
@@ -24,33 +43,79 @@ final class JobJars {
     this.folder = folder;
   }
 
-  /** Where the classes are on the local disk; nowhere for a job that Troupe brings. */
-  CompletionStage<Optional<Path>> of(String job, JobSpec spec) {
-    if (spec.jar().isEmpty()) {
-      return CompletableFuture.completedFuture(Optional.empty());
+  CompletionStage<Local> of(String job, JobSpec spec) {
+    if (spec.jar().isEmpty()
+        && spec.parameters().keySet().stream().noneMatch(p -> p.startsWith(SideFiles.PREFIX))) {
+      return CompletableFuture.completedFuture(new Local(spec, Optional.empty()));
     }
-    return jars.computeIfAbsent(job, id -> fetch(id, spec.jar().get()))
+    CompletionStage<Path> fetched = jars.computeIfAbsent(job, id -> fetch(id, spec));
+    return fetched
         .whenComplete(
             (jar, failure) -> {
               if (failure != null) {
-                jars.remove(job); // the next attempt tries again
+                jars.remove(job, fetched); // the next attempt tries again
               }
             })
-        .thenApply(Optional::of);
+        .thenApply(
+            jar ->
+                new Local(
+                    SideFiles.in(jar.resolveSibling(SIDE_FILES), spec),
+                    spec.jar().map(path -> jar)));
   }
 
-  private CompletionStage<Path> fetch(String job, String path) {
+  private CompletionStage<Path> fetch(String job, JobSpec spec) {
     return disk.get(() -> folder.jar(job))
+        .thenCompose(jar -> sideFiles(spec, jar).thenCompose(done -> classes(spec, jar)));
+  }
+
+  private CompletionStage<Path> sideFiles(JobSpec spec, Path jar) {
+    CompletionStage<Path> all = CompletableFuture.completedFuture(jar);
+    for (var file : SideFiles.of(spec.parameters()).entrySet()) {
+      Path to = jar.resolveSibling(SIDE_FILES).resolve(file.getKey());
+      all = all.thenCompose(before -> fetch(file.getValue(), to, jar));
+    }
+    return all;
+  }
+
+  private CompletionStage<Path> classes(JobSpec spec, Path jar) {
+    if (spec.jar().isEmpty()) {
+      return CompletableFuture.completedFuture(jar);
+    }
+    CompletionStage<Path> all = fetch(spec.jar().get(), jar, jar);
+    List<String> names = new ArrayList<>(List.of(jar.getFileName().toString()));
+    for (String library : Libraries.of(spec)) {
+      Path to = jar.resolveSibling("library-" + names.size() + ".jar");
+      names.add(to.getFileName().toString());
+      all = all.thenCompose(before -> fetch(library, to, jar));
+    }
+    return names.size() == 1
+        ? all
+        : all.thenCompose(last -> disk.get(() -> naming(names, jar.resolveSibling(ALL_JARS))));
+  }
+
+  /** One file of a job comes at a time, so all pass through one name beside its jar. */
+  private CompletionStage<Path> fetch(String path, Path to, Path jar) {
+    Path part = jar.resolveSibling("job.jar.part");
+    return files
+        .fetch(path, part)
         .thenCompose(
-            jar -> {
-              Path part = jar.resolveSibling("job.jar.part");
-              return files
-                  .fetch(path, part)
-                  .thenCompose(
-                      done ->
-                          disk.get(
-                              () -> Files.move(part, jar, StandardCopyOption.REPLACE_EXISTING)));
-            });
+            done ->
+                disk.get(
+                    () -> {
+                      // GFS has no modes, and a side file may be a streaming job's script.
+                      part.toFile().setExecutable(true);
+                      Files.createDirectories(to.getParent());
+                      return Files.move(part, to, StandardCopyOption.REPLACE_EXISTING);
+                    }));
+  }
+
+  /** Writes a jar that only names others. Merging them would break signatures and services. */
+  private static Path naming(List<String> others, Path jar) throws IOException {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, String.join(" ", others));
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    return jar;
   }
 
   void forget(String job) {

@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.TaskId;
 import java.util.Locale;
 
 /** Where a job has what it needs in the file system while it runs. */
@@ -21,7 +23,7 @@ public final class JobPaths {
     return folder(job) + "/job.jar";
   }
 
-  /** What an attempt of a reduce task has written, and no coordinator has settled. */
+  /** What an attempt has written of the output, and no coordinator has settled. */
   static String draft(AttemptId attempt) {
     return folder(attempt.job()) + "/drafts/" + attempt.task() + "-" + attempt.attempt();
   }
@@ -33,5 +35,25 @@ public final class JobPaths {
 
   static String part(String job, int reduce) {
     return output(job) + String.format(Locale.ROOT, "/part-r-%05d", reduce);
+  }
+
+  /** The folder in which the job's parts come together. */
+  static String output(String job, JobSpec spec) {
+    return spec.isMapOnly() ? mapOutput(job) : output(job);
+  }
+
+  /**
+   * A coordinator of fd3f04f6 that takes over a job without reduce tasks commits {@link #output} at
+   * once. It must find nothing there, and fail.
+   */
+  private static String mapOutput(String job) {
+    return folder(job) + "/map-output";
+  }
+
+  /** The part that a reduce task writes, or a map task of a map-only job. */
+  static String part(String job, TaskId task) {
+    return task.kind() == TaskId.Kind.REDUCE
+        ? part(job, task.number())
+        : mapOutput(job) + String.format(Locale.ROOT, "/part-m-%05d", task.number());
   }
 }

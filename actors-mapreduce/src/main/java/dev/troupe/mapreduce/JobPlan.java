@@ -61,9 +61,9 @@ record JobPlan(List<Split> splits, String refusal) {
     if (!spec.outputFolder().startsWith("/") || spec.outputFolder().endsWith("/")) {
       return Optional.of("the output must be the path of a folder, not " + spec.outputFolder());
     }
-    if (spec.reducers() < 1 || spec.reducers() > limits.reduceTasks()) {
+    if (spec.reducers() < 0 || spec.reducers() > limits.reduceTasks()) {
       return Optional.of(
-          "a job has 1 to %s reduce tasks (troupe.mapreduce.reduce-tasks), not %s"
+          "a job has 0 to %s reduce tasks (troupe.mapreduce.reduce-tasks), not %s"
               .formatted(limits.reduceTasks(), spec.reducers()));
     }
     return Optional.empty();

@@ -1,5 +1,8 @@
 package dev.troupe.mapreduce.api;
 
+import dev.troupe.mapreduce.task.SideFiles;
+import java.nio.file.Path;
+
 /** What user code can do while it is called, in the thread that has called it. */
 public interface Context<K, V> {
 
@@ -14,6 +17,16 @@ public interface Context<K, V> {
 
   /** The input file that a mapper reads, as its path in GFS; empty in a reducer. */
   String file();
+
+  /**
+   * Where a side file of the job is on the local disk. Other tasks read the same copy, so do not
+   * change it.
+   *
+   * @throws InvalidJobException if the job has none of this name
+   */
+  default Path sideFile(String name) {
+    return SideFiles.find(parameters(), name);
+  }
 
   /** Says that the task is still at work, where a single record takes long. */
   void alive();

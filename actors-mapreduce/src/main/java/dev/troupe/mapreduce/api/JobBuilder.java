@@ -1,16 +1,25 @@
 package dev.troupe.mapreduce.api;
 
+import dev.troupe.mapreduce.jobs.RangePartitioner;
+import dev.troupe.mapreduce.task.Grouping;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.Libraries;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.SideFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Describes a job. What {@code -D} sets wins over what the job itself says:
  *
  * <table>
  * <caption>Parameters that every job has</caption>
- * <tr><td>{@code job.reducers}</td><td>number of reduce tasks, and of output files</td></tr>
+ * <tr><td>{@code job.reducers}</td><td>number of reduce tasks, and of output files; 0: map-only</td></tr>
  * <tr><td>{@code job.split-bytes}</td><td>how much of a file a map task gets</td></tr>
  * <tr><td>{@code job.attempts}</td><td>how often a task may fail</td></tr>
  * <tr><td>{@code job.silence-seconds}</td><td>how long an attempt may show no progress</td></tr>
@@ -24,7 +33,10 @@ public final class JobBuilder {
 
   private static final int MOST_REDUCERS = 10_000;
 
-  private final Parameters parameters;
+  private final Map<String, String> given;
+  private final SortedMap<Integer, Class<?>> mappers = new TreeMap<>();
+  private final SortedMap<Integer, InputKind> kinds = new TreeMap<>();
+  private Parameters parameters;
   private String name = "job";
   private Class<?> mapper;
   private Class<?> reducer;
@@ -33,10 +45,12 @@ public final class JobBuilder {
   private InputKind input = InputKind.TEXT;
   private OutputKind output = OutputKind.TEXT;
   private int reducers = 4;
+  private Integer groupBy;
   private boolean skipBadRecords;
 
   private JobBuilder(Parameters parameters) {
     this.parameters = parameters;
+    this.given = parameters.asMap();
   }
 
   /**
@@ -64,9 +78,21 @@ public final class JobBuilder {
     }
   }
 
-  /** What {@code -D name=value} has set. */
+  /** What {@code -D name=value} and {@link #parameter} have set. */
   public Parameters parameters() {
     return parameters;
+  }
+
+  /** Sets a parameter for the job's tasks or for the engine, unless {@code -D} has set it. */
+  public JobBuilder parameter(String name, String value) {
+    return given.containsKey(name) ? this : set(name, value);
+  }
+
+  private JobBuilder set(String parameter, String value) {
+    Map<String, String> all = new TreeMap<>(parameters.asMap());
+    all.put(parameter, value);
+    parameters = new Parameters(all);
+    return this;
   }
 
   /** What people call the job; without this, the name of its class. */
@@ -78,6 +104,45 @@ public final class JobBuilder {
   public JobBuilder mapper(Class<? extends Mapper> type) {
     mapper = type;
     return this;
+  }
+
+  /**
+   * Gives one input a mapper of its own, as a join needs it. All mappers emit the same types.
+   *
+   * @param position of the input among those that the job is started with, counted from 0
+   */
+  public JobBuilder mapper(int position, Class<? extends Mapper> type) {
+    mappers.put(position, type);
+    return this;
+  }
+
+  /**
+   * The job has no reducer and sorts nothing: each map task writes what it emits, in that order, to
+   * a file {@code part-m-NNNNN}.
+   */
+  public JobBuilder mapOnly() {
+    reducer = null;
+    return reducers(0);
+  }
+
+  /**
+   * For a secondary sort. Keys are records, and the reducer is called once for all keys that agree
+   * in so many first components. It gets the least of those keys, and their values in the order of
+   * the whole keys. A partitioner of your own must keep such keys together; a combiner sees single
+   * keys.
+   */
+  public JobBuilder groupByFirst(int components) {
+    groupBy = components;
+    return this;
+  }
+
+  /**
+   * Has a file copied to each worker, where {@link Context#sideFile} finds it.
+   *
+   * @param path in GFS; on the local disk for a local run
+   */
+  public JobBuilder sideFile(String name, String path) {
+    return parameter(SideFiles.PREFIX + name, path);
   }
 
   public JobBuilder reducer(Class<? extends Reducer> type) {
@@ -102,6 +167,12 @@ public final class JobBuilder {
     return this;
   }
 
+  /** How the files of one input become records; see {@link #mapper(int, Class)}. */
+  public JobBuilder input(int position, InputKind kind) {
+    kinds.put(position, kind);
+    return this;
+  }
+
   /** How the result is written; without this it is text. */
   public JobBuilder output(OutputKind kind) {
     output = kind;
@@ -119,23 +190,35 @@ public final class JobBuilder {
   }
 
   private JobSpec build(List<String> inputs, String outputFolder, Optional<String> jar) {
-    if (mapper == null || reducer == null) {
-      throw new IllegalArgumentException("the job does not say which mapper and reducer it has");
+    boolean mapOnly = reducer == null && reducers == 0;
+    if ((mapper == null && mappers.isEmpty()) || (reducer == null && !mapOnly)) {
+      throw new IllegalArgumentException(
+          "the job does not say which mapper and reducer it has; without a reducer it says mapOnly()");
     }
     if (inputs.isEmpty()) {
       throw new IllegalArgumentException("the job has no input");
     }
+    int reduces = mapOnly ? 0 : (int) number("job.reducers", reducers, 0, MOST_REDUCERS);
+    String mapperName = mapperName(inputs.size());
+    Optional<String> partitionerName = reduces == 0 ? Optional.empty() : partitionerName();
+    if (reduces == 0
+        || groupBy != null
+        || mapperName.equals(MapperInputs.SEVERAL)
+        || !SideFiles.of(parameters.asMap()).isEmpty()
+        || given.containsKey(Libraries.parameter(1))) {
+      set(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT));
+    }
     return new JobSpec(
         name,
-        mapper.getName(),
-        reducer.getName(),
-        Optional.ofNullable(combiner).map(Class::getName),
-        Optional.ofNullable(partitioner).map(Class::getName),
+        mapperName,
+        reduces == 0 ? "" : reducer.getName(),
+        Optional.ofNullable(reduces == 0 ? null : combiner).map(Class::getName),
+        partitionerName,
         input,
         output,
         inputs,
         outputFolder.replaceAll("(?<=.)/+$", ""), // shells add one
-        (int) number("job.reducers", reducers, 1, MOST_REDUCERS),
+        reduces,
         number("job.split-bytes", 0, 0, Long.MAX_VALUE),
         parameters.asMap(),
         jar,
@@ -144,6 +227,47 @@ public final class JobBuilder {
         Duration.ofSeconds(number("job.limit-seconds", 3_600, 1, 30 * 86_400)),
         (int) number("job.heap-megabytes", 256, 32, 1 << 20),
         skipsBadRecords());
+  }
+
+  /** Also sets the parameters that name a mapper for each input. */
+  private String mapperName(int inputs) {
+    if (mappers.isEmpty() && kinds.isEmpty()) {
+      return mapper.getName();
+    }
+    for (int position :
+        Stream.concat(mappers.keySet().stream(), kinds.keySet().stream()).toList()) {
+      if (position < 0 || position >= inputs) {
+        throw new IllegalArgumentException(
+            "the job describes input %s, counted from 0, but is started with %s"
+                .formatted(position, inputs == 1 ? "1 input" : inputs + " inputs"));
+      }
+    }
+    for (int position = 0; position < inputs; position++) {
+      Class<?> own = mappers.getOrDefault(position, mapper);
+      if (own == null) {
+        throw new IllegalArgumentException(
+            "the job has no mapper for input %s, counted from 0; quote a pattern, so that it is one input"
+                .formatted(position));
+      }
+      set(MapperInputs.mapper(position), own.getName());
+      set(MapperInputs.kind(position), kinds.getOrDefault(position, input).name());
+    }
+    return MapperInputs.SEVERAL;
+  }
+
+  /** Also sets the parameters of a job that groups. */
+  private Optional<String> partitionerName() {
+    Optional<String> own = Optional.ofNullable(partitioner).map(Class::getName);
+    if (groupBy == null) {
+      return own;
+    }
+    if (partitioner == RangePartitioner.class) {
+      throw new IllegalArgumentException(
+          "RangePartitioner would cut the groups of groupByFirst apart");
+    }
+    set(Grouping.COMPONENTS, groupBy.toString());
+    own.ifPresent(type -> set(Grouping.PARTITIONER, type));
+    return Optional.of(Grouping.class.getName());
   }
 
   private long number(String parameter, long otherwise, long least, long most) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param name what people call it
  * @param mapper class that implements {@link Mapper}
- * @param reducer class that implements {@link Reducer}
+ * @param reducer class that implements {@link Reducer}; empty for a map-only job
  * @param combiner class that implements {@link Reducer}, applied to the output of single mappers
  *     (§4.3)
  * @param partitioner class that implements {@link Partitioner}; without one the hash of the key
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param output how pairs are written
  * @param inputs paths in GFS: files, or folders, of which all files are read
  * @param outputFolder path in GFS that must not exist; its files are {@code part-r-NNNNN}
- * @param reducers number of reduce tasks, the paper's R
+ * @param reducers number of reduce tasks, the paper's R; 0 for a map-only job
  * @param splitBytes how much of a file one map task gets; 0 for a chunk
  * @param parameters what {@code -D name=value} gives, for the job's own classes and for the engine
  * @param jar path in GFS of the jar that has the classes; none for the jobs that Troupe brings
@@ -51,6 +51,11 @@ public record JobSpec(
     int heapMegabytes,
     boolean skipBadRecords)
     implements KryoMessage {
+
+  /** Whether the job has no reduce tasks, so that each map task writes a file of the output. */
+  public boolean isMapOnly() {
+    return reducers == 0;
+  }
 
   /** The same job with other parameters. */
   public JobSpec withParameters(Map<String, String> others) {

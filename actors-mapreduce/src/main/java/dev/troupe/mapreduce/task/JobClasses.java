@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.task.type.UnknownTypeException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,8 @@ public final class JobClasses {
   private final JobSpec job;
   private final ClassLoader loader;
   private final TypeArguments mapper;
+
+  /** Emits the job's output; in a map-only job that is the mapper. */
   private final TypeArguments reducer;
 
   /**
@@ -34,18 +37,34 @@ public final class JobClasses {
    * @throws InvalidJobException if one is missing or does not fit
    */
   public JobClasses(JobSpec job, ClassLoader loader) {
-    this.job = job;
+    List<JobSpec> inputs = MapperInputs.of(job);
+    this.job = inputs.get(0);
     this.loader = loader;
-    mapper = arguments(job.mapper(), Mapper.class);
+    mapper = arguments(this.job.mapper(), Mapper.class);
     bindInput();
-    reducer = arguments(job.reducer(), Reducer.class);
-    bind(reducer, job.reducer(), 0, 2);
+    reducer = job.isMapOnly() ? mapper : checkedReducer();
     for (int i = 0; i < 2; i++) {
-      codec(mapper, job.mapper(), 2 + i);
+      codec(mapper, this.job.mapper(), 2 + i);
       codec(reducer, job.reducer(), 2 + i);
     }
     job.combiner().ifPresent(this::checkCombiner);
-    job.partitioner().ifPresent(this::checkPartitioner);
+    Grouping.ownPartitioner(job).ifPresent(this::checkPartitioner);
+    grouping();
+    for (JobSpec other : inputs.subList(1, inputs.size())) {
+      bind(new JobClasses(other, loader).mapper, other.mapper(), 2, 2);
+    }
+  }
+
+  /** The classes for a map task of the same job, which may have another mapper. */
+  JobClasses of(JobSpec task) {
+    boolean same = task.mapper().equals(job.mapper()) && task.input() == job.input();
+    return same ? this : new JobClasses(task, loader);
+  }
+
+  private TypeArguments checkedReducer() {
+    TypeArguments arguments = arguments(job.reducer(), Reducer.class);
+    bind(arguments, job.reducer(), 0, 2);
+    return arguments;
   }
 
   private void bindInput() {
@@ -162,7 +181,14 @@ public final class JobClasses {
 
   @SuppressWarnings("unchecked") // Likewise.
   Optional<Partitioner<Object>> partitioner() {
-    return job.partitioner().map(name -> make(name, Partitioner.class));
+    Optional<Partitioner<Object>> own =
+        Grouping.ownPartitioner(job).map(name -> make(name, Partitioner.class));
+    return own.or(this::grouping);
+  }
+
+  /** Which keys share a call of the reducer; empty if each key has its own. */
+  Optional<Grouping> grouping() {
+    return Grouping.of(job, keys());
   }
 
   /** Of the pairs that the mapper takes; only for {@link InputKind#PAIRS}. */

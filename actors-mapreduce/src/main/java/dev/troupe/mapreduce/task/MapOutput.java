@@ -11,7 +11,7 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
 
 /** What a mapper emits, on its way into the sorter. */
-final class MapOutput {
+final class MapOutput implements MapSink {
 
   private final Codec<Object> keys;
   private final Codec<Object> values;
@@ -75,7 +75,8 @@ final class MapOutput {
     return (int) Math.min(settings.sortBufferBytes(), Runtime.getRuntime().maxMemory() / 4);
   }
 
-  void emit(Object newKey, Object value) {
+  @Override
+  public void emit(Object newKey, Object value) {
     keyBytes.clear();
     keys.write(newKey, keyBytes);
     valueBytes.clear();
@@ -92,8 +93,8 @@ final class MapOutput {
     bytes += keyBytes.length() + valueBytes.length();
   }
 
-  /** Fails if pairs were lost while the mapper ran. */
-  void check() {
+  @Override
+  public void check() {
     if (broken != null) {
       throw broken;
     }
@@ -113,7 +114,8 @@ final class MapOutput {
     return chosen;
   }
 
-  Run finish() {
+  @Override
+  public Run finish() {
     check();
     Run run = sorter.finish(task.folder().resolve("map-output"));
     tally.add(Counters.MAP_OUTPUT_RECORDS, records);

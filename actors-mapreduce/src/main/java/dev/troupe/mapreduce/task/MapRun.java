@@ -18,7 +18,7 @@ public final class MapRun {
   private final TaskStatus status;
   private final Tally tally = new Tally();
   private final BadInput bad;
-  private final MapOutput output;
+  private final MapSink output;
   private final TaskContext context;
   private final Set<Long> skip;
 
@@ -30,7 +30,10 @@ public final class MapRun {
     JobSpec job = task.job();
     Parameters parameters = new Parameters(job.parameters());
     bad = new BadInput(task.split().path(), job.skipBadRecords());
-    output = new MapOutput(task, classes, settings, parameters, tally, status);
+    output =
+        job.isMapOnly()
+            ? new DirectOutput(task, classes, parameters, tally)
+            : new MapOutput(task, classes, settings, parameters, tally, status);
     context = new TaskContext(parameters, task.split().path(), tally, status, output::emit);
     skip = new HashSet<>(task.skip());
   }
@@ -43,7 +46,12 @@ public final class MapRun {
     return TaskFaults.guard(
         "mapper " + task.job().mapper(),
         status,
-        () -> new MapRun(task, classes, settings, status).run());
+        () -> {
+          MapRun run = new MapRun(task, classes.of(task.job()), settings, status);
+          try (run.output) {
+            return run.run();
+          }
+        });
   }
 
   private MapResult run() throws Exception {

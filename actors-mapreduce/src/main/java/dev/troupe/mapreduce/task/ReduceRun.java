@@ -59,7 +59,7 @@ public final class ReduceRun {
         MergedSegments segments = new MergedSegments(runs(), sortSettings())) {
       Emitter emitter = new Emitter(writer);
       TaskContext context = new TaskContext(parameters, "", tally, status, emitter::emit);
-      reduceAll(segments, context, emitter);
+      reduceAll(KeyGroups.of(segments, classes), context, emitter);
     }
     tally.add(Counters.REDUCE_INPUT_BYTES, status.progress().total());
     tally.add(Counters.REDUCE_OUTPUT_RECORDS, emitted);
@@ -67,7 +67,7 @@ public final class ReduceRun {
     return new ReduceResult(output, writer.length(), tally.counters());
   }
 
-  private void reduceAll(MergedSegments segments, TaskContext context, Emitter emitter)
+  private void reduceAll(KeyGroups segments, TaskContext context, Emitter emitter)
       throws Exception {
     Reducer<Object, Object, Object, Object> reducer = classes.reducer();
     Codec<Object> keys = classes.keys();

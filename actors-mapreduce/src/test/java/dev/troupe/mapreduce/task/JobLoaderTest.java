@@ -126,8 +126,8 @@ class JobLoaderTest {
   void parametersAreChecked() {
     refused(Grep.class, "-D grep.pattern=");
     assertThatThrownBy(() -> describe(Grep.class, "grep.pattern", "(")).hasMessageContaining("(");
-    assertThatThrownBy(() -> describe(WordCount.class, "job.reducers", "0"))
-        .hasMessageContaining("job.reducers must be from 1 to 10000");
+    assertThatThrownBy(() -> describe(WordCount.class, "job.reducers", "-1"))
+        .hasMessageContaining("job.reducers must be from 0 to 10000");
     assertThatThrownBy(() -> describe(WordCount.class, "job.reducers", "many"))
         .hasMessageContaining("'many'");
     assertThatThrownBy(() -> describe(WordCount.class, "job.skip-bad-records", "perhaps"))

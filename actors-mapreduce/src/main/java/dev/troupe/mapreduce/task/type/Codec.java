@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.type;
 
+import java.util.List;
+
 /** Turns values of one type into bytes that are ordered like the values, and back. */
 public interface Codec<T> {
 
@@ -27,6 +29,11 @@ public interface Codec<T> {
   /** Whether there is ever anything in a file of text for it. */
   default boolean hasText() {
     return true;
+  }
+
+  /** Of a record: the codecs whose {@link #writePart} make its bytes. None for other types. */
+  default List<Codec<Object>> components() {
+    return List.of();
   }
 
   /** The type as people write it, such as {@code List<String>}. */

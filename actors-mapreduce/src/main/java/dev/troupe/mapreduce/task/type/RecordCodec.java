@@ -74,6 +74,11 @@ final class RecordCodec implements Codec<Object> {
   }
 
   @Override
+  public List<Codec<Object>> components() {
+    return codecs;
+  }
+
+  @Override
   public String name() {
     return type.getName();
   }

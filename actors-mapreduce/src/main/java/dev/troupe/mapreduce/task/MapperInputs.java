@@ -1,0 +1,102 @@
+package dev.troupe.mapreduce.task;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A job whose inputs have a mapper each is planned and mapped as one plain job for each input. The
+ * map tasks are numbered input after input, so a task's number tells its mapper, also where two
+ * inputs have the same file.
+ */
+@InternalApi
+public final class MapperInputs {
+
+  /**
+   * Stands in such a job for the mapper's class. A worker that knows one mapper only then fails for
+   * lack of the class, instead of mapping all inputs alike.
+   */
+  public static final String SEVERAL = "(a mapper for each input)";
+
+  private MapperInputs() {}
+
+  /** The parameter that names the mapper of an input. */
+  public static String mapper(int input) {
+    return "job.mapper." + input;
+  }
+
+  /** The parameter that names the {@link InputKind} of an input. */
+  public static String kind(int input) {
+    return "job.input." + input;
+  }
+
+  private static String tasks(int input) {
+    return "job.map-tasks." + input;
+  }
+
+  /** One job for each input; the job itself if it has one mapper. */
+  public static List<JobSpec> of(JobSpec job) {
+    return job.mapper().equals(SEVERAL)
+        ? IntStream.range(0, job.inputs().size()).mapToObj(input -> only(job, input)).toList()
+        : List.of(job);
+  }
+
+  /**
+   * The job as it is journalled.
+   *
+   * @param tasks how many map tasks each job of {@link #of} has
+   */
+  public static JobSpec planned(JobSpec job, List<Integer> tasks) {
+    if (!job.mapper().equals(SEVERAL)) {
+      return job;
+    }
+    Map<String, String> parameters = new TreeMap<>(job.parameters());
+    for (int input = 0; input < tasks.size(); input++) {
+      parameters.put(tasks(input), tasks.get(input).toString());
+    }
+    return job.withParameters(parameters);
+  }
+
+  /** The job of {@link #of} that a map task of the planned job belongs to. */
+  public static JobSpec ofTask(JobSpec job, int map) {
+    if (!job.mapper().equals(SEVERAL)) {
+      return job;
+    }
+    int end = 0;
+    for (int input = 0; input < job.inputs().size(); input++) {
+      end += Integer.parseInt(job.parameters().getOrDefault(tasks(input), "0"));
+      if (map < end) {
+        return only(job, input);
+      }
+    }
+    throw new InvalidJobException(
+        "the node that has planned the job knows no mapper for each input: upgrade it");
+  }
+
+  private static JobSpec only(JobSpec job, int input) {
+    return new JobSpec(
+        job.name(),
+        job.parameters().getOrDefault(mapper(input), SEVERAL + " " + input),
+        job.reducer(),
+        job.combiner(),
+        job.partitioner(),
+        InputKind.valueOf(job.parameters().getOrDefault(kind(input), job.input().name())),
+        job.output(),
+        List.of(job.inputs().get(input)),
+        job.outputFolder(),
+        job.reducers(),
+        job.splitBytes(),
+        job.parameters(),
+        job.jar(),
+        job.attempts(),
+        job.silence(),
+        job.limit(),
+        job.heapMegabytes(),
+        job.skipBadRecords());
+  }
+}
