@@ -14,6 +14,9 @@ public final class MapReduceActors {
   /** Gives the map output of its node to those who reduce it. */
   public static final String OUTPUTS = "mapreduce-outputs";
 
+  /** Gives what the tasks of its node have printed. */
+  static final String LOGS = "mapreduce-logs";
+
   /** One run of a reduce task, while it fetches its input. */
   static String attempt(AttemptId id) {
     return "mapreduce-" + id;

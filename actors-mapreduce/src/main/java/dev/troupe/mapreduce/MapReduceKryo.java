@@ -37,6 +37,7 @@ public final class MapReduceKryo implements KryoModule {
     table.add(387, Fault.class);
     table.add(388, Fault.Kind.class);
     table.add(389, TaskProgress.class);
+    table.add(398, TaskLog.class);
     // From 400: what coordinator, workers and clients say to each other.
     table.add(400, JobPhase.class);
     table.add(401, JobStatus.class);
@@ -76,5 +77,9 @@ public final class MapReduceKryo implements KryoModule {
     table.add(435, MapReduceEvent.JobFinished.class);
     table.add(436, TaskTrouble.class);
     table.add(437, CoordinatorSnapshot.class);
+    table.add(438, MapReduceMessage.ListLogs.class);
+    table.add(439, MapReduceMessage.LogList.class);
+    table.add(440, MapReduceMessage.ReadLog.class);
+    table.add(441, MapReduceMessage.LogPiece.class);
   }
 }

@@ -4,9 +4,11 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the participants say to each other. Messages may be lost, late or doubled. Clients repeat
@@ -152,6 +154,28 @@ public sealed interface MapReduceMessage extends KryoMessage {
 
   /** The node does not have this output. */
   record NoOutput(AttemptId map) implements ToReducer {}
+
+  // ---- Clients and the nodes that keep what tasks have printed ----
+
+  /** To who gives away the task logs of a node. */
+  sealed interface ToLogs extends MapReduceMessage {}
+
+  /** Asks which logs a node has of a job, or of one of its tasks. Answer: {@link LogList}. */
+  record ListLogs(Address replyTo, long id, String job, Optional<TaskId> task) implements ToLogs {}
+
+  /**
+   * The first of them, by task and attempt.
+   *
+   * @param omitted how many more there are
+   */
+  record LogList(long id, List<TaskLog> logs, int omitted) implements ToClient, Bulk {}
+
+  /** Reads at most so many bytes of an attempt's log. Answer: {@link LogPiece}. */
+  record ReadLog(Address replyTo, long id, AttemptId attempt, long offset, int most)
+      implements ToLogs {}
+
+  /** What stands there; nothing at the log's end, or if the log is gone. */
+  record LogPiece(long id, byte[] bytes) implements ToClient, Bulk {}
 
   // ---- What a node hears of its cluster ----
 

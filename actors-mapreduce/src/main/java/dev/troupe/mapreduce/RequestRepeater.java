@@ -1,11 +1,11 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.mapreduce.MapReduceMessage.ClientRequest;
 import dev.troupe.mapreduce.MapReduceMessage.Refused;
 import dev.troupe.mapreduce.MapReduceMessage.ToClient;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
@@ -30,12 +30,15 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   /** Makes the request of an id. */
   @FunctionalInterface
   interface Question {
-    ClientRequest of(Address replyTo, long id);
+    MapReduceMessage of(Address replyTo, long id);
   }
 
   /** The request is repeated until its answer is {@code awaited}. */
   record Ask(Question question, Predicate<ToClient> awaited, CompletableFuture<ToClient> answer)
       implements Command {}
+
+  /** A request to one node, in place of the registry, with a time limit of its own. */
+  record AskNode(Address node, Duration timeout, Ask ask) implements Command {}
 
   private record Answer(ToClient message) implements Command {}
 
@@ -44,7 +47,12 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   }
 
   private static final class Open {
-    final ClientRequest request;
+    final MapReduceMessage request;
+
+    /** Null for the registry. */
+    final Address node;
+
+    final Duration timeout;
     final Predicate<ToClient> awaited;
     final CompletableFuture<ToClient> answer;
     long sinceNanos;
@@ -52,8 +60,10 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     /** Why it was not granted so far; null if there was no answer. */
     String refusal;
 
-    Open(ClientRequest request, Ask ask, long sinceNanos) {
+    Open(MapReduceMessage request, Address node, Duration timeout, Ask ask, long sinceNanos) {
       this.request = request;
+      this.node = node;
+      this.timeout = timeout;
       this.awaited = ask.awaited();
       this.answer = ask.answer();
       this.sinceNanos = sinceNanos;
@@ -126,23 +136,25 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Ask.class, this::onAsk)
+        .onMessage(Ask.class, ask -> onAsk(ask, null, settings.timeout()))
+        .onMessage(AskNode.class, one -> onAsk(one.ask(), one.node(), one.timeout()))
         .onMessage(Answer.class, answer -> onAnswer(answer.message()))
         .onMessageEquals(Again.INSTANCE, this::onAgain)
         .onSignal(PostStop.class, stop -> onStop())
         .build();
   }
 
-  private Behavior<Command> onAsk(Ask ask) {
+  private Behavior<Command> onAsk(Ask ask, Address node, Duration timeout) {
     long id = ++lastId;
-    Open asked = new Open(ask.question().of(self, id), ask, clock.monotonicNanos());
+    Open asked = new Open(ask.question().of(self, id), node, timeout, ask, clock.monotonicNanos());
     open.put(id, asked);
-    send(asked.request);
+    send(asked);
     return this;
   }
 
-  private void send(ClientRequest request) {
-    registry.get().forEach(to -> network.send(to, request));
+  private void send(Open asked) {
+    List<Address> places = asked.node == null ? registry.get() : List.of(asked.node);
+    places.forEach(to -> network.send(to, asked.request));
   }
 
   private Behavior<Command> onAnswer(ToClient answer) {
@@ -175,11 +187,11 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     long now = clock.monotonicNanos();
     for (Iterator<Open> all = open.values().iterator(); all.hasNext(); ) {
       Open asked = all.next();
-      if (now - asked.sinceNanos < settings.timeout().toNanos()) {
-        send(asked.request);
+      if (now - asked.sinceNanos < asked.timeout.toNanos()) {
+        send(asked);
       } else {
         all.remove();
-        asked.fail(true, asked.refusal == null ? silence() : asked.refusal);
+        asked.fail(true, asked.refusal == null ? silence(asked) : asked.refusal);
       }
     }
     return this;
@@ -191,9 +203,8 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     return this;
   }
 
-  private String silence() {
-    return "the node that coordinates jobs has not answered for "
-        + settings.timeout().toSeconds()
-        + " s";
+  private static String silence(Open asked) {
+    String who = asked.node == null ? "the node that coordinates jobs" : asked.node.node();
+    return who + " has not answered for " + asked.timeout.toSeconds() + " s";
   }
 }

@@ -8,6 +8,7 @@ import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.TaskLogs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -34,7 +35,10 @@ final class MrStatusCommands {
         job.maps().total(),
         job.reduces().done(),
         job.reduces().total());
-    job.counters().forEach((name, value) -> out.printf(Locale.ROOT, "%,18d  %s%n", value, name));
+    job.counters()
+        .forEach(
+            (name, value) ->
+                out.printf(Locale.ROOT, "%,18d  %s%n", value, TaskLogs.printable(name)));
     if (job.failures() > 0) {
       out.printf(Locale.ROOT, "%,18d  failed attempts%n", job.failures());
     }
@@ -45,7 +49,7 @@ final class MrStatusCommands {
           job.outputFolder(),
           (job.endedMillis() - job.acceptedMillis()) / SECOND);
     } else if (!job.error().isEmpty()) {
-      out.println(job.error());
+      out.println(TaskLogs.printable(job.error()));
     }
   }
 
@@ -70,7 +74,7 @@ final class MrStatusCommands {
                 word(job.phase()),
                 100 * job.maps().part(),
                 100 * job.reduces().part(),
-                job.error().isEmpty() ? job.outputFolder() : job.error());
+                job.error().isEmpty() ? job.outputFolder() : TaskLogs.printable(job.error()));
       }
       return ExitCode.OK;
     }

@@ -11,9 +11,12 @@ import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RequestRepeater;
+import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 
@@ -22,21 +25,24 @@ public final class MapReduceConnection implements AutoCloseable {
 
   private final GfsConnection files;
   private final MapReduceClient jobs;
+  private final TaskLogs logs;
 
-  private MapReduceConnection(GfsConnection files, List<Address> registry) {
+  private MapReduceConnection(GfsConnection files, List<NodeView> nodes) {
     this.files = files;
+    List<Address> registry = registry(nodes);
     ActorSystem<?> system = files.system();
-    this.jobs =
-        new MapReduceClient(
-            system.systemActorOf(
-                RequestRepeater.askingAll(
-                    MapReduceSettings.of(system.settings().config()).client(),
-                    NodeClock.system(),
-                    files.network(),
-                    () -> registry,
-                    "mapreduce-client"),
-                "mapreduce-client",
-                Props.empty()));
+    ActorRef<RequestRepeater.Command> requests =
+        system.systemActorOf(
+            RequestRepeater.askingAll(
+                MapReduceSettings.of(system.settings().config()).client(),
+                NodeClock.system(),
+                files.network(),
+                () -> registry,
+                "mapreduce-client"),
+            "mapreduce-client",
+            Props.empty());
+    this.jobs = new MapReduceClient(requests);
+    this.logs = new TaskLogs(requests, () -> workers(nodes));
   }
 
   /**
@@ -47,7 +53,7 @@ public final class MapReduceConnection implements AutoCloseable {
   public static MapReduceConnection open(KnownCluster cluster) {
     GfsConnection files = GfsConnection.open(cluster);
     try {
-      return new MapReduceConnection(files, registry(new StatusClient().ask(cluster)));
+      return new MapReduceConnection(files, new StatusClient().ask(cluster));
     } catch (RuntimeException e) {
       files.close();
       throw e;
@@ -63,7 +69,19 @@ public final class MapReduceConnection implements AutoCloseable {
           ExitCode.FAILED,
           "no node that answers has the role " + MapReduceService.NAME + " (troupe.node.roles)");
     }
-    return nodes.stream()
+    return addresses(nodes.stream(), MapReduceActors.REGISTRY);
+  }
+
+  /** A node that is down may have run tasks too. */
+  private static List<Address> workers(List<NodeView> nodes) {
+    return addresses(
+        nodes.stream()
+            .filter(node -> !node.reachable() || node.services().has(MapReduceService.NAME)),
+        MapReduceActors.WORKER);
+  }
+
+  private static List<Address> addresses(Stream<NodeView> nodes, String actor) {
+    return nodes
         .filter(node -> node.ports().containsKey(NodePort.DATA))
         .map(
             node ->
@@ -71,7 +89,7 @@ public final class MapReduceConnection implements AutoCloseable {
                     node.place().name(),
                     node.place().host(),
                     node.ports().get(NodePort.DATA),
-                    MapReduceActors.REGISTRY))
+                    actor))
         .toList();
   }
 
@@ -83,6 +101,11 @@ public final class MapReduceConnection implements AutoCloseable {
   /** The jobs. */
   public MapReduceClient jobs() {
     return jobs;
+  }
+
+  /** What their tasks have printed. */
+  public TaskLogs logs() {
+    return logs;
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.RequestRepeater;
+import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.net.NodeClock;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.Props;
@@ -43,7 +45,9 @@ public final class MapReduceNode implements Extension {
   private final MapReduceSettings settings;
   private final RegistryHost registry;
   private final Optional<WorkerHost> worker;
-  private final Supplier<MapReduceClient> client = new Once<>(this::connect);
+  private final Supplier<ActorRef<RequestRepeater.Command>> requests = new Once<>(this::connect);
+  private final Supplier<MapReduceClient> client =
+      new Once<>(() -> new MapReduceClient(requests.get()));
   private final Supplier<ApplicationJobs> jobs;
 
   private MapReduceNode(ActorSystem<?> system, Optional<WorkerSettings> work) {
@@ -84,11 +88,21 @@ public final class MapReduceNode implements Extension {
     return client.get();
   }
 
-  private MapReduceClient connect() {
+  /** What tasks have printed in their child JVMs, on whichever member they ran. */
+  public TaskLogs logs() {
+    return new TaskLogs(
+        requests.get(),
+        () ->
+            node.directory().playing(ROLE).stream()
+                .map(there -> there.address(MapReduceActors.WORKER))
+                .toList());
+  }
+
+  private ActorRef<RequestRepeater.Command> connect() {
     var repeater =
         RequestRepeater.create(
             settings.client(), NodeClock.system(), node.network(), registry::address, CLIENT);
-    return new MapReduceClient(node.system().systemActorOf(repeater, CLIENT, Props.empty()));
+    return node.system().systemActorOf(repeater, CLIENT, Props.empty());
   }
 
   /** Begins a job with one input and no parameters. */

@@ -42,10 +42,25 @@ final class RecordCodec implements Codec<Object> {
     }
   }
 
+  /** Which field a codec has found null. Of records within records the innermost names it. */
+  private RuntimeException named(NullPointerException found, Object value, int i) {
+    String problem =
+        component(value, i) == null
+            ? "is null; make it an Optional if it may be missing"
+            : "has a null element";
+    return new IllegalArgumentException(
+        "the field %s of %s %s".formatted(accessors.get(i).getName(), type.getName(), problem),
+        found);
+  }
+
   @Override
   public void write(Object value, ByteSink out) {
     for (int i = 0; i < codecs.size(); i++) {
-      codecs.get(i).writePart(component(value, i), out);
+      try {
+        codecs.get(i).writePart(component(value, i), out);
+      } catch (NullPointerException e) {
+        throw named(e, value, i);
+      }
     }
   }
 
@@ -69,7 +84,11 @@ final class RecordCodec implements Codec<Object> {
       if (i > 0) {
         out.put(' ');
       }
-      codecs.get(i).writeText(component(value, i), out);
+      try {
+        codecs.get(i).writeText(component(value, i), out);
+      } catch (NullPointerException e) {
+        throw named(e, value, i);
+      }
     }
   }
 

@@ -1,0 +1,19 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.mapreduce.task.AttemptId;
+import java.util.Comparator;
+
+/**
+ * The log of one attempt: what its JVM and its programs have printed.
+ *
+ * @param node where the attempt ran, and the log is
+ * @param bytes its length when it was listed; it grows while the attempt runs
+ */
+public record TaskLog(String node, AttemptId attempt, long bytes) implements KryoMessage {
+
+  static final Comparator<TaskLog> ORDER =
+      Comparator.comparing((TaskLog log) -> log.attempt().task())
+          .thenComparingInt(log -> log.attempt().attempt())
+          .thenComparing(TaskLog::node);
+}
