@@ -14,7 +14,7 @@ public final class Main {
     if (System.getProperty("logback.configurationFile") == null) {
       System.setProperty("logback.configurationFile", "troupe-logback-silent.xml");
     }
-    int status = TroupeCommand.commandLine().execute(args);
+    int status = TroupeCommand.commandLineFor(args).execute(args);
     System.out.flush();
     System.exit(status);
   }

@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,14 +17,6 @@ import picocli.CommandLine.Spec;
 
 /** The root of the command line. */
 @Command(
-    name = "troupe",
-    description =
-        "Runs and operates Troupe: a Redis store, ZooKeeper, GFS, MapReduce and Frangipani.",
-    versionProvider = Version.class,
-    scope = CommandLine.ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    usageHelpAutoWidth = true,
-    synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       UpCommand.class,
       DownCommand.class,
@@ -43,24 +36,32 @@ import picocli.CommandLine.Spec;
       BenchCommand.class,
       NodeCommand.class,
       WarmUpCommand.class,
-    },
-    commandListHeading = "%nCommands (each has --help):%n",
-    exitCodeListHeading = "%nExit status:%n",
-    exitCodeList = {
-      "0:success",
-      "1:the command failed (kv get: no such key; sim: a finding)",
-      "2:wrong usage or a bad setting",
-      "3:degraded: a node is unreachable, a group has no leader that serves, or a service is not ready or has lost data",
-      "4:no node answers",
     })
-public final class TroupeCommand implements Runnable {
+public final class TroupeCommand extends RootCommand implements Runnable {
 
   @Spec private CommandSpec spec;
 
   /** The command line with all its commands; safe to execute once. */
   public static CommandLine commandLine() {
-    return new CommandLine(new TroupeCommand())
-        .setCaseInsensitiveEnumValuesAllowed(true)
+    return configured(new CommandLine(new TroupeCommand()));
+  }
+
+  /**
+   * The command line with only the command that these arguments name, or with all if they name
+   * none. Reading all commands' annotations would be the larger part of a quick command's time.
+   */
+  @InternalApi
+  public static CommandLine commandLineFor(String... args) {
+    for (Class<?> command : TroupeCommand.class.getAnnotation(Command.class).subcommands()) {
+      if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])) {
+        return configured(new CommandLine(new RootCommand()).addSubcommand(command));
+      }
+    }
+    return commandLine();
+  }
+
+  private static CommandLine configured(CommandLine root) {
+    return root.setCaseInsensitiveEnumValuesAllowed(true)
         // A key or value such as @home is what it says, not the name of a file with arguments.
         .setExpandAtFiles(false)
         .setExecutionExceptionHandler(TroupeCommand::onFailure);

@@ -32,7 +32,7 @@ class CommandLineTest {
   private final StringWriter err = new StringWriter();
 
   private int run(String... args) {
-    return TroupeCommand.commandLine()
+    return TroupeCommand.commandLineFor(args)
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
         .execute(args);
@@ -58,6 +58,19 @@ class CommandLineTest {
     assertThat(run((words + " --help").trim().split(" "))).isEqualTo(ExitCode.OK);
     assertThat(out.toString()).startsWith("Usage: troupe " + words).contains("--help");
     assertThat(err.toString()).isEmpty();
+  }
+
+  @Test
+  void aCommandReadAloneIsTheSameAsAmongAll() {
+    TroupeCommand.commandLine()
+        .getSubcommands()
+        .forEach(
+            (name, amongAll) -> {
+              CommandLine root = TroupeCommand.commandLineFor(name);
+              assertThat(root.getSubcommands()).containsOnlyKeys(name);
+              assertThat(root.getSubcommands().get(name).getUsageMessage())
+                  .isEqualTo(amongAll.getUsageMessage());
+            });
   }
 
   @Test
