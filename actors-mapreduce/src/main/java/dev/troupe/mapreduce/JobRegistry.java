@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
 import dev.troupe.mapreduce.MapReduceEvent.JobStarted;
 import dev.troupe.mapreduce.MapReduceEvent.OfRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.AskJob;
+import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
 import dev.troupe.mapreduce.MapReduceMessage.ClientRequest;
 import dev.troupe.mapreduce.MapReduceMessage.Job;
 import dev.troupe.mapreduce.MapReduceMessage.Jobs;
@@ -22,7 +23,6 @@ import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,9 +93,10 @@ public final class JobRegistry
   private final Consumer<RegistryStatus> watch;
   private final ActorRef<JobStatus> standings;
   private final Map<Integer, ActorRef<Coordinator.Command>> coordinators = new TreeMap<>();
-  private final Map<String, JobStatus> standing = new HashMap<>();
+  private final JobStatuses standing = new JobStatuses();
   private final Set<String> planning = new TreeSet<>();
   private List<String> resumed = List.of();
+  private ActorRef<AttemptHistory.Command> history;
   private int spawned;
 
   private JobRegistry(
@@ -184,9 +185,17 @@ public final class JobRegistry
                   state.jobs().keySet().stream()
                       .filter(job -> !state.jobs().get(job).waits())
                       .toList();
+              spawnHistory();
               context.getSelf().tell(Recovered.INSTANCE);
             })
         .build();
+  }
+
+  /** At each recovery, because a restart ends all children. */
+  private void spawnHistory() {
+    history =
+        context.spawn(AttemptHistory.create(settings, clock, network), "history-" + spawned++);
+    resumed.forEach(job -> history.tell(AttemptChange.takeover(job, clock.wallMillis())));
   }
 
   @Override
@@ -220,8 +229,11 @@ public final class JobRegistry
       return onKill(state, kill);
     } else if (message instanceof AskJob ask) {
       onAsk(state, ask);
+    } else if (message instanceof AskTimeline ask) {
+      long ended = state.ended(ask.job()).map(JobStatus::endedMillis).orElse(0L);
+      history.tell(new AttemptHistory.Show(ask, ended));
     } else if (message instanceof ListJobs list) {
-      network.send(list.replyTo(), new Jobs(list.id(), all(state)));
+      network.send(list.replyTo(), new Jobs(list.id(), standing.all(state)));
     }
     return Effect().none();
   }
@@ -330,7 +342,7 @@ public final class JobRegistry
                     network,
                     files,
                     standings,
-                    (attempt, node, outcome, why) -> {})),
+                    AttemptHistory.listener(history, clock))),
             "coordinator-" + job.coordinator() + "-" + spawned++);
     context.watchWith(coordinator, new CoordinatorStopped(job.coordinator(), coordinator));
     return coordinator;
@@ -342,7 +354,7 @@ public final class JobRegistry
       return Effect().none();
     }
     if (!status.phase().isLast()) {
-      standing.put(status.job(), status);
+      standing.put(status);
       if (job.killed()) {
         tell(job, Coordinator.Kill.INSTANCE);
       }
@@ -409,7 +421,7 @@ public final class JobRegistry
   private void onAsk(RegistryState state, AskJob ask) {
     if (resumed.contains(ask.job())
         && state.jobs().containsKey(ask.job())
-        && !standing.containsKey(ask.job())) {
+        && !standing.has(ask.job())) {
       refuse(ask, true, "the job's coordinator is recovering");
     } else {
       answer(state, ask, ask.job());
@@ -424,7 +436,8 @@ public final class JobRegistry
     }
     List<OfRegistry> events = new ArrayList<>(List.of(new JobKilled(kill.job())));
     if (job.waits()) {
-      events.add(new JobEnded(kill.job(), status(job, JobPhase.FAILED, clock.wallMillis())));
+      events.add(
+          new JobEnded(kill.job(), JobStatuses.of(job, JobPhase.FAILED, clock.wallMillis())));
     }
     return Effect()
         .persist(events)
@@ -441,7 +454,7 @@ public final class JobRegistry
   private void answer(RegistryState state, ClientRequest request, String job) {
     RegisteredJob registered = state.jobs().get(job);
     if (registered != null) {
-      network.send(request.replyTo(), new Job(request.id(), status(registered)));
+      network.send(request.replyTo(), new Job(request.id(), standing.of(registered)));
     } else {
       state
           .ended(job)
@@ -449,35 +462,5 @@ public final class JobRegistry
               ended -> network.send(request.replyTo(), new Job(request.id(), ended)),
               () -> refuse(request, false, "there is no job " + job));
     }
-  }
-
-  private JobStatus status(RegisteredJob job) {
-    JobStatus told = standing.get(job.accepted().job());
-    return told != null ? told : status(job, job.waits() ? JobPhase.WAITING : JobPhase.MAPPING, 0);
-  }
-
-  private static JobStatus status(RegisteredJob job, JobPhase phase, long endedMillis) {
-    JobAccepted accepted = job.accepted();
-    return new JobStatus(
-        accepted.job(),
-        accepted.spec().name(),
-        accepted.spec().outputFolder(),
-        phase,
-        new TaskCount(accepted.splits().size(), 0, 0, 0),
-        new TaskCount(accepted.spec().reducers(), 0, 0, 0),
-        0,
-        0,
-        new TreeMap<>(),
-        phase == JobPhase.FAILED ? KILLED : "",
-        accepted.millis(),
-        endedMillis);
-  }
-
-  /** The latest first; without what makes a long list large. */
-  private List<JobStatus> all(RegistryState state) {
-    List<JobStatus> all = new ArrayList<>();
-    List.copyOf(state.jobs().values()).forEach(job -> all.add(0, status(job).inShort()));
-    state.ended().descendingIterator().forEachRemaining(ended -> all.add(ended.inShort()));
-    return all;
   }
 }

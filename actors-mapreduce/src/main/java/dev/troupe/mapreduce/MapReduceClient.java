@@ -1,7 +1,9 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.AskJob;
+import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
 import dev.troupe.mapreduce.MapReduceMessage.Job;
+import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
 import dev.troupe.mapreduce.MapReduceMessage.Jobs;
 import dev.troupe.mapreduce.MapReduceMessage.KillJob;
 import dev.troupe.mapreduce.MapReduceMessage.ListJobs;
@@ -13,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs jobs, and tells how they stand. What is asked is repeated until there is an answer, so the
@@ -68,6 +71,13 @@ public final class MapReduceClient {
   /** All jobs that run or wait, and the last that have ended; the latest first. */
   public CompletionStage<List<JobStatus>> list() {
     return ask(ListJobs::new).thenApply(answer -> ((Jobs) answer).jobs());
+  }
+
+  /** When and where a job's attempts ran, for the page. */
+  @InternalApi
+  public CompletionStage<JobTimeline> timeline(String job) {
+    return ask((replyTo, id) -> new AskTimeline(replyTo, id, job))
+        .thenApply(JobTimeline.class::cast);
   }
 
   private CompletionStage<JobStatus> one(RequestRepeater.Question question) {

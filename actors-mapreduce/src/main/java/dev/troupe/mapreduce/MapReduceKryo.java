@@ -81,5 +81,13 @@ public final class MapReduceKryo implements KryoModule {
     table.add(439, MapReduceMessage.LogList.class);
     table.add(440, MapReduceMessage.ReadLog.class);
     table.add(441, MapReduceMessage.LogPiece.class);
+    // 453 to 459: the history of attempts.
+    table.add(453, AttemptOutcome.class);
+    table.add(454, TimedAttempt.class);
+    table.add(455, Timeline.class);
+    table.add(456, AttemptChange.class);
+    table.add(457, HistoryState.Snapshot.class);
+    table.add(458, MapReduceMessage.AskTimeline.class);
+    table.add(459, MapReduceMessage.JobTimeline.class);
   }
 }

@@ -63,6 +63,16 @@ public sealed interface MapReduceMessage extends KryoMessage {
   /** Ends a job without a result, if it has not ended already. Answer: {@link Job}. */
   record KillJob(Address replyTo, long id, String job) implements ClientRequest {}
 
+  /** Answer: {@link JobTimeline}. A registry of fd3f04f6 cannot read it, and stays silent. */
+  record AskTimeline(Address replyTo, long id, String job) implements ClientRequest {}
+
+  /**
+   * The attempts of a job.
+   *
+   * @param nowMillis time of day by the clock that they are measured with
+   */
+  record JobTimeline(long id, Timeline timeline, long nowMillis) implements ToClient {}
+
   /** How a job stands. */
   record Job(long id, JobStatus status) implements ToClient {}
 

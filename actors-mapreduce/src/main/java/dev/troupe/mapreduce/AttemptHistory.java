@@ -1,0 +1,168 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
+import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
+import dev.troupe.net.MastersJournal;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+
+/**
+ * Remembers when and where attempts ran, for the status page (§4.8). It has a journal of its own,
+ * so no job waits for it, and a registry of an older release never meets its events.
+ */
+final class AttemptHistory
+    extends EventSourcedBehavior<AttemptHistory.Command, AttemptChange, HistoryState> {
+
+  /** What it is told: an {@link AttemptChange}, or one of these. */
+  interface Command {}
+
+  /**
+   * Answers a client.
+   *
+   * @param endedMillis when the job ended; 0 if it has not
+   */
+  record Show(AskTimeline ask, long endedMillis) implements Command {}
+
+  /** Writes all changes that have come during the last write. */
+  private enum Write implements Command {
+    INSTANCE
+  }
+
+  private static final int SNAPSHOT_EVERY = 5_000;
+  private static final int MOST_IN_A_WRITE = 1_000;
+
+  /** Thousands of workers may get their tasks during one write. Further changes are dropped. */
+  private static final int MOST_WAITING = 100_000;
+
+  private final ActorContext<Command> context;
+  private final int mostJobs;
+  private final NodeClock clock;
+  private final Network network;
+  private final List<AttemptChange> unwritten = new ArrayList<>();
+
+  private AttemptHistory(
+      ActorContext<Command> context, int mostJobs, NodeClock clock, Network network) {
+    super(PersistenceId.ofUniqueId("mapreduce-history"), JobRegistry.AFTER_FAILED_WRITE);
+    this.context = context;
+    this.mostJobs = mostJobs;
+    this.clock = clock;
+    this.network = network;
+  }
+
+  static Behavior<Command> create(MapReduceSettings settings, NodeClock clock, Network network) {
+    int mostJobs = settings.limits().history() + settings.limits().jobsAtOnce();
+    return Behaviors.setup(context -> new AttemptHistory(context, mostJobs, clock, network));
+  }
+
+  /** The coordinator's end of it. It reads the clock at once, as the history may be behind. */
+  static AttemptListener listener(ActorRef<Command> history, NodeClock clock) {
+    return (attempt, node, outcome, why) ->
+        history.tell(AttemptChange.of(attempt, node, outcome, why, clock.wallMillis()));
+  }
+
+  @Override
+  public String journalPluginId() {
+    return MastersJournal.of(context.getSystem()).journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return MastersJournal.of(context.getSystem()).snapshotPluginId();
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return Optional.of(MOST_WAITING);
+  }
+
+  @Override
+  public HistoryState emptyState() {
+    return new HistoryState(mostJobs);
+  }
+
+  @Override
+  public EventHandler<HistoryState, AttemptChange> eventHandler() {
+    return HistoryState::apply;
+  }
+
+  @Override
+  public RetentionCriteria retentionCriteria() {
+    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 1).withDeleteEventsOnSnapshot();
+  }
+
+  @Override
+  public SnapshotAdapter<HistoryState> snapshotAdapter() {
+    return new SnapshotAdapter<>() {
+      @Override
+      public Object toJournal(HistoryState state) {
+        return state.toSnapshot();
+      }
+
+      @Override
+      public HistoryState fromJournal(Object from) {
+        return HistoryState.of((HistoryState.Snapshot) from, mostJobs);
+      }
+    };
+  }
+
+  @Override
+  public SignalHandler<HistoryState> signalHandler() {
+    // A restart after a failed write may have dropped the order to write.
+    return newSignalHandlerBuilder()
+        .onSignal(
+            RecoveryCompleted.class, (state, signal) -> context.getSelf().tell(Write.INSTANCE))
+        .build();
+  }
+
+  @Override
+  public CommandHandler<Command, AttemptChange, HistoryState> commandHandler() {
+    return newCommandHandlerBuilder()
+        .forAnyState()
+        .onCommand(AttemptChange.class, this::onChange)
+        .onCommand(Write.class, write -> write())
+        .onCommand(Show.class, this::onShow)
+        .build();
+  }
+
+  private Effect<AttemptChange, HistoryState> onChange(AttemptChange change) {
+    unwritten.add(change);
+    if (unwritten.size() == 1) {
+      context.getSelf().tell(Write.INSTANCE);
+    }
+    return unwritten.size() < MOST_IN_A_WRITE ? Effect().none() : write();
+  }
+
+  private EffectBuilder<AttemptChange, HistoryState> write() {
+    List<AttemptChange> changes = List.copyOf(unwritten);
+    unwritten.clear();
+    return changes.isEmpty() ? Effect().none() : Effect().persist(changes);
+  }
+
+  /** After the write, so that who has seen a job's end sees the end of its attempts too. */
+  private Effect<AttemptChange, HistoryState> onShow(Show show) {
+    AskTimeline ask = show.ask();
+    return write()
+        .thenRun(
+            (HistoryState state) -> {
+              Timeline shown = state.shown(ask.job(), show.endedMillis());
+              network.send(ask.replyTo(), new JobTimeline(ask.id(), shown, clock.wallMillis()));
+            });
+  }
+}
