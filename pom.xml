@@ -71,6 +71,12 @@
     <typesafe-config.version>1.4.10</typesafe-config.version> <!-- settings; pinned likewise -->
     <jackson.version>2.22.4</jackson.version>        <!-- JSON of status and tools; JSON Lines as a job's input -->
     <fastcsv.version>4.4.0</fastcsv.version>         <!-- CSV as a job's input -->
+    <commons-compress.version>1.28.0</commons-compress.version> <!-- gzip, bzip2 and dependent lz4 blocks in a job's files -->
+    <commons-io.version>2.22.0</commons-io.version>  <!-- needed by it; in tests a real user of java.nio.file -->
+    <commons-lang3.version>3.21.0</commons-lang3.version> <!-- needed by it; pinned so that one is on the path -->
+    <commons-codec.version>1.23.0</commons-codec.version> <!-- likewise -->
+    <zstd-jni.version>1.5.7-9</zstd-jni.version>     <!-- zstd in a job's files: the reference library, which reads long windows -->
+    <lz4-java.version>1.11.2</lz4-java.version>      <!-- lz4 in a job's files; the maintained fork of org.lz4 -->
     <picocli.version>4.7.7</picocli.version>         <!-- command line -->
     <jedis.version>8.0.2</jedis.version>             <!-- client of the key-value commands and of the demo -->
     <micrometer.version>1.17.2</micrometer.version>  <!-- metrics of a node, in Prometheus' text format -->
@@ -101,7 +107,6 @@
     <pekko-projection.version>1.0.0</pekko-projection.version> <!-- a real user of eventsBySlices; the oldest, which demands most of a read journal -->
     <jsch.version>0.1.55</jsch.version>              <!-- a real SFTP client that knows no ed25519; its last release -->
     <lucene.version>9.12.3</lucene.version>          <!-- a real user of java.nio.file; the last line for Java 17 -->
-    <commons-io.version>2.22.0</commons-io.version>  <!-- likewise -->
     <shedlock.version>6.10.0</shedlock.version>      <!-- a lock over it, in scripts/client-trial -->
 
     <!-- build -->
@@ -348,6 +353,31 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4-java.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -1,19 +1,23 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
-import dev.troupe.gfs.FileKind;
-import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.FileWalk;
+import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.Inputs;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,12 +33,14 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.apache.pekko.util.ByteStringBuilder;
 
 /** Jobs read from GFS and write to it. */
 public final class GfsJobFiles implements JobFiles {
@@ -44,7 +50,9 @@ public final class GfsJobFiles implements JobFiles {
 
   private static final int PIECE = 256 << 10;
 
-  /** How many files the master is asked about at once. */
+  private static final Duration PROGRESS_EVERY = Duration.ofMillis(200);
+
+  /** How many files are asked about, or read, at once. */
   private static final int AT_ONCE = 16;
 
   private static final Set<Refusal> LASTING =
@@ -68,30 +76,38 @@ public final class GfsJobFiles implements JobFiles {
 
   @Override
   public CompletionStage<List<InputFile>> inputs(List<String> paths) {
-    return said(
-        Source.from(paths)
-            .mapAsync(1, this::filesAt)
-            .mapConcat(files -> files)
-            .mapAsync(AT_ONCE, this::input)
-            .runWith(Sink.seq(), system));
+    return listing(paths)
+        .thenApply(
+            listing ->
+                listing.files().stream()
+                    .map(file -> new InputFile(file.path(), file.length(), file.chunkBytes()))
+                    .toList());
   }
 
-  private CompletionStage<List<FileStatus>> filesAt(String path) {
-    return gfs.list(path)
-        .thenApply(files -> files.stream().filter(file -> file.kind() != FileKind.FOLDER).toList());
+  @Override
+  @InternalApi
+  public CompletionStage<InputListing> listing(List<String> paths) {
+    return said(
+        FileWalk.inputs(new GfsTree(gfs), paths)
+            .thenCompose(
+                found ->
+                    Source.from(found.files())
+                        .mapAsync(AT_ONCE, this::withLength)
+                        .runWith(Sink.seq(), system)
+                        .thenApply(
+                            files -> new InputListing(files, found.hidden(), found.empty()))));
   }
 
   /** The master does not know how long the last chunk of a file of records is. */
-  private CompletionStage<InputFile> input(FileStatus file) {
-    if (file.kind() == FileKind.PLAIN) {
-      return CompletableFuture.completedFuture(
-          new InputFile(file.path(), file.length(), file.chunkSize()));
+  private CompletionStage<FileTree.Entry> withLength(FileTree.Entry file) {
+    if (file.kind() == FileTree.Kind.PLAIN) {
+      return CompletableFuture.completedFuture(file);
     }
     return gfs.locations(file.path())
         .thenApply(
             chunks -> {
               long length = chunks.stream().mapToLong(FileChunk::length).sum();
-              return new InputFile(file.path(), length, file.chunkSize());
+              return new FileTree.Entry(file.path(), file.kind(), length, file.chunkBytes());
             });
   }
 
@@ -99,6 +115,7 @@ public final class GfsJobFiles implements JobFiles {
   public CompletionStage<Map<String, List<FileChunk>>> chunks(Collection<String> paths) {
     return said(
         Source.from(paths)
+            .filterNot(FileList::isList)
             .mapAsync(AT_ONCE, path -> gfs.locations(path).thenApply(all -> Pair.create(path, all)))
             .runFold(
                 (Map<String, List<FileChunk>>) new TreeMap<String, List<FileChunk>>(),
@@ -131,15 +148,20 @@ public final class GfsJobFiles implements JobFiles {
 
   @Override
   public CompletionStage<byte[]> head(String path, int bytes) {
-    return said(
-        gfs.read(path, 0, bytes)
-            .runFold(ByteString.emptyByteString(), ByteString::concat, system)
-            .thenApply(ByteString::toArray));
+    return said(read(path, 0, bytes).thenApply(ByteString::toArray));
+  }
+
+  private CompletionStage<ByteString> read(String path, long offset, long length) {
+    return gfs.read(path, offset, length)
+        .runFold(ByteString.emptyByteString(), ByteString::concat, system);
   }
 
   @Override
   public CompletionStage<Done> fetch(
       JobSpec job, Split split, byte[] head, Path to, LongConsumer progress) {
+    if (FileList.isList(split)) {
+      return toFile(bundle(split, progress), to);
+    }
     AtomicLong come = new AtomicLong();
     return toFile(
         (job.input() == InputKind.RECORDS ? records(split) : cut(job, split, head))
@@ -149,6 +171,52 @@ public final class GfsJobFiles implements JobFiles {
                   return bytes;
                 }),
         to);
+  }
+
+  /**
+   * The files of a range of a {@link FileList}. Short ones are read into memory, several at once,
+   * because their time goes into waiting; longer ones are streamed in their place.
+   */
+  private Source<ByteString, NotUsed> bundle(Split list, LongConsumer progress) {
+    return Source.completionStage(read(FileList.pathOf(list), list.start(), list.length()))
+        .map(range -> FileList.files(range.toArray()))
+        .flatMapConcat(
+            files -> {
+              double all = files.stream().mapToLong(file -> file.length() + 1).sum();
+              AtomicLong come = new AtomicLong();
+              return Source.from(files)
+                  .mapAsync(AT_ONCE, this::bundled)
+                  .flatMapConcat(bytes -> bytes)
+                  .groupedWeightedWithin(PIECE, bytes -> (long) bytes.size(), PROGRESS_EVERY)
+                  .map(
+                      parts -> {
+                        ByteStringBuilder joined = ByteString.createBuilder();
+                        parts.forEach(joined::append);
+                        double part = Math.min(1, come.addAndGet(joined.length()) / all);
+                        progress.accept((long) (part * list.length()));
+                        return joined.result().compact();
+                      });
+            });
+  }
+
+  private CompletionStage<Source<ByteString, NotUsed>> bundled(Split file) {
+    if (file.length() <= PIECE) {
+      return read(file.path(), 0, file.length())
+          .thenApply(
+              bytes ->
+                  Source.single(
+                      ByteString.fromArrayUnsafe(FileList.bundled(file, bytes.toArray()))));
+    }
+    return CompletableFuture.completedFuture(
+        gfs.read(file.path(), 0, file.length())
+            .filter(ByteString::nonEmpty)
+            .map(
+                bytes ->
+                    ByteString.fromArrayUnsafe(FileList.blockHeader(bytes.size())).concat(bytes))
+            .intersperse(
+                ByteString.fromArrayUnsafe(FileList.entry(file)),
+                ByteString.emptyByteString(),
+                ByteString.fromArrayUnsafe(FileList.blockHeader(0))));
   }
 
   /** The record that begins last may reach far beyond the split; mostly it does not. */
@@ -207,6 +275,21 @@ public final class GfsJobFiles implements JobFiles {
                 })
             .toMat(gfs.write(path, WriteOptions.replace()), Keep.right())
             .run(system)
+            .thenApply(file -> Done.getInstance()));
+  }
+
+  @Override
+  @InternalApi
+  public boolean knowsLists() {
+    return true;
+  }
+
+  @Override
+  @InternalApi
+  public CompletionStage<Done> write(String path, byte[] bytes) {
+    return said(
+        Source.single(ByteString.fromArrayUnsafe(bytes))
+            .runWith(gfs.write(path, WriteOptions.replace()), system)
             .thenApply(file -> Done.getInstance()));
   }
 
@@ -276,8 +359,9 @@ public final class GfsJobFiles implements JobFiles {
             throw known;
           }
           boolean lasting =
-              cause instanceof GfsException refused
-                  && (LASTING.contains(refused.why()) || refused.isChunkLost());
+              cause instanceof InvalidJobException
+                  || (cause instanceof GfsException refused
+                      && (LASTING.contains(refused.why()) || refused.isChunkLost()));
           String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
           throw new JobFilesException(lasting, text, cause);
         });

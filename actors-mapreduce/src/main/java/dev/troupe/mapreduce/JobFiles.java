@@ -4,8 +4,11 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.packing.Packing;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What MapReduce needs of the file system that holds its input and its output. No method blocks;
@@ -29,8 +33,43 @@ public interface JobFiles {
    */
   record InputFile(String path, long length, long chunkBytes) {}
 
-  /** The files at these paths, in their order: files themselves, and those in folders by name. */
+  /** The files at these paths, in their order: files themselves, and those in folders by path. */
   CompletionStage<List<InputFile>> inputs(List<String> paths);
+
+  /** The same, with what was left out. */
+  @InternalApi
+  default CompletionStage<InputListing> listing(List<String> paths) {
+    return inputs(paths)
+        .thenApply(
+            found ->
+                new InputListing(
+                    found.stream()
+                        .map(
+                            file ->
+                                new FileTree.Entry(
+                                    file.path(),
+                                    FileTree.Kind.PLAIN,
+                                    file.length(),
+                                    file.chunkBytes()))
+                        .toList(),
+                    0,
+                    found.isEmpty() ? paths : List.of()));
+  }
+
+  /**
+   * Whether it can {@link #write} a {@link FileList}, and fetch the splits that are part of one.
+   */
+  @InternalApi
+  default boolean knowsLists() {
+    return false;
+  }
+
+  /** Writes a file from memory, in place of what is there. It appears whole or not at all. */
+  @InternalApi
+  default CompletionStage<Done> write(String path, byte[] bytes) {
+    return CompletableFuture.failedStage(
+        new JobFilesException(true, path + ": the file system takes only local files", null));
+  }
 
   /** The chunks of files, by path, with the nodes that hold them (§3.4). */
   CompletionStage<Map<String, List<FileChunk>>> chunks(Collection<String> paths);
@@ -41,17 +80,17 @@ public interface JobFiles {
   /** The first bytes of a file; fewer if it is shorter. */
   CompletionStage<byte[]> head(String path, int bytes);
 
-  /** The first bytes of a split's file where they matter: text says there how it is encoded. */
+  /** The first bytes of a split's file where they matter: they tell its packing and encoding. */
   default CompletionStage<byte[]> head(JobSpec job, Split split) {
-    return job.input() == InputKind.TEXT
-        ? head(split.path(), SplitCut.HEAD)
+    return !FileList.isList(split) && (job.input() == InputKind.TEXT || Packing.applies(job))
+        ? head(split.path(), Packing.HEAD)
         : CompletableFuture.completedFuture(new byte[0]);
   }
 
   /**
    * Brings what a split needs of its file to the local disk, see {@link Inputs#cut}.
    *
-   * @param head the first bytes of the file, {@link SplitCut#HEAD} of them if it has so many
+   * @param head the first bytes of the file, as {@link #head(JobSpec, Split)} gives them
    * @param to a file that is made by this call, or replaced
    * @param progress is told how many bytes have come so far, on any thread
    */

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.util.Locale;
 
 /** Where a job has what it needs in the file system while it runs. */
@@ -48,6 +49,11 @@ public final class JobPaths {
    */
   private static String mapOutput(String job) {
     return folder(job) + "/map-output";
+  }
+
+  /** Where a part belongs, with the suffix of the job's compression. */
+  static String part(String job, JobSpec spec, TaskId task) {
+    return part(job, task) + OutputPacking.suffix(spec);
   }
 
   /** The part that a reduce task writes, or a map task of a map-only job. */

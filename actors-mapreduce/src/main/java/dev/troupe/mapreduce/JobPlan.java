@@ -1,22 +1,31 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceSettings.Limits;
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.InputNotes;
+import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * Looks a job over before anything of it runs.
  *
+ * @param spec the job as it is journaled, with what the planner has found; null if it is refused
  * @param splits one for each map task
  * @param refusal why the job is not run; empty if it is
  */
-record JobPlan(List<Split> splits, String refusal) {
+record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
 
   private static final String ID = "[A-Za-z0-9_.-]{1,80}";
 
@@ -30,6 +39,11 @@ record JobPlan(List<Split> splits, String refusal) {
 
   /** Fails only if the file system does not answer. */
   static CompletionStage<JobPlan> of(String job, JobSpec spec, JobFiles files, Limits limits) {
+    return of(job, spec, files, limits, new InputPlan.Workers(0, true));
+  }
+
+  static CompletionStage<JobPlan> of(
+      String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
     Optional<String> mistake = mistake(job, spec, limits);
     if (mistake.isPresent()) {
       return refused(mistake.get());
@@ -41,7 +55,8 @@ record JobPlan(List<Split> splits, String refusal) {
                 there
                     ? refused("the output folder " + spec.outputFolder() + " exists already")
                     : jar(spec, files)
-                        .thenCompose(has -> has ? splits(spec, files, limits) : noJar(spec)));
+                        .thenCompose(
+                            has -> has ? splits(job, spec, files, limits, workers) : noJar(spec)));
   }
 
   private static Optional<String> mistake(String job, JobSpec spec, Limits limits) {
@@ -77,29 +92,52 @@ record JobPlan(List<Split> splits, String refusal) {
     return refused("the job's classes are not there: " + spec.jar().orElseThrow());
   }
 
-  private static CompletionStage<JobPlan> splits(JobSpec spec, JobFiles files, Limits limits) {
-    return files
-        .inputs(spec.inputs())
-        .thenApply(
-            found -> {
-              List<Split> splits =
-                  found.stream()
-                      .flatMap(
-                          file ->
-                              Inputs.splits(spec, file.path(), file.length(), file.chunkBytes())
-                                  .stream())
-                      .limit(limits.mapTasks() + 1L)
-                      .toList();
-              return splits.size() <= limits.mapTasks()
-                  ? new JobPlan(splits, "")
-                  : new JobPlan(
-                      List.of(),
-                      "the input makes more than %s map tasks (troupe.mapreduce.map-tasks): take larger splits"
-                          .formatted(limits.mapTasks()));
-            });
+  private static CompletionStage<JobPlan> splits(
+      String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
+    CompletionStage<List<InputPlan>> inputs = CompletableFuture.completedFuture(List.of());
+    for (JobSpec one : MapperInputs.of(spec)) {
+      inputs =
+          inputs.thenCompose(
+              before ->
+                  InputPlan.of(one, files, workers, limits.mapTasks())
+                      .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
+    }
+    return inputs
+        .thenCompose(all -> joined(job, spec, all, files, limits))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof InvalidJobException
+                        || failure.getCause() instanceof IllegalArgumentException
+                    ? refused(failure.getCause().getMessage())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private static CompletionStage<JobPlan> joined(
+      String job, JobSpec spec, List<InputPlan> inputs, JobFiles files, Limits limits) {
+    List<List<Split>> tasks = inputs.stream().flatMap(input -> input.tasks().stream()).toList();
+    if (tasks.size() > limits.mapTasks()) {
+      return refused(
+          "the input makes more than %s map tasks (troupe.mapreduce.map-tasks): take larger splits"
+              .formatted(limits.mapTasks()));
+    }
+    FileList list = FileList.of(tasks, JobPaths.folder(job));
+    boolean shares = list.bytes().length > 0;
+    JobSpec planned =
+        InputNotes.noted(
+            MapperInputs.planned(spec, inputs.stream().map(input -> input.tasks().size()).toList()),
+            inputs.stream().map(InputPlan::listing).toList());
+    if (shares || inputs.stream().anyMatch(InputPlan::packed) || Packing.isAskedFor(spec)) {
+      Map<String, String> parameters = new TreeMap<>(planned.parameters());
+      parameters.put(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT));
+      planned = planned.withParameters(parameters);
+    }
+    JobPlan plan = new JobPlan(planned, list.splits(), "");
+    return shares
+        ? files.write(list.path(), list.bytes()).thenApply(written -> plan)
+        : CompletableFuture.completedFuture(plan);
   }
 
   private static CompletionStage<JobPlan> refused(String why) {
-    return CompletableFuture.completedFuture(new JobPlan(List.of(), why));
+    return CompletableFuture.completedFuture(new JobPlan(null, List.of(), why));
   }
 }

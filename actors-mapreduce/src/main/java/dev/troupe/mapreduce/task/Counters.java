@@ -19,5 +19,10 @@ public final class Counters {
   /** Records, or keys in a reduce task, that were left out because user code fails on them. */
   public static final String SKIPPED_RECORDS = "skipped records";
 
+  /**
+   * Files and folders of the input that were left out because their names begin with _ or a dot.
+   */
+  public static final String HIDDEN_FILES = "hidden files skipped";
+
   private Counters() {}
 }

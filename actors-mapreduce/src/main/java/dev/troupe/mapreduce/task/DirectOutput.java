@@ -22,7 +22,7 @@ final class DirectOutput implements MapSink {
     file = task.folder().resolve("map-output");
     writer =
         PairWriter.of(
-            task.job().output(),
+            task.job(),
             file,
             classes.keys(),
             classes.values(),

@@ -4,17 +4,29 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
+import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.input.MapInput;
 import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.packing.Packing;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Finds bounds for a {@link RangePartitioner}: the job's mapper runs over some short pieces of the
@@ -25,6 +37,9 @@ public final class KeySample {
   private static final int PIECES = 32;
   private static final int PIECE_BYTES = 64 << 10;
   private static final int MOST_KEYS = 200_000;
+
+  /** Of the files that are no longer than a piece. */
+  private static final int MOST_SMALL_FILES = 256;
 
   /** Keys that begin with so many equal bytes may stay together. */
   private static final int BOUND_BYTES = 64;
@@ -37,11 +52,76 @@ public final class KeySample {
         && !job.parameters().containsKey(RangePartitioner.BOUNDS);
   }
 
+  /** Where the pieces come from. */
+  @InternalApi
+  public interface Source {
+    /** The first bytes of the piece's file. */
+    byte[] head(Split piece) throws IOException;
+
+    /** Brings what the piece needs of its file to the local disk. */
+    void copy(Split piece, byte[] head, Path to) throws IOException;
+  }
+
+  /**
+   * Map tasks over pieces of these files. A packed file can be read only from its beginning, so one
+   * task stands for all its pieces, and is in the list that often.
+   *
+   * @param folder takes the tasks' input
+   */
+  @InternalApi
+  public static List<MapTask> samples(JobSpec job, List<Split> files, Source source, Path folder)
+      throws IOException {
+    List<MapTask> samples = new ArrayList<>();
+    Map<String, MapTask> packed = new HashMap<>();
+    for (Split piece : pieces(files)) {
+      MapTask task = packed.get(piece.path());
+      if (task == null) {
+        task = sample(job, piece, source, folder, samples.size());
+      }
+      if (Packing.isPacked(job, task.head())) {
+        packed.put(piece.path(), task);
+      }
+      samples.add(task);
+    }
+    return samples;
+  }
+
+  private static MapTask sample(JobSpec job, Split piece, Source source, Path folder, int number)
+      throws IOException {
+    byte[] head = source.head(piece);
+    Split split =
+        Packing.isPacked(job, head)
+            ? FileList.whole(
+                piece.path(), Math.min(piece.fileLength(), Packing.firstBlockBytes(head)))
+            : piece;
+    Path input = Files.createTempFile(folder, "sample-", "");
+    source.copy(split, head, input);
+    AttemptId id = new AttemptId("sample", TaskId.map(number), 0);
+    return new MapTask(id, job, split, input, head, List.of(), folder, Optional.empty());
+  }
+
   /** Short splits, spread evenly over those of the job. */
   public static List<Split> pieces(List<Split> splits) {
-    List<Split> pieces = new ArrayList<>();
     long total = splits.stream().mapToLong(Split::length).sum();
     long step = Math.max(PIECE_BYTES, total / PIECES);
+    List<Split> pieces =
+        piecesOfLarge(splits.stream().filter(split -> !isSmall(split)).toList(), step);
+    // Small files are taken whole, and the same share of them.
+    List<Split> small =
+        splits.stream().filter(split -> isSmall(split) && split.length() > 0).toList();
+    long count = Math.min(MOST_SMALL_FILES, ((long) small.size() * PIECE_BYTES + step - 1) / step);
+    for (long i = 0; i < count; i++) {
+      pieces.add(small.get((int) (i * small.size() / count)));
+    }
+    return pieces;
+  }
+
+  private static boolean isSmall(Split split) {
+    return split.fileLength() <= PIECE_BYTES;
+  }
+
+  private static List<Split> piecesOfLarge(List<Split> splits, long step) {
+    List<Split> pieces = new ArrayList<>();
     long next = 0;
     long before = 0;
     for (Split split : splits) {
@@ -59,11 +139,15 @@ public final class KeySample {
   public static JobSpec withBounds(JobSpec job, List<MapTask> samples, JobClasses classes)
       throws TaskFailure {
     List<byte[]> keys = new ArrayList<>();
-    for (MapTask sample : samples) {
+    for (MapTask sample : new LinkedHashSet<>(samples)) {
+      int pieces = Collections.frequency(samples, sample);
+      int most = pieces * (MOST_KEYS / Math.max(PIECES, samples.size()));
       TaskStatus status = TaskStatus.local();
       status.begin(0);
       TaskFaults.guard(
-          "mapper " + job.mapper(), status, () -> keys.addAll(keys(sample, classes, status)));
+          "mapper " + job.mapper(),
+          status,
+          () -> keys.addAll(keys(sample, pieces, most, classes, status)));
     }
     Map<String, String> parameters = new TreeMap<>(job.parameters());
     parameters.put(
@@ -71,8 +155,8 @@ public final class KeySample {
     return job.withParameters(parameters);
   }
 
-  private static List<byte[]> keys(MapTask task, JobClasses classes, TaskStatus status)
-      throws Exception {
+  private static List<byte[]> keys(
+      MapTask task, int pieces, int most, JobClasses classes, TaskStatus status) throws Exception {
     Parameters parameters = new Parameters(task.job().parameters());
     Codec<Object> codec = classes.keys();
     ByteSink bytes = new ByteSink(InputParameters.maxRecord(parameters));
@@ -86,27 +170,40 @@ public final class KeySample {
             (key, value) -> {
               bytes.clear();
               codec.write(key, bytes);
-              if (keys.size() < MOST_KEYS / PIECES) {
+              if (keys.size() < most) {
                 keys.add(Arrays.copyOf(bytes.array(), Math.min(bytes.length(), BOUND_BYTES)));
               }
             });
-    Mapper<Object, Object, Object, Object> mapper = classes.mapper();
-    try (RecordReader<?, ?> reader =
-        Readers.open(
-            task.job(),
-            task.split(),
-            task.input(),
-            task.head(),
-            new BadInput(task.split().path(), task.job().skipBadRecords()),
-            classes::inputKeys,
-            classes::inputValues)) {
-      mapper.begin(context);
-      while (reader.next()) {
-        mapper.map(reader.key(), reader.value(), context);
+    boolean packed = Packing.isPacked(task.job(), task.head());
+    try (MapInput input = MapInput.open(task)) {
+      if (goesOn(input::next, packed)) {
+        BadInput bad = new BadInput(task.split().path(), task.job().skipBadRecords());
+        try (RecordReader<?, ?> reader =
+            Readers.open(
+                task.job(), input.piece(), bad, classes::inputKeys, classes::inputValues)) {
+          Mapper<Object, Object, Object, Object> mapper = classes.mapper();
+          mapper.begin(context);
+          long mostBytes = packed ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;
+          while (reader.bytesRead() <= mostBytes && goesOn(reader::next, packed)) {
+            mapper.map(reader.key(), reader.value(), context);
+          }
+          mapper.end(context);
+        }
       }
-      mapper.end(context);
     }
     return keys;
+  }
+
+  /** The sample of a packed file is cut off. If the file itself is bad, its map task says so. */
+  private static boolean goesOn(BooleanSupplier next, boolean packed) {
+    try {
+      return next.getAsBoolean();
+    } catch (FaultException e) {
+      if (packed && e.fault().kind() == Fault.Kind.BAD_INPUT) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /** Divides the keys among so many ranges; there are fewer bounds where keys are too alike. */

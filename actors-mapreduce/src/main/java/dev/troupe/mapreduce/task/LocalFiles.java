@@ -3,7 +3,13 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileWalk;
+import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.packing.Packing;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,32 +17,68 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Input on the local disk in the place of GFS. */
 public final class LocalFiles {
 
   private LocalFiles() {}
 
-  /** The files that are the job's input, in its order; those of a folder sorted by name. */
+  /** The files that are the job's input, in its order; those of a folder sorted by path. */
   public static List<Path> of(JobSpec job) throws IOException {
+    return listing(job).files().stream().map(file -> Path.of(file.path())).toList();
+  }
+
+  static InputListing listing(JobSpec job) throws IOException {
     if (job.input() == InputKind.RECORDS) {
       throw new InvalidJobException("files of records are in GFS only");
     }
-    List<Path> files = new ArrayList<>();
-    for (String input : job.inputs()) {
-      Path path = Path.of(input);
-      if (Files.isDirectory(path)) {
-        try (Stream<Path> inFolder = Files.list(path)) {
-          inFolder.filter(Files::isRegularFile).sorted().forEach(files::add);
-        }
-      } else if (Files.isRegularFile(path)) {
-        files.add(path);
-      } else {
-        throw new InvalidJobException("there is no file or folder " + input);
-      }
+    return LocalTree.await(FileWalk.inputs(new LocalTree(), job.inputs()));
+  }
+
+  /**
+   * One split for each map task of a local run: a file, or many small ones.
+   *
+   * @param folder takes the {@link FileList}
+   */
+  static List<Split> tasks(JobSpec job, InputListing listing, Path folder) throws IOException {
+    SplitPlan plan = new SplitPlan(job, listing.files(), 1, true);
+    Set<String> packed = LocalTree.await(plan.packed(path -> LocalTree.done(() -> head(path))));
+    FileList list =
+        FileList.of(plan.tasks(packed, Integer.MAX_VALUE), folder.toAbsolutePath().toString());
+    Files.write(Path.of(list.path()), list.bytes());
+    return list.splits();
+  }
+
+  /** The input of a split's map task: a whole file as it lies, or else a copy in this folder. */
+  static Path input(JobSpec job, Split split, byte[] head, Path folder) throws IOException {
+    if (!FileList.isList(split) && split.length() == split.fileLength()) {
+      return Path.of(split.path());
     }
-    return files;
+    Path copy = folder.resolve("input");
+    copy(job, split, head, copy);
+    return copy;
+  }
+
+  /** The map tasks of the job's {@link KeySample}, with their input in this folder. */
+  static List<MapTask> samples(JobSpec job, Path folder) throws IOException {
+    KeySample.Source source =
+        new KeySample.Source() {
+          @Override
+          public byte[] head(Split piece) throws IOException {
+            return LocalFiles.head(piece);
+          }
+
+          @Override
+          public void copy(Split piece, byte[] head, Path to) throws IOException {
+            LocalFiles.copy(job, piece, head, to);
+          }
+        };
+    List<Split> files =
+        listing(job).files().stream()
+            .map(file -> FileList.whole(file.path(), file.length()))
+            .toList();
+    return KeySample.samples(job, files, source, folder);
   }
 
   /** The splits of the job's files, as if these had chunks of this size. */
@@ -50,13 +92,34 @@ public final class LocalFiles {
 
   /** The first bytes of a split's file. */
   public static byte[] head(Split split) throws IOException {
-    try (InputStream in = Files.newInputStream(Path.of(split.path()))) {
-      return in.readNBytes(SplitCut.HEAD);
+    return FileList.isList(split) ? new byte[0] : head(split.path());
+  }
+
+  private static byte[] head(String path) throws IOException {
+    return read(path, 0, Packing.HEAD);
+  }
+
+  private static byte[] read(String path, long offset, long length) throws IOException {
+    try (InputStream in = Files.newInputStream(Path.of(path))) {
+      in.skipNBytes(offset);
+      return in.readNBytes(Math.toIntExact(length));
+    }
+  }
+
+  private static void bundle(Split list, Path to) throws IOException {
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(to))) {
+      for (Split file : FileList.files(read(FileList.pathOf(list), list.start(), list.length()))) {
+        out.write(FileList.bundled(file, read(file.path(), 0, file.length())));
+      }
     }
   }
 
   /** Copies what the split needs of its file. */
   public static void copy(JobSpec job, Split split, byte[] head, Path to) throws IOException {
+    if (FileList.isList(split)) {
+      bundle(split, to);
+      return;
+    }
     SplitCut cut = Inputs.cut(job, split, head);
     byte[] piece = new byte[64 << 10];
     try (InputStream in = Files.newInputStream(Path.of(split.path()));

@@ -2,6 +2,9 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.files.InputNotes;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,12 +19,12 @@ import java.util.stream.Stream;
 
 /**
  * Runs a whole job in the thread that calls it, on local files: so that breakpoints in user code
- * are met, and as the sequential run with which others are compared. Each file is one split; paths
- * of the job are those of the local disk.
+ * are met, and as the sequential run with which others are compared. A map task reads one file, or
+ * many small ones; paths of the job are those of the local disk.
  */
 public final class LocalRunner {
 
-  private static final EngineSettings SETTINGS = new EngineSettings(64 << 20, 64, false);
+  private static final EngineSettings SETTINGS = new EngineSettings(96 << 20, 64, false);
 
   private final JobSpec job;
   private final JobClasses classes;
@@ -63,13 +66,7 @@ public final class LocalRunner {
   }
 
   private JobSpec withBounds() throws IOException, TaskFailure {
-    List<MapTask> samples = new ArrayList<>();
-    for (Split piece : KeySample.pieces(LocalFiles.splits(job, Long.MAX_VALUE / 2))) {
-      byte[] head = LocalFiles.head(piece);
-      Path copy = folder.resolve("sample-" + samples.size());
-      LocalFiles.copy(job, piece, head, copy);
-      samples.add(mapTask(samples.size(), piece, copy, head, List.of()));
-    }
+    List<MapTask> samples = LocalFiles.samples(job, folder);
     return KeySample.withBounds(job, samples, classes);
   }
 
@@ -84,7 +81,9 @@ public final class LocalRunner {
       partitions.add(new ArrayList<>());
     }
     int map = 0;
-    for (Split split : LocalFiles.splits(job, Long.MAX_VALUE / 2)) {
+    InputListing listing = LocalFiles.listing(job);
+    count(InputNotes.counters(InputNotes.noted(job, List.of(listing)), new TreeMap<>()));
+    for (Split split : LocalFiles.tasks(job, listing, folder)) {
       MapResult result = map(map, split);
       Path file = Files.move(result.output(), folder.resolve("map-" + map));
       for (int i = 0; i < job.reducers(); i++) {
@@ -96,7 +95,9 @@ public final class LocalRunner {
     }
     Files.createDirectories(output);
     for (int i = 0; i < job.reducers(); i++) {
-      Files.move(reduce(i, partitions.get(i)).output(), output.resolve(partName(i)));
+      Files.move(
+          reduce(i, partitions.get(i)).output(),
+          output.resolve(partName(i) + OutputPacking.suffix(job)));
     }
   }
 
@@ -107,10 +108,11 @@ public final class LocalRunner {
 
   private MapResult map(int number, Split split) throws IOException, TaskFailure {
     byte[] head = LocalFiles.head(split);
+    Path input = LocalFiles.input(job, split, head, folder);
     List<Long> skip = new ArrayList<>();
     while (true) {
       try {
-        MapTask task = mapTask(number, split, Path.of(split.path()), head, List.copyOf(skip));
+        MapTask task = mapTask(number, split, input, head, List.copyOf(skip));
         MapResult result = MapRun.run(task, classes, SETTINGS, TaskStatus.local());
         count(result.counters());
         return result;

@@ -3,12 +3,15 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.input.MapInput;
 import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.sort.Run;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs a map task in the thread that calls it (§3.1, steps 3 and 4). */
 public final class MapRun {
@@ -17,10 +20,14 @@ public final class MapRun {
   private final JobClasses classes;
   private final TaskStatus status;
   private final Tally tally = new Tally();
-  private final BadInput bad;
+  private final Parameters parameters;
   private final MapSink output;
-  private final TaskContext context;
   private final Set<Long> skip;
+
+  /** How many records the readers have given so far, over all files of the task. */
+  private long records;
+
+  private long unreadable;
 
   private MapRun(MapTask task, JobClasses classes, EngineSettings settings, TaskStatus status)
       throws Exception {
@@ -28,13 +35,11 @@ public final class MapRun {
     this.classes = classes;
     this.status = status;
     JobSpec job = task.job();
-    Parameters parameters = new Parameters(job.parameters());
-    bad = new BadInput(task.split().path(), job.skipBadRecords());
+    parameters = new Parameters(job.parameters());
     output =
         job.isMapOnly()
             ? new DirectOutput(task, classes, parameters, tally)
             : new MapOutput(task, classes, settings, parameters, tally, status);
-    context = new TaskContext(parameters, task.split().path(), tally, status, output::emit);
     skip = new HashSet<>(task.skip());
   }
 
@@ -43,29 +48,64 @@ public final class MapRun {
       MapTask task, JobClasses classes, EngineSettings settings, TaskStatus status)
       throws TaskFailure {
     status.begin(task.split().length());
-    return TaskFaults.guard(
-        "mapper " + task.job().mapper(),
-        status,
-        () -> {
-          MapRun run = new MapRun(task, classes.of(task.job()), settings, status);
-          try (run.output) {
-            return run.run();
-          }
-        });
+    AtomicReference<String> place = new AtomicReference<>("");
+    try {
+      return TaskFaults.guard(
+          "mapper " + task.job().mapper(),
+          status,
+          () -> {
+            MapRun run = new MapRun(task, classes.of(task.job()), settings, status);
+            try (run.output) {
+              return run.run(place);
+            }
+          });
+    } catch (TaskFailure e) {
+      throw e.fault().kind() == Fault.Kind.USER_CODE ? at(place.get(), e) : e;
+    }
   }
 
-  private MapResult run() throws Exception {
+  private static TaskFailure at(String place, TaskFailure failure) {
+    Fault fault = failure.fault();
+    return new TaskFailure(
+        new Fault(fault.kind(), fault.text() + place, fault.trace(), fault.record(), fault.map()),
+        failure.getCause());
+  }
+
+  /** Keeps {@code place} at the current file of a task with many, where a number helps nobody. */
+  private MapResult run(AtomicReference<String> place) throws Exception {
+    tally.add(Counters.MAP_INPUT_BYTES, 0);
+    try (MapInput input = MapInput.open(task)) {
+      status.begin(input.total());
+      while (input.next()) {
+        if (FileList.isList(task.split())) {
+          place.set(
+              " (in "
+                  + input.piece().split().path()
+                  + ", which begins with record "
+                  + records
+                  + ")");
+        }
+        map(input);
+      }
+    }
+    place.set("");
+    Run run = output.finish();
+    long skipped = skippedOf(records) + unreadable;
+    tally.add(Counters.MAP_INPUT_RECORDS, records + unreadable - skipped);
+    if (skipped > 0) {
+      tally.add(Counters.SKIPPED_RECORDS, skipped);
+    }
+    return new MapResult(run.file(), run.lengths(), tally.counters());
+  }
+
+  /** Each file gets a mapper of its own, which may keep what it knows of that file. */
+  private void map(MapInput input) throws Exception {
+    String file = input.piece().split().path();
+    BadInput bad = new BadInput(file, task.job().skipBadRecords());
+    TaskContext context = new TaskContext(parameters, file, tally, status, output::emit);
     Mapper<Object, Object, Object, Object> mapper = classes.mapper();
-    long records = 0;
     try (RecordReader<?, ?> reader =
-        Readers.open(
-            task.job(),
-            task.split(),
-            task.input(),
-            task.head(),
-            bad,
-            classes::inputKeys,
-            classes::inputValues)) {
+        Readers.open(task.job(), input.piece(), bad, classes::inputKeys, classes::inputValues)) {
       mapper.begin(context);
       while (reader.next()) {
         status.record(records);
@@ -74,19 +114,15 @@ public final class MapRun {
         }
         output.check();
         records++;
-        status.done(reader.bytesRead());
+        status.done(input.done(reader.bytesRead()));
       }
       status.record(-1);
       tally.add(Counters.MAP_INPUT_BYTES, reader.bytesRead());
       mapper.end(context);
     }
-    Run run = output.finish();
-    long skipped = skippedOf(records) + bad.skipped();
-    tally.add(Counters.MAP_INPUT_RECORDS, records + bad.skipped() - skipped);
-    if (skipped > 0) {
-      tally.add(Counters.SKIPPED_RECORDS, skipped);
-    }
-    return new MapResult(run.file(), run.lengths(), tally.counters());
+    status.alive();
+    unreadable += bad.skipped();
+    bad.counters().forEach(tally::add);
   }
 
   /** How many of so many records were left out. */

@@ -50,7 +50,7 @@ public final class ReduceRun {
     Path output = task.folder().resolve("reduce-output");
     PairWriter<Object, Object> writer =
         PairWriter.of(
-            task.job().output(),
+            task.job(),
             output,
             classes.outputKeys(),
             classes.outputValues(),

@@ -11,7 +11,9 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobClasses;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +22,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /** Submits jobs of the application's own classes, and reads what they have written. */
 record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
@@ -54,7 +58,17 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
     }
     return Source.completionStage(gfs.list(ended.outputFolder()))
         .mapConcat(files -> files)
-        .mapAsync(1, file -> gfs.readString(file.path()))
+        .mapAsync(
+            1,
+            file ->
+                gfs.read(file.path())
+                    .runFold(ByteString.emptyByteString(), ByteString::concat, system)
+                    .thenApply(bytes -> Pair.create(file.path(), bytes)))
+        .map(
+            file ->
+                new String(
+                    OutputPacking.content(file.first(), file.second().toArray()),
+                    StandardCharsets.UTF_8))
         .mapConcat(text -> text.lines().toList())
         .runWith(Sink.seq(), system);
   }

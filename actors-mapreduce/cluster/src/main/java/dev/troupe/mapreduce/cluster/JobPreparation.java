@@ -3,13 +3,11 @@ package dev.troupe.mapreduce.cluster;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.JobFiles.InputFile;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.JobClasses;
 import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
-import dev.troupe.mapreduce.task.TaskId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +15,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -55,23 +52,23 @@ public final class JobPreparation {
     }
     Path folder = Files.createTempDirectory("troupe-sample-");
     try {
-      List<MapTask> samples = new ArrayList<>();
-      for (Split piece : KeySample.pieces(splits)) {
-        samples.add(sample(spec, files, piece, folder, samples.size()));
-      }
+      List<MapTask> samples = KeySample.samples(spec, splits, new Pieces(spec, files), folder);
       return KeySample.withBounds(spec, samples, classes);
     } finally {
       delete(folder);
     }
   }
 
-  private static MapTask sample(
-      JobSpec spec, JobFiles files, Split piece, Path folder, int number) {
-    Path input = folder.resolve("sample-" + number);
-    byte[] head = files.head(spec, piece).toCompletableFuture().join();
-    files.fetch(spec, piece, head, input, bytes -> {}).toCompletableFuture().join();
-    AttemptId id = new AttemptId("sample", TaskId.map(number), 0);
-    return new MapTask(id, spec, piece, input, head, List.of(), folder, Optional.empty());
+  private record Pieces(JobSpec spec, JobFiles files) implements KeySample.Source {
+    @Override
+    public byte[] head(Split piece) {
+      return files.head(spec, piece).toCompletableFuture().join();
+    }
+
+    @Override
+    public void copy(Split piece, byte[] head, Path to) {
+      files.fetch(spec, piece, head, to, bytes -> {}).toCompletableFuture().join();
+    }
   }
 
   private static void delete(Path folder) throws IOException {

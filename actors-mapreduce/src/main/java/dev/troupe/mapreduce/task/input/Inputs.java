@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.List;
 
 /** How the input of a job is divided among its map tasks. */
@@ -19,6 +20,7 @@ public final class Inputs {
       Parameters parameters = new Parameters(job.parameters());
       InputParameters.maxRecord(parameters);
       TextEncoding.of(new byte[0], parameters);
+      Packing.check(job);
     } catch (IllegalArgumentException e) {
       throw new InvalidJobException(e.getMessage(), e);
     }
@@ -45,10 +47,13 @@ public final class Inputs {
    * chunk by chunk, and their records brought to the local disk with the length of each before it,
    * in four bytes, the highest first.
    *
-   * @param head the first {@link SplitCut#HEAD} bytes of the file, or all if it has fewer; only
-   *     text needs them
+   * @param head the first {@link Packing#HEAD} bytes of the file, or all if it has fewer
    */
   public static SplitCut cut(JobSpec job, Split split, byte[] head) {
+    return Packing.cut(job, split, head).orElseGet(() -> plainCut(job, split, head));
+  }
+
+  private static SplitCut plainCut(JobSpec job, Split split, byte[] head) {
     Parameters parameters = new Parameters(job.parameters());
     int maxRecord = InputParameters.maxRecord(parameters);
     return switch (job.input()) {

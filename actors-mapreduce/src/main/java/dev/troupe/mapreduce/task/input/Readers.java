@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Makes the reader of a split whose bytes are on the local disk. */
 public final class Readers {
@@ -26,11 +27,24 @@ public final class Readers {
       BadInput bad,
       Supplier<Codec<Object>> keys,
       Supplier<Codec<Object>> values) {
+    return open(job, new InputPiece(split, head, open(file)), bad, keys, values);
+  }
+
+  /** The same for a piece of a {@link MapInput}. Closing the reader closes the piece's stream. */
+  @InternalApi
+  public static RecordReader<?, ?> open(
+      JobSpec job,
+      InputPiece piece,
+      BadInput bad,
+      Supplier<Codec<Object>> keys,
+      Supplier<Codec<Object>> values) {
     Parameters parameters = new Parameters(job.parameters());
     int maxRecord = InputParameters.maxRecord(parameters);
-    InputStream in = open(file);
+    InputStream in = piece.in();
+    Split split = piece.split();
     return switch (job.input()) {
-      case TEXT -> new LineReader(in, split, TextEncoding.of(head, parameters), maxRecord, bad);
+      case TEXT ->
+          new LineReader(in, split, TextEncoding.of(piece.head(), parameters), maxRecord, bad);
       case WHOLE_FILE -> new WholeFileReader(in, split.path(), maxRecord, bad);
       case RECORDS ->
           new FramesReader(new BufferedInputStream(in, 64 << 10), split, maxRecord, bad);

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.output;
 
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -12,9 +13,9 @@ final class OutputFile implements AutoCloseable {
   private final OutputStream out;
   private long length;
 
-  OutputFile(Path file) {
+  OutputFile(Path file, OutputPacking packing) {
     try {
-      out = Files.newOutputStream(file);
+      out = packing.around(Files.newOutputStream(file));
     } catch (IOException e) {
       throw FaultException.disk(e);
     }

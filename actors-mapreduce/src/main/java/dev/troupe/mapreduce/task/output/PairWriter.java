@@ -1,8 +1,11 @@
 package dev.troupe.mapreduce.task.output;
 
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.type.Codec;
 import java.nio.file.Path;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Writes emitted pairs to a file of the output. */
 public interface PairWriter<K, V> extends AutoCloseable {
@@ -19,7 +22,18 @@ public interface PairWriter<K, V> extends AutoCloseable {
   /** A writer of the kind that the job asks for. */
   static <K, V> PairWriter<K, V> of(
       OutputKind kind, Path file, Codec<K> keys, Codec<V> values, int maxRecord) {
-    OutputFile out = new OutputFile(file);
+    return of(kind, new OutputFile(file, OutputPacking.NONE), keys, values, maxRecord);
+  }
+
+  /** The same, packed as the job asks. {@link #length()} counts the bytes before packing. */
+  @InternalApi
+  static <K, V> PairWriter<K, V> of(
+      JobSpec job, Path file, Codec<K> keys, Codec<V> values, int maxRecord) {
+    return of(job.output(), new OutputFile(file, OutputPacking.of(job)), keys, values, maxRecord);
+  }
+
+  private static <K, V> PairWriter<K, V> of(
+      OutputKind kind, OutputFile out, Codec<K> keys, Codec<V> values, int maxRecord) {
     return switch (kind) {
       case TEXT -> new TextWriter<>(out, keys, values, maxRecord);
       case PAIRS -> new PagesWriter<>(out, keys, values, maxRecord);

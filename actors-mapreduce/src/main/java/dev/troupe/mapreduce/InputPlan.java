@@ -1,0 +1,68 @@
+package dev.troupe.mapreduce;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.files.SplitPlan;
+import dev.troupe.mapreduce.task.packing.Packing;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The map tasks of one mapper.
+ *
+ * @param tasks for each a single split, or several whole files
+ * @param packed whether a file was seen to be packed
+ */
+record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) {
+
+  /**
+   * What the planner knows of the workers.
+   *
+   * @param slots 0 if none has reported yet
+   * @param anyOld whether one is of a release that cannot share a task among files
+   */
+  record Workers(int slots, boolean anyOld) {
+
+    /** Until workers have reported, a job that ends well without sharing does not bet on it. */
+    private static final int MANY_FILES = 1_000;
+
+    boolean mayShare(int files) {
+      return !anyOld && (slots > 0 || files > MANY_FILES);
+    }
+  }
+
+  /** Lists the input, and divides it into at most a few more tasks than {@code most}. */
+  static CompletionStage<InputPlan> of(JobSpec spec, JobFiles files, Workers workers, int most) {
+    return files
+        .listing(spec.inputs())
+        .thenCompose(
+            listing -> {
+              boolean share = files.knowsLists() && workers.mayShare(listing.files().size());
+              SplitPlan plan =
+                  new SplitPlan(spec, listing.files(), Math.max(1, workers.slots()), share);
+              return plan.packed(path -> head(files, path))
+                  .thenApply(
+                      packed ->
+                          new InputPlan(listing, plan.tasks(packed, most), !packed.isEmpty()));
+            });
+  }
+
+  /** A file that cannot be read, such as one with a lost chunk, is left to its task. */
+  private static CompletionStage<byte[]> head(JobFiles files, String path) {
+    return files
+        .head(path, Packing.HEAD)
+        .exceptionallyCompose(
+            failure -> {
+              if (JobFilesException.isLasting(failure)) {
+                return completedFuture(new byte[0]);
+              }
+              throw failure instanceof CompletionException wrapped
+                  ? wrapped
+                  : new CompletionException(failure);
+            });
+  }
+}

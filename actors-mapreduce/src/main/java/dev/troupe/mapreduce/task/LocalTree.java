@@ -1,0 +1,95 @@
+package dev.troupe.mapreduce.task;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.files.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** The names on the local disk. It follows links, and answers in the calling thread. */
+final class LocalTree implements FileTree {
+
+  /** A local file is one chunk. */
+  private static final long CHUNK_BYTES = Long.MAX_VALUE / 2;
+
+  interface DiskCall<T> {
+    T run() throws IOException;
+  }
+
+  static <T> CompletionStage<T> done(DiskCall<T> call) {
+    try {
+      return CompletableFuture.completedFuture(call.run());
+    } catch (IOException | InvalidJobException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** The result of a stage that has ended; else what it has failed with. */
+  static <T> T await(CompletionStage<T> stage) throws IOException {
+    try {
+      return stage.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IOException disk) {
+        throw disk;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  @Override
+  public CompletionStage<Optional<Entry>> stat(String path) {
+    return done(() -> entry(Path.of(path)));
+  }
+
+  @Override
+  public CompletionStage<List<Entry>> list(String path) {
+    return done(() -> entries(Path.of(path)));
+  }
+
+  private static Optional<Entry> entry(Path path) throws IOException {
+    if (Files.isRegularFile(path)) {
+      return Optional.of(new Entry(path.toString(), Kind.PLAIN, Files.size(path), CHUNK_BYTES));
+    }
+    return Files.isDirectory(path)
+        ? Optional.of(new Entry(path.toString(), Kind.FOLDER, 0, 0))
+        : Optional.empty();
+  }
+
+  private static List<Entry> entries(Path path) throws IOException {
+    if (!Files.isDirectory(path)) {
+      return List.of(
+          entry(path)
+              .orElseThrow(() -> new InvalidJobException("there is no file or folder " + path)));
+    }
+    List<Entry> entries = new ArrayList<>();
+    try (Stream<Path> inside = Files.list(path)) {
+      for (Path one : inside.toList()) {
+        if (!leadsBack(one)) {
+          entry(one).ifPresent(entries::add);
+        }
+      }
+    }
+    return entries;
+  }
+
+  /** A link to a folder above it would have that folder's files read without end. */
+  private static boolean leadsBack(Path path) throws IOException {
+    if (Files.isSymbolicLink(path) && Files.isDirectory(path)) {
+      for (Path above = path.toAbsolutePath().getParent();
+          above != null;
+          above = above.getParent()) {
+        if (Files.isSameFile(above, path)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

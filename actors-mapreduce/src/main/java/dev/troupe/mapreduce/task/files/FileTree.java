@@ -1,0 +1,42 @@
+package dev.troupe.mapreduce.task.files;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The names in a file system, for a {@link FileWalk}. */
+@InternalApi
+public interface FileTree {
+
+  /** What an entry is. */
+  @InternalApi
+  enum Kind {
+    FOLDER,
+    PLAIN,
+    RECORDS
+  }
+
+  /**
+   * A file or folder.
+   *
+   * @param chunkBytes length of a file's chunks, but for the last
+   */
+  @InternalApi
+  record Entry(String path, Kind kind, long length, long chunkBytes) {
+
+    public boolean isFolder() {
+      return kind == Kind.FOLDER;
+    }
+
+    String name() {
+      return path.substring(path.lastIndexOf('/') + 1);
+    }
+  }
+
+  /** What is at a path, if anything. */
+  CompletionStage<Optional<Entry>> stat(String path);
+
+  /** What is in a folder; of a file, the file itself. Fails, and says why, if neither is there. */
+  CompletionStage<List<Entry>> list(String path);
+}

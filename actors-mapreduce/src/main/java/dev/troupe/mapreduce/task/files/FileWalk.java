@@ -1,0 +1,193 @@
+package dev.troupe.mapreduce.task.files;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.files.FileTree.Entry;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Finds what a path or pattern stands for. It goes down level by level, asks for a few folders at
+ * once, and lists none twice. One walk serves one path or pattern.
+ */
+@InternalApi
+public final class FileWalk {
+
+  /** Hadoop's FileInputFormat leaves out the names that begin with these. */
+  private static final String HIDDEN_FROM_JOBS = "_.";
+
+  /** Any number of folders, also none. As the last part it is a {@code *}, as in zsh. */
+  private static final String ANY_FOLDERS = "**";
+
+  private final FileTree tree;
+  private final String hiddenMarks;
+  private final Map<String, CompletionStage<List<Entry>>> listed = new ConcurrentHashMap<>();
+  private final Set<String> hidden = ConcurrentHashMap.newKeySet();
+
+  private FileWalk(FileTree tree, String hiddenMarks) {
+    this.tree = tree;
+    this.hiddenMarks = hiddenMarks;
+  }
+
+  /** Passes over what jobs do not read. */
+  public static FileWalk forJob(FileTree tree) {
+    return new FileWalk(tree, HIDDEN_FROM_JOBS);
+  }
+
+  /** Passes over names that begin with a dot. */
+  public static FileWalk asShell(FileTree tree) {
+    return new FileWalk(tree, ".");
+  }
+
+  /** The files of a job. Fails if a path is not there, or nothing matches a pattern. */
+  public static CompletionStage<InputListing> inputs(FileTree tree, List<String> inputs) {
+    return Batches.flatMap(inputs, input -> forJob(tree).input(input).thenApply(List::of))
+        .thenApply(
+            all ->
+                new InputListing(
+                    all.stream().flatMap(one -> one.files().stream()).toList(),
+                    all.stream().mapToLong(InputListing::hidden).sum(),
+                    all.stream().flatMap(one -> one.empty().stream()).toList()));
+  }
+
+  private CompletionStage<InputListing> input(String input) {
+    return named(input)
+        .thenCompose(this::withAllBelow)
+        .thenApply(
+            all -> {
+              List<Entry> files = byPath(all.stream().filter(entry -> !entry.isFolder()).toList());
+              // One alternative may pass over what another names.
+              all.forEach(entry -> hidden.remove(entry.path()));
+              return new InputListing(
+                  files, hidden.size(), files.isEmpty() ? List.of(input) : List.of());
+            });
+  }
+
+  /** A name that exists is never taken for a pattern, and is read even if it is hidden. */
+  private CompletionStage<List<Entry>> named(String input) {
+    return tree.stat(input)
+        .thenCompose(
+            entry -> {
+              if (entry.isPresent()) {
+                return completedFuture(List.of(entry.get()));
+              }
+              return PathPattern.isPattern(input) ? someMatches(input) : tree.list(input);
+            });
+  }
+
+  private CompletionStage<List<Entry>> someMatches(String pattern) {
+    return matches(pattern)
+        .thenApply(
+            found -> {
+              if (found.isEmpty() && hidden.isEmpty()) {
+                throw new InvalidJobException(pattern + ": nothing matches");
+              }
+              return found;
+            });
+  }
+
+  /** The files and folders that match, each once, by path. */
+  public CompletionStage<List<Entry>> matches(String pattern) {
+    return completedFuture(pattern)
+        .thenApply(PathPattern::alternatives)
+        .thenCompose(all -> Batches.flatMap(all, this::matchesWithoutBraces))
+        .thenApply(FileWalk::byPath);
+  }
+
+  /** How many hidden names the walk has passed over so far. */
+  public int hidden() {
+    return hidden.size();
+  }
+
+  private CompletionStage<List<Entry>> matchesWithoutBraces(String pattern) {
+    List<String> parts = Arrays.stream(pattern.split("/")).filter(part -> !part.isEmpty()).toList();
+    CompletionStage<List<Entry>> found =
+        tree.stat(pattern.startsWith("/") ? "/" : "").thenApply(FileWalk::asList);
+    for (int i = 0; i < parts.size(); i++) {
+      String part = parts.get(i);
+      boolean anyFolders = part.equals(ANY_FOLDERS) && i < parts.size() - 1;
+      found =
+          found
+              .thenApply(FileWalk::folders)
+              .thenCompose(
+                  folders ->
+                      anyFolders
+                          ? withFoldersBelow(folders).thenApply(FileWalk::byPath)
+                          : Batches.flatMap(folders, folder -> matchesIn(folder, part)));
+    }
+    return found;
+  }
+
+  private CompletionStage<List<Entry>> matchesIn(Entry folder, String part) {
+    if (!PathPattern.hasWildcard(part)) {
+      boolean top = folder.path().isEmpty() || folder.path().equals("/");
+      return tree.stat(folder.path() + (top ? "" : "/") + part).thenApply(FileWalk::asList);
+    }
+    Pattern regex = PathPattern.regex(part);
+    return list(folder)
+        .thenApply(all -> all.stream().filter(e -> regex.matcher(e.name()).matches()).toList())
+        .thenApply(found -> isHidden(part) ? found : visible(found));
+  }
+
+  private CompletionStage<List<Entry>> withAllBelow(List<Entry> entries) {
+    return descend(entries, this::visible);
+  }
+
+  private CompletionStage<List<Entry>> withFoldersBelow(List<Entry> folders) {
+    return descend(folders, all -> visible(folders(all)));
+  }
+
+  private CompletionStage<List<Entry>> descend(
+      List<Entry> level, Function<List<Entry>, List<Entry>> wanted) {
+    if (level.isEmpty()) {
+      return completedFuture(level);
+    }
+    return Batches.flatMap(byPath(folders(level)), this::list)
+        .thenCompose(below -> descend(wanted.apply(below), wanted))
+        .thenApply(
+            below -> {
+              List<Entry> all = new ArrayList<>(level);
+              all.addAll(below);
+              return all;
+            });
+  }
+
+  private CompletionStage<List<Entry>> list(Entry folder) {
+    return listed.computeIfAbsent(folder.path(), tree::list);
+  }
+
+  private List<Entry> visible(List<Entry> entries) {
+    entries.stream().filter(e -> isHidden(e.name())).forEach(e -> hidden.add(e.path()));
+    return entries.stream().filter(entry -> !isHidden(entry.name())).toList();
+  }
+
+  private boolean isHidden(String name) {
+    return hiddenMarks.indexOf(name.charAt(0)) >= 0;
+  }
+
+  private static List<Entry> folders(List<Entry> entries) {
+    return entries.stream().filter(Entry::isFolder).toList();
+  }
+
+  private static List<Entry> asList(Optional<Entry> entry) {
+    return entry.stream().toList();
+  }
+
+  /** Each once. A folder's content follows the folder at once, so the slash sorts first. */
+  private static List<Entry> byPath(List<Entry> entries) {
+    Map<String, Entry> sorted = new TreeMap<>();
+    entries.forEach(entry -> sorted.put(entry.path().replace('/', '\0'), entry));
+    return List.copyOf(sorted.values());
+  }
+}

@@ -1,0 +1,150 @@
+package dev.troupe.mapreduce.task.files;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileTree.Entry;
+import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.packing.Packing;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Divides a job's files among map tasks (§3.1, step 1; §3.5). Only neighbours share a task, so a
+ * key's values arrive in the same order however the files are divided.
+ */
+@InternalApi
+public final class SplitPlan {
+
+  /** Less is not worth a task of its own just to fill a slot. */
+  private static final long LEAST_SPLIT = 4 << 20;
+
+  /** The share of the slots' time that the map tasks should fill. */
+  private static final double WELL_FILLED = 0.85;
+
+  /** A larger file gains more from a task on a node that holds it. */
+  private static final long LARGEST_SHARED_FILE = 16 << 20;
+
+  private static final long MOST_SHARED_BYTES = 256 << 20;
+  private static final int MOST_SHARED_FILES = 4_000;
+
+  /** So few small files get a task each. */
+  private static final int FEW = 16;
+
+  /** The first bytes of more files would take too long; their tasks see what they are. */
+  private static final int MOST_HEADS = 2_000;
+
+  private final JobSpec job;
+  private final List<Entry> files;
+  private final long splitBytes;
+  private final int filesPerTask;
+
+  /**
+   * Makes the plan.
+   *
+   * @param slots how many tasks can run at once
+   * @param mayShare whether all workers and the file system know {@link FileList}s
+   */
+  public SplitPlan(JobSpec job, List<Entry> files, int slots, boolean mayShare) {
+    this.job = job;
+    this.files = files;
+    splitBytes = job.splitBytes() > 0 ? job.splitBytes() : fillingSlots(files, slots);
+    long small = files.stream().filter(this::isSmall).count();
+    filesPerTask =
+        mayShare && small > FEW
+            ? (int) Math.min(MOST_SHARED_FILES, (small + slots - 1) / slots)
+            : 1;
+  }
+
+  /** A chunk, or a half, a quarter and so on of it, so that no split lies in two chunks. */
+  private static long fillingSlots(List<Entry> files, int slots) {
+    double perSlot = files.stream().mapToDouble(Entry::length).sum() / slots;
+    long size = files.stream().mapToLong(Entry::chunkBytes).max().orElse(1);
+    while (slots > 1
+        && size / 2 >= LEAST_SPLIT
+        && perSlot < WELL_FILLED * size * Math.ceil(perSlot / size)) {
+      size /= 2;
+    }
+    return size;
+  }
+
+  private boolean isSmall(Entry file) {
+    return file.kind() == FileTree.Kind.PLAIN
+        && job.input() != InputKind.RECORDS
+        && file.length() <= Math.min(LARGEST_SHARED_FILE, splitBytes / 4)
+        && !splits(file).isEmpty();
+  }
+
+  private List<Split> splits(Entry file) {
+    boolean byChunks = file.kind() == FileTree.Kind.RECORDS || job.input() == InputKind.RECORDS;
+    long size = byChunks ? file.chunkBytes() : Math.min(file.chunkBytes(), splitBytes);
+    return Inputs.splits(job, file.path(), file.length(), size);
+  }
+
+  /**
+   * The paths of the packed ones among the largest files that share no task. Fails with an {@link
+   * InvalidJobException} if the job cannot read one.
+   *
+   * @param heads gives the first {@link Packing#HEAD} bytes of a file
+   */
+  public CompletionStage<Set<String>> packed(Function<String, CompletionStage<byte[]>> heads) {
+    List<String> paths =
+        files.stream()
+            .filter(file -> Packing.applies(job) && file.kind() == FileTree.Kind.PLAIN)
+            .filter(file -> file.length() > 0 && (filesPerTask == 1 || !isSmall(file)))
+            .sorted(Comparator.comparingLong(Entry::length).reversed())
+            .limit(MOST_HEADS)
+            .map(Entry::path)
+            .toList();
+    return Batches.flatMap(paths, path -> heads.apply(path).thenApply(head -> ifPacked(path, head)))
+        .thenApply(Set::copyOf);
+  }
+
+  private List<String> ifPacked(String path, byte[] head) {
+    Packing.refusal(job, path, head)
+        .ifPresent(
+            why -> {
+              throw new InvalidJobException(why);
+            });
+    return Packing.isPacked(job, head) ? List.of(path) : List.of();
+  }
+
+  /**
+   * For each task one split, or several whole files.
+   *
+   * @param packed paths of files that cannot be split
+   * @param most it stops soon after there are more tasks than this
+   */
+  public List<List<Split>> tasks(Set<String> packed, long most) {
+    List<List<Split>> tasks = new ArrayList<>();
+    List<Split> shared = null;
+    long sharedBytes = 0;
+    for (Entry file : files) {
+      Split whole = FileList.whole(file.path(), file.length());
+      if (isSmall(file)) {
+        sharedBytes += file.length();
+        if (shared == null
+            || shared.size() == filesPerTask
+            || sharedBytes > Math.min(MOST_SHARED_BYTES, splitBytes)) {
+          shared = new ArrayList<>();
+          sharedBytes = file.length();
+          tasks.add(shared);
+        }
+        shared.add(whole);
+      } else {
+        List<Split> splits = packed.contains(file.path()) ? List.of(whole) : splits(file);
+        for (int i = 0; i < splits.size() && tasks.size() <= most; i++) {
+          tasks.add(List.of(splits.get(i)));
+          shared = null;
+        }
+      }
+    }
+    return tasks;
+  }
+}
