@@ -161,6 +161,34 @@ class MapReduceFaultsTest {
   }
 
   @Test
+  void whatTasksPrintIsShownAfterTheEnd() throws IOException {
+    JsonNode ended =
+        troupe
+            .run(
+                "mr",
+                "run",
+                "--jar",
+                jar,
+                "--job=Misbehaving",
+                "-Dhow=tell",
+                "--json",
+                "/text",
+                "/t")
+            .ok()
+            .json();
+    String job = ended.path("job").asText();
+
+    assertThat(troupe.run("mr", "logs", job).ok().out())
+        .startsWith("==> map-00000, attempt ")
+        .contains("\n\\u001b[2JTwo words\n\\u001b[2JStra\u00dfe");
+    assertThat(troupe.run("mr", "logs", job, "map-0", "--json").json().at("/logs/0/text").asText())
+        .startsWith("\033[2JTwo words\r\n");
+    assertThat(troupe.run("mr", "logs", job, "reduce-0").ok().err()).contains("found no log");
+    troupe.run("mr", "logs", job, "first").refused("map-3");
+    troupe.run("mr", "logs", "unknown").refused("there is no job unknown");
+  }
+
+  @Test
   @Tag("soak")
   void countsAreExactThoughWorkersAreKilledAndFrozen() throws Exception {
     Random random = new Random(11);

@@ -44,6 +44,7 @@ final class UserJobs {
                 System.out.println("again and again and again and again");
               }
             }
+            case "tell" -> System.out.print("\\033[2J" + line + "\\r\\n");
             case "eat" -> {
               List<long[]> eaten = new ArrayList<>();
               while (turns >= 0) {

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
       MrJobCommands.Sorted.class,
       MrStatusCommands.Jobs.class,
       MrStatusCommands.Status.class,
+      MrLogsCommand.class,
       MrStatusCommands.Kill.class,
     })
 final class MrCommand implements Runnable {

@@ -31,6 +31,8 @@ import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.child.WarmUp;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -58,7 +60,7 @@ final class WarmUpCommand implements Callable<Integer> {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, TaskFailure {
     Path data = Files.createTempDirectory("troupe-warm-up-");
     ClusterFile file = new ClusterFile(data, 1, Ports.freeBase(1), Optional.empty());
     Place place = file.places().get(0);
@@ -85,6 +87,7 @@ final class WarmUpCommand implements Callable<Integer> {
       useOnce(file, status);
       useFrangipani(file);
       useZooKeeper(file);
+      WarmUp.run(); // child JVMs use the archive of their node
       return ExitCode.OK;
     } finally {
       Disk.deleteTree(data);

@@ -6,6 +6,7 @@ import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.TaskLogFolder;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.mapreduce.cluster.WorkerSettings;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
@@ -37,6 +38,8 @@ public final class MapReduceService implements NodeService {
   public void check(Config config) {
     MapReduceSettings.of(config);
     ChildSettings.of(config);
+    ChildSettings.keepWarm(config);
+    TaskLogFolder.Limits.of(config);
   }
 
   /** Pieces of map output that are read, sent or written at the same time. */

@@ -1,5 +1,8 @@
 package dev.troupe.mapreduce.cluster;
 
+import com.typesafe.config.ConfigException;
+import dev.troupe.mapreduce.TaskLogFolder;
+import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
@@ -11,9 +14,11 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.child.ChildSettings;
+import dev.troupe.mapreduce.task.child.ClassPath;
 import dev.troupe.mapreduce.task.child.ProcessTaskRunner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -33,19 +38,32 @@ final class MemberRunner implements TaskRunner {
   private final ActorSystem<?> system;
   private final List<Path> classPath;
   private final Path folder;
+  private final Duration keepWarm;
+  private final TaskLogFolder logs;
   private TaskRunner childJvms;
   private TaskRunner ownJvm;
   private boolean closed;
 
-  MemberRunner(ActorSystem<?> system, WorkerSettings allowed, Path folder) {
+  MemberRunner(ActorSystem<?> system, WorkerSettings allowed, Path folder, TaskLogFolder logs) {
     this.allowed = allowed;
     this.settings = ChildSettings.of(system.settings().config());
     this.system = system;
     this.classPath =
-        allowed.classPathJobs() == ClassPathJobs.CHILD_JVM
-            ? ClassPath.of(system.dynamicAccess().classLoader())
-            : List.of();
+        allowed.classPathJobs() == ClassPathJobs.CHILD_JVM ? classPath(system) : List.of();
     this.folder = folder;
+    this.keepWarm = ChildSettings.keepWarm(system.settings().config());
+    this.logs = logs;
+    ProcessTaskRunner.cleanUp(folder);
+  }
+
+  private static List<Path> classPath(ActorSystem<?> system) {
+    if (ClassPath.placeOf(Job.class).isEmpty()) {
+      throw new ConfigException.BadValue(
+          WorkerSettings.CLASS_PATH_JOBS,
+          "must be own-jvm, or the application unpacked: no child JVM can load "
+              + Job.class.getProtectionDomain().getCodeSource());
+    }
+    return ClassPath.of(system.dynamicAccess().classLoader());
   }
 
   @Override
@@ -79,7 +97,9 @@ final class MemberRunner implements TaskRunner {
 
   private TaskRunner childJvms() throws IOException {
     if (childJvms == null) {
-      childJvms = new ProcessTaskRunner(folder, settings, classPath);
+      childJvms =
+          new ProcessTaskRunner(
+              folder, settings, classPath, keepWarm, (attempt, own) -> logs.open(attempt));
     }
     return childJvms;
   }

@@ -6,6 +6,8 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceSettings;
+import dev.troupe.mapreduce.TaskLogFolder;
+import dev.troupe.mapreduce.TaskLogServer;
 import dev.troupe.mapreduce.Worker;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.WorkerStatus;
@@ -15,6 +17,7 @@ import dev.troupe.net.NodeClock;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -40,7 +43,13 @@ final class WorkerHost {
       Supplier<Address> registry) {
     ActorSystem<?> system = node.system();
     Path folder = node.folder(MapReduceNode.ROLE);
-    runner = new MemberRunner(system, own, folder.resolve("children"));
+    Executor io = system.dispatchers().lookup(DispatcherSelector.blocking());
+    TaskLogFolder logs =
+        new TaskLogFolder(
+            folder.resolve("logs"),
+            TaskLogFolder.Limits.of(system.settings().config()),
+            NodeClock.system());
+    runner = new MemberRunner(system, own, folder.resolve("children"), logs);
     files = gfs.connect(node.network());
     WorkerSetup setup =
         new WorkerSetup(
@@ -53,10 +62,14 @@ final class WorkerHost {
             () -> stopped ? null : registry.get(),
             new GfsJobFiles(files, system),
             runner,
-            system.dispatchers().lookup(DispatcherSelector.blocking()),
+            io,
             folder.resolve("jobs"),
             now -> status = now);
     system.systemActorOf(restarting(Worker.create(setup)), MapReduceActors.WORKER, Props.empty());
+    system.systemActorOf(
+        restarting(TaskLogServer.create(logs, node.network(), io)),
+        "mapreduce-logs",
+        Props.empty());
     node.announce(MapReduceNode.ROLE);
   }
 

@@ -5,7 +5,6 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskProgress;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** An attempt that runs, watched for its limits. */
@@ -51,6 +50,7 @@ final class Attempt {
 
   /** It runs in this process from now on; false if it was ended before. */
   synchronized boolean runIn(ChildProcess process) {
+    process.status().reset();
     child = process;
     return verdict == null;
   }
@@ -61,6 +61,11 @@ final class Attempt {
   synchronized Fault finish() {
     child = null;
     return verdict;
+  }
+
+  /** If so, its process ends even though the task may just have ended well. */
+  synchronized boolean wasAskedToEnd() {
+    return askedToEnd != 0;
   }
 
   /** Ends it for this reason, unless there was one before. */
@@ -82,9 +87,6 @@ final class Attempt {
     boolean goesOn = running.status().signs() != signs;
     if (goesOn || !running.status().hasBegun()) {
       progress.accept(running.status().progress()); // who hears nothing knows that it hangs
-    }
-    if (running.errorBytes() > order.logBytes()) {
-      end(running, Fault.Kind.TOO_MUCH_OUTPUT, "the job's JVM prints more than a log may hold");
     }
     if (goesOn) {
       signs = running.status().signs();
@@ -114,22 +116,17 @@ final class Attempt {
   }
 
   /** The child itself can tell where it is; if it does not, it is ended all the same. */
-  private void giveUp(ChildProcess running, String text, long now) {
+  private synchronized void giveUp(ChildProcess running, String text, long now) {
+    if (child == null) {
+      return; // it has just ended, and its process may serve another attempt
+    }
     askedToEnd = now;
-    ChildOrder last =
-        new ChildOrder(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(text),
-            order.settings(),
-            order.log(),
-            order.logBytes());
-    if (!running.giveUp(last)) {
+    if (!running.giveUp(order.toGiveUp(text))) {
       end(running, Fault.Kind.TIME_OUT, text);
     }
   }
 
   private void end(ChildProcess running, Fault.Kind kind, String text) {
-    end(new Fault(kind, text, running.errorText(), running.status().record(), -1));
+    end(new Fault(kind, text, "", running.status().record(), -1));
   }
 }

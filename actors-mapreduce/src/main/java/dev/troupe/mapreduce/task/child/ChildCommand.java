@@ -1,66 +1,116 @@
 package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.api.JobSpec;
 import java.io.File;
-import java.net.URISyntaxException;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The command line of a child JVM. */
+/**
+ * The command line of a child JVM. It names no job, so a JVM can start before its job is known. The
+ * class path is the node's, which the node's class archive demands; a job's jar is loaded later.
+ */
 final class ChildCommand {
 
   /** Names of variables without which a JVM may fail to find files; others may hold secrets. */
-  static final Set<String> ENVIRONMENT =
-      Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "HOME", "TMPDIR", "SYSTEMROOT", "TEMP", "TMP");
+  private static final Set<String> ENVIRONMENT =
+      Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "HOME", "SYSTEMROOT");
 
-  private ChildCommand() {}
+  private static final List<String> OPTIONS =
+      List.of(
+          // One thread works; a collector with threads of its own would take processors from
+          // others.
+          "-XX:+UseSerialGC",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:-UsePerfData",
+          "-Xshare:auto",
+          // For ChildMain, which adds the job's jar to the class path.
+          "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED",
+          // The same bytes and letters on all nodes, whatever their users prefer.
+          "-Dfile.encoding=UTF-8",
+          "-Duser.language=en",
+          "-Duser.country=US",
+          "-Duser.timezone=UTC",
+          "-Djava.awt.headless=true");
 
-  static List<String> of(JobSpec job, List<Path> classes, Path statusFile) {
+  private static final String ARCHIVE = "-XX:SharedArchiveFile=";
+  private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+
+  /** A heap that has to grow is collected whole each time. What is never used takes no memory. */
+  private static final int MOST_INITIAL_MEGABYTES = 512;
+
+  private final List<String> options = new ArrayList<>(OPTIONS);
+
+  /** Entries with a colon in their path, which {@code -cp} would cut in two. */
+  private final List<String> addedLater;
+
+  /** With these entries before those of the node. */
+  ChildCommand(List<Path> classPath) {
+    Map<Boolean, List<String>> entries =
+        Stream.of(
+                classPath.stream(),
+                ClassPath.of(ChildMain.class.getClassLoader()).stream(),
+                // For a class loader that does not tell its entries.
+                ClassPath.placeOf(ChildMain.class).stream(),
+                ClassPath.placeOf(KryoMessage.class).stream())
+            .flatMap(some -> some)
+            .map(entry -> entry.toAbsolutePath().toString())
+            .distinct()
+            .collect(Collectors.partitioningBy(entry -> entry.contains(File.pathSeparator)));
+    addedLater = entries.get(true);
+    options.addAll(classArchive());
+    if (hasHugePages()) {
+      options.add("-XX:+UseTransparentHugePages"); // sorting reads all over its buffer
+    }
+    options.addAll(List.of("-cp", String.join(File.pathSeparator, entries.get(false))));
+  }
+
+  /** The node's own. A JVM that cannot use it does without, and must not fill logs with that. */
+  private static List<String> classArchive() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith(ARCHIVE))
+        .reduce((first, last) -> last)
+        .map(option -> Path.of(option.substring(ARCHIVE.length())).toAbsolutePath())
+        .map(archive -> List.of(ARCHIVE + archive, "-Xlog:cds*=off,class+path=off"))
+        .orElse(List.of());
+  }
+
+  private static boolean hasHugePages() {
+    try {
+      return !Files.readString(HUGE_PAGES).contains("[never]");
+    } catch (IOException notLinux) {
+      return false;
+    }
+  }
+
+  /**
+   * A JVM whose standard error goes where its standard output does.
+   *
+   * @param temporary its working folder, and that of its temporary files
+   */
+  ProcessBuilder builder(
+      int heapMegabytes, boolean warmUp, Path temporary, Path statusFile, Path socket) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-Xmx" + job.heapMegabytes() + "m");
-    // One thread works; a collector with threads of its own would only take processors from others.
-    command.add("-XX:+UseSerialGC");
-    command.add("-XX:+ExitOnOutOfMemoryError");
-    // Standard output is for answers alone.
-    command.add("-XX:+DisplayVMOutputToStderr");
-    command.add("-XX:-UsePerfData");
-    command.add("-Xshare:auto");
-    // The same bytes and letters on all nodes, whatever their users prefer.
-    command.add("-Dfile.encoding=UTF-8");
-    command.add("-Duser.language=" + Locale.ENGLISH.getLanguage());
-    command.add("-Duser.country=US");
-    command.add("-Duser.timezone=UTC");
-    command.add("-Djava.awt.headless=true");
-    command.add("-cp");
-    command.add(classPath(classes));
+    command.add("-Xms" + Math.min(heapMegabytes, MOST_INITIAL_MEGABYTES) + "m");
+    command.add("-Xmx" + heapMegabytes + "m");
+    command.add("-Djava.io.tmpdir=" + temporary);
+    command.addAll(options);
     command.add(ChildMain.class.getName());
-    command.add(statusFile.toString());
-    return command;
-  }
-
-  /** This module, what its messages are marked with, and the job's own classes. */
-  private static String classPath(List<Path> classes) {
-    Set<String> engine = new TreeSet<>();
-    engine.add(place(ChildMain.class));
-    engine.add(place(KryoMessage.class));
-    return Stream.concat(
-            engine.stream(), classes.stream().map(file -> file.toAbsolutePath().toString()))
-        .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static String place(Class<?> type) {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the class path has no usable place of " + type, e);
+    command.addAll(List.of(socket.toString(), statusFile.toString(), Boolean.toString(warmUp)));
+    command.addAll(addedLater);
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().keySet().retainAll(ENVIRONMENT);
+    for (String name : List.of("TMPDIR", "TEMP", "TMP")) {
+      builder.environment().put(name, temporary.toString());
     }
+    return builder.directory(temporary.toFile()).redirectErrorStream(true);
   }
 }

@@ -12,13 +12,27 @@ import java.util.Optional;
  * @param map a map task to run
  * @param reduce a reduce task to run
  * @param giveUp says instead that the task that runs has taken too long, and how
- * @param log where the task's own output goes
- * @param logBytes how much of it there may be
+ * @param classPathJobs whether a job without a jar sees the JVM's whole class path
  */
 record ChildOrder(
     Optional<MapTask> map,
     Optional<ReduceTask> reduce,
     Optional<String> giveUp,
     EngineSettings settings,
-    Path log,
-    int logBytes) {}
+    boolean classPathJobs) {
+
+  Optional<Path> jar() {
+    return map.flatMap(MapTask::jar).or(() -> reduce.flatMap(ReduceTask::jar));
+  }
+
+  /** Whether the task can load no class of a user. */
+  boolean isBuiltIn() {
+    return jar().isEmpty() && !classPathJobs;
+  }
+
+  /** The order to end this task. */
+  ChildOrder toGiveUp(String why) {
+    return new ChildOrder(
+        Optional.empty(), Optional.empty(), Optional.of(why), settings, classPathJobs);
+  }
+}

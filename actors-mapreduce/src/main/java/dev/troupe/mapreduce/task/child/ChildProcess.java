@@ -1,69 +1,116 @@
 package dev.troupe.mapreduce.task.child;
 
-import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.TaskStatus;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** A child JVM as its node sees it. It runs one task at a time. */
 final class ChildProcess {
 
-  private static final int LONGEST_TEXT = 8 << 10;
-  private static final int MOST_SECONDS_TO_DIE = 10;
+  private static final String TEMPORARY = "tmp";
 
-  private final Process process;
-  private final Path statusFile;
-  private final Path errorFile;
+  private final ProcessGroup group;
+  private final Path folder;
+  private final int heapMegabytes;
   private final TaskStatus status;
-  private final Frames.Writer<ChildOrder> orders;
-  private final Frames.Reader<ChildAnswer> answers;
+  private final ChildSocket socket;
+  private final FutureTask<SocketChannel> connection;
+  private Frames.Reader<ChildAnswer> answers;
+  private Frames.Writer<ChildOrder> orders;
   private volatile boolean listening;
 
-  private ChildProcess(Process process, Path statusFile, Path errorFile, TaskStatus status) {
-    this.process = process;
-    this.statusFile = statusFile;
-    this.errorFile = errorFile;
+  private ChildProcess(
+      ProcessGroup group, Path folder, int heapMegabytes, TaskStatus status, ChildSocket socket) {
+    this.group = group;
+    this.folder = folder;
+    this.heapMegabytes = heapMegabytes;
     this.status = status;
-    orders = new Frames.Writer<>(process.getOutputStream(), ChildOrder.class);
-    answers = new Frames.Reader<>(process.getInputStream(), ChildAnswer.class);
+    this.socket = socket;
+    this.connection = new FutureTask<>(socket::accept);
   }
 
-  /** Starts a JVM whose own files are in this folder, with this name. */
-  static ChildProcess start(JobSpec job, List<Path> classes, Path folder, String name)
+  /**
+   * Starts a JVM with a new folder in this one, and does not wait for it.
+   *
+   * @param warmUp whether it has time to load the engine's classes before its first task
+   */
+  static ChildProcess start(ChildCommand command, int heapMegabytes, boolean warmUp, Path parent)
       throws IOException {
-    Path statusFile = folder.resolve(name + ".status");
-    Path errorFile = folder.resolve(name + ".err");
-    Files.write(statusFile, new byte[TaskStatus.BYTES]);
-    TaskStatus status;
+    Path folder = Files.createTempDirectory(parent, "child-"); // with mode 700
+    ChildSocket socket = null;
+    try {
+      Path temporary = Files.createDirectory(folder.resolve(TEMPORARY));
+      Path statusFile = Files.write(folder.resolve("status"), new byte[TaskStatus.BYTES]);
+      TaskStatus status = map(statusFile);
+      socket = ChildSocket.open(folder);
+      ProcessBuilder builder =
+          command.builder(heapMegabytes, warmUp, temporary, statusFile, socket.path());
+      ProcessGroup group = ProcessGroup.start(builder, ProcessGroup.NEW_SESSION);
+      group.leader().getOutputStream().close(); // a program that inherits it must not wait for it
+      ChildProcess child = new ChildProcess(group, folder, heapMegabytes, status, socket);
+      ProcessTaskRunner.daemon(child.connection, "troupe-task-start").start();
+      var unused = group.leader().onExit().thenRun(socket::close);
+      return child;
+    } catch (IOException e) {
+      if (socket != null) {
+        socket.close();
+      }
+      Folders.delete(folder);
+      throw e;
+    }
+  }
+
+  /** The status in this file, which node and child both have in memory. */
+  static TaskStatus map(Path statusFile) throws IOException {
     try (FileChannel file =
         FileChannel.open(statusFile, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      status = new TaskStatus(file.map(FileChannel.MapMode.READ_WRITE, 0, TaskStatus.BYTES));
+      return new TaskStatus(file.map(FileChannel.MapMode.READ_WRITE, 0, TaskStatus.BYTES));
     }
-    ProcessBuilder builder = new ProcessBuilder(ChildCommand.of(job, classes, statusFile));
-    builder.environment().keySet().retainAll(ChildCommand.ENVIRONMENT);
-    builder.directory(folder.toFile()).redirectError(errorFile.toFile());
-    return new ChildProcess(builder.start(), statusFile, errorFile, status);
+  }
+
+  int heapMegabytes() {
+    return heapMegabytes;
   }
 
   TaskStatus status() {
     return status;
   }
 
+  /** From now on what it prints goes to this log; more than the limit ends it. */
+  AttemptOutput printTo(AttemptOutput.Log log, long limit) {
+    return AttemptOutput.start(group.leader().getInputStream(), log, limit, this::kill);
+  }
+
   /** Has a task run, and waits for its end. Fails if the process ends, or talks nonsense. */
   ChildAnswer run(ChildOrder order) throws IOException {
-    status.reset();
+    if (orders == null) {
+      SocketChannel channel = channel();
+      orders = new Frames.Writer<>(channel, ChildOrder.class);
+      answers = new Frames.Reader<>(channel, ChildAnswer.class);
+    }
     orders.write(order);
     listening = true;
     ChildAnswer answer = answers.read();
     listening = false;
     return answer;
+  }
+
+  private SocketChannel channel() throws IOException {
+    try {
+      return connection.get();
+    } catch (ExecutionException e) {
+      throw new IOException("the JVM has not connected", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
   }
 
   /** Asks it to tell where it is, and to end; false if it cannot be asked. */
@@ -79,48 +126,39 @@ final class ChildProcess {
     }
   }
 
-  /** Bytes that the JVM itself has printed, or user code past {@code System.out}. */
-  long errorBytes() {
-    return errorFile.toFile().length();
-  }
-
-  /** The end of that. The JVM may go on printing faster than anybody reads. */
-  String errorText() {
-    try (FileChannel file = FileChannel.open(errorFile, StandardOpenOption.READ)) {
-      ByteBuffer bytes = ByteBuffer.allocate(LONGEST_TEXT);
-      long from = Math.max(0, file.size() - LONGEST_TEXT);
-      while (bytes.hasRemaining() && file.read(bytes, from + bytes.position()) >= 0) {}
-      return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).strip();
-    } catch (IOException e) {
-      return "";
-    }
-  }
-
   boolean isAlive() {
-    return process.isAlive();
+    return group.leader().isAlive();
   }
 
-  /** Ends it at once, with all processes that it has started. */
+  /**
+   * Whether its tasks have left no running program and no temporary file. Those cannot be removed
+   * from a JVM that goes on, as static fields of the job may refer to them.
+   */
+  boolean isClean() {
+    String[] files = folder.resolve(TEMPORARY).toFile().list();
+    return files != null && files.length == 0 && !group.hasPrograms();
+  }
+
+  /** Ends it at once, with all programs that it has started. */
   void kill() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
+    group.kill();
   }
 
-  /** Waits for its end, which somebody has caused; its exit code, or -1 if it does not end. */
-  int awaitEnd() {
-    try {
-      return process.waitFor(MOST_SECONDS_TO_DIE, TimeUnit.SECONDS) ? process.exitValue() : -1;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return -1;
-    }
+  /** The same, and waits; its exit code, or -1 if it does not end. */
+  int end() {
+    group.kill();
+    return group.awaitEnd();
   }
 
   /** Ends it if it still lives, and deletes its files. */
   void close() throws IOException {
-    kill();
-    awaitEnd();
-    Files.deleteIfExists(statusFile);
-    Files.deleteIfExists(errorFile);
+    end();
+    socket.close();
+    try {
+      channel().close();
+    } catch (IOException neverConnected) {
+      // Then there is nothing to close.
+    }
+    Folders.delete(folder);
   }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.mapreduce.task.EngineSettings;
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * {@code troupe.mapreduce.task}, read once and checked; {@code reference.conf} says what each key
@@ -28,6 +29,14 @@ public record ChildSettings(
         (int) bytes(config, "log-limit", 1 << 10, 1 << 30),
         duration(config, "keep-idle"),
         duration(config, "check-interval"));
+  }
+
+  /** How long a JVM that was started for the next job waits for one; zero if none is started. */
+  @InternalApi
+  public static Duration keepWarm(Config config) {
+    Duration value = config.getDuration(PATH + "keep-warm");
+    checked(config, "keep-warm", value.toMillis(), 0, Duration.ofDays(1).toMillis());
+    return value;
   }
 
   private static long bytes(Config config, String key, long least, long most) {

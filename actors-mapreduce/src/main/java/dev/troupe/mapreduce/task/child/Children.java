@@ -1,78 +1,156 @@
 package dev.troupe.mapreduce.task.child;
 
-import dev.troupe.mapreduce.api.JobSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Child JVMs that have no task, each kept for the next one of its job. */
+/**
+ * The child JVMs of a node. One that has loaded a user's classes serves only that job. A warm one
+ * has not, and serves any job: it is new, or has run only Troupe's built-in jobs and keeps their
+ * compiled code. When a job ends, new ones start until there are as many warm ones as have run
+ * tasks at the same time.
+ */
 final class Children {
 
-  private record Idle(String job, ChildProcess child, long since) {}
+  private static final Logger LOG = LoggerFactory.getLogger(Children.class);
+
+  /** A JVM without a task; without a job if it is a warm one. */
+  private record Idle(Optional<String> job, ChildProcess child, long until) {}
 
   private final Path folder;
+  private final ChildCommand command;
+  private final Duration keepIdle;
+  private final Duration keepWarm;
   private final List<Idle> idle = new ArrayList<>();
-  private int started;
+  private int busy;
+  private int busyAndWarm;
+  private int mostBusy;
+  private int lastHeapMegabytes;
   private boolean closed;
 
-  Children(Path folder) {
+  Children(Path folder, ChildCommand command, Duration keepIdle, Duration keepWarm) {
     this.folder = folder;
+    this.command = command;
+    this.keepIdle = keepIdle;
+    this.keepWarm = keepWarm;
   }
 
-  /** One that has run tasks of the job, or a new one. */
-  ChildProcess take(String job, JobSpec spec, List<Path> classes) throws IOException {
-    String name;
+  /** The job that a JVM belongs to after a task of this one; none if it stays warm. */
+  Optional<String> owner(String job, boolean builtIn) {
+    return builtIn && !keepWarm.isZero() ? Optional.empty() : Optional.of(job);
+  }
+
+  /** One of this {@link #owner}, else a warm one, else a new one. */
+  ChildProcess take(Optional<String> owner, int heapMegabytes) throws IOException {
     synchronized (this) {
-      for (Iterator<Idle> all = idle.iterator(); all.hasNext(); ) {
-        Idle one = all.next();
-        if (one.job.equals(job) && one.child.isAlive()) {
-          all.remove();
-          return one.child;
-        }
+      count(owner, 1);
+      lastHeapMegabytes = heapMegabytes;
+      Optional<Idle> found =
+          find(owner, heapMegabytes).or(() -> find(Optional.empty(), heapMegabytes));
+      if (found.isPresent()) {
+        idle.remove(found.get());
+        return found.get().child;
       }
-      name = "child-" + started++;
     }
-    return ChildProcess.start(spec, classes, folder, name);
+    try {
+      return ChildProcess.start(command, heapMegabytes, false, folder);
+    } catch (IOException e) {
+      count(owner, -1);
+      throw e;
+    }
   }
 
-  /** Keeps it for a while. */
-  void giveBack(String job, ChildProcess child, long now) throws IOException {
+  private synchronized void count(Optional<String> owner, int change) {
+    busy += change;
+    busyAndWarm += owner.isEmpty() ? change : 0;
+    mostBusy = Math.max(mostBusy, busy);
+  }
+
+  /** The one that has worked last, so that the others can expire. */
+  private Optional<Idle> find(Optional<String> owner, int heapMegabytes) {
+    return idle.stream()
+        .filter(one -> one.job.equals(owner) && one.child.heapMegabytes() == heapMegabytes)
+        .filter(one -> one.child.isAlive())
+        .reduce((first, last) -> last);
+  }
+
+  private static boolean isWarm(Idle one) {
+    return one.job.isEmpty();
+  }
+
+  /** Its task has ended. It is kept for another one, or ended. */
+  void giveBack(Optional<String> owner, ChildProcess child, boolean keep) {
     synchronized (this) {
-      if (!closed) {
-        idle.add(new Idle(job, child, now));
+      count(owner, -1);
+      if (keep && !closed) {
+        Duration wait = owner.isEmpty() ? keepWarm : keepIdle;
+        idle.add(new Idle(owner, child, System.nanoTime() + wait.toNanos()));
         return;
       }
     }
-    child.close();
+    close(child);
   }
 
-  void endJob(String job) throws IOException {
-    end(one -> one.job.equals(job));
+  void endJob(String job) {
+    end(
+        one ->
+            isWarm(one)
+                ? one.child.heapMegabytes() != lastHeapMegabytes
+                : one.job.get().equals(job));
+    try {
+      while (startWarmOne()) {}
+    } catch (IOException e) {
+      LOG.warn("No JVM can be started for the next job: {}", e.toString());
+    }
   }
 
-  /** Ends those that have waited since before this time. */
-  void endOlderThan(long time) throws IOException {
-    end(one -> one.since - time < 0);
+  private synchronized boolean startWarmOne() throws IOException {
+    long warm = busyAndWarm + idle.stream().filter(Children::isWarm).count();
+    if (closed || keepWarm.isZero() || warm >= mostBusy) {
+      return false;
+    }
+    ChildProcess child = ChildProcess.start(command, lastHeapMegabytes, true, folder);
+    return idle.add(new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
   }
 
-  void close() throws IOException {
+  /** Ends those that have waited long enough, and cleans up after those that have died. */
+  void endExpired(long now) {
+    Predicate<Idle> expired = one -> one.until - now < 0;
+    synchronized (this) {
+      if (idle.stream().filter(Children::isWarm).anyMatch(expired)) {
+        mostBusy = busy; // so many were not needed
+      }
+    }
+    end(expired.or(one -> !one.child.isAlive()));
+  }
+
+  void close() {
     synchronized (this) {
       closed = true;
     }
     end(one -> true);
   }
 
-  private void end(Predicate<Idle> which) throws IOException {
+  private void end(Predicate<Idle> which) {
     List<Idle> ended;
     synchronized (this) {
       ended = idle.stream().filter(which).toList();
       idle.removeAll(ended);
     }
-    for (Idle one : ended) {
-      one.child.close();
+    ended.forEach(one -> close(one.child));
+  }
+
+  private static void close(ChildProcess child) {
+    try {
+      child.close();
+    } catch (IOException e) {
+      LOG.warn("Files of a child JVM are left behind: {}", e.toString());
     }
   }
 }

@@ -4,75 +4,85 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
 import dev.troupe.mapreduce.task.type.Codecs;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.WritableByteChannel;
 
-/** Messages over a pipe: a mark, the length, and the bytes of a record. */
+/** Messages over a socket: a mark, the length, and the bytes of a record. */
 final class Frames {
 
-  /** So that anything else that gets into the pipe is known for what it is. */
+  /** So that anything else that gets into it is known for what it is. */
   private static final int MARK = 0x74726f75;
 
   private static final int MOST = 64 << 20;
+
+  private static final int HEAD = 2 * Integer.BYTES;
 
   private Frames() {}
 
   /** Writes records of one type. Safe for several threads. */
   static final class Writer<T> {
-    private final DataOutputStream out;
+    private final WritableByteChannel out;
     private final Codec<T> codec;
     private final ByteSink bytes = new ByteSink(MOST);
 
-    Writer(OutputStream out, Class<T> type) {
-      this.out = new DataOutputStream(out);
+    Writer(WritableByteChannel out, Class<T> type) {
+      this.out = out;
       codec = Codecs.of(type);
     }
 
     synchronized void write(T message) throws IOException {
       bytes.clear();
       codec.write(message, bytes);
-      out.writeInt(MARK);
-      out.writeInt(bytes.length());
-      out.write(bytes.array(), 0, bytes.length());
-      out.flush();
+      ByteBuffer frame = ByteBuffer.allocate(HEAD + bytes.length());
+      frame.putInt(MARK).putInt(bytes.length()).put(bytes.array(), 0, bytes.length()).flip();
+      while (frame.hasRemaining()) {
+        out.write(frame);
+      }
     }
   }
 
   /** Reads records of one type. */
   static final class Reader<T> {
-    private final DataInputStream in;
+    private final ReadableByteChannel in;
     private final Codec<T> codec;
 
-    Reader(InputStream in, Class<T> type) {
-      this.in = new DataInputStream(in);
+    Reader(ReadableByteChannel in, Class<T> type) {
+      this.in = in;
       codec = Codecs.of(type);
     }
 
     /**
      * Waits for the next message.
      *
-     * @throws EOFException if the other side has closed the pipe
+     * @throws EOFException if the other side has closed the socket
      * @throws BreachException if what comes is no message
      */
     T read() throws IOException {
-      int mark = in.readInt();
-      int length = mark == MARK ? in.readInt() : -1;
+      ByteBuffer head = next(HEAD);
+      int mark = head.getInt(0);
+      int length = mark == MARK ? head.getInt(Integer.BYTES) : -1;
       if (length < 0 || length > MOST) {
         throw new BreachException("%08x is no beginning of a message".formatted(mark), null);
       }
-      byte[] bytes = in.readNBytes(length);
-      if (bytes.length < length) {
-        throw new EOFException();
-      }
+      byte[] bytes = next(length).array();
       try {
         return codec.read(new ByteSource(bytes));
       } catch (RuntimeException e) {
         throw new BreachException("a message cannot be read: " + e, e);
       }
+    }
+
+    private ByteBuffer next(int length) throws IOException {
+      ByteBuffer bytes = ByteBuffer.allocate(length);
+      while (bytes.hasRemaining()) {
+        if (in.read(bytes) < 0) {
+          throw new EOFException();
+        }
+      }
+      return bytes;
     }
   }
 

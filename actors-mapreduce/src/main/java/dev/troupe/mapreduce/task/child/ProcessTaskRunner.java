@@ -11,8 +11,10 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,20 +29,31 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs each task in a child JVM, of which there are as many as attempts at the same time. A child
- * serves one job; it ends after a failure, after a while without a task, and with this process,
- * however that ends.
+ * that has loaded a user's classes serves only that job. It ends after a failure, after a task that
+ * leaves programs or temporary files behind, after a while without a task, and with this process,
+ * however that ends. The programs that it has started end with it.
  */
 public final class ProcessTaskRunner implements TaskRunner {
+
+  /** Where what an attempt prints is kept. */
+  @InternalApi
+  @FunctionalInterface
+  public interface Logs {
+    /** Opens the log of the attempt that has this folder. */
+    OutputStream open(AttemptId attempt, Path folder) throws IOException;
+  }
 
   private static final Logger LOG = LoggerFactory.getLogger(ProcessTaskRunner.class);
 
   private final ChildSettings settings;
-  private final List<Path> classPath;
+  private final boolean classPathJobs;
+  private final Logs logs;
   private final Children children;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
   private final ExecutorService threads =
@@ -62,14 +75,48 @@ public final class ProcessTaskRunner implements TaskRunner {
    */
   public ProcessTaskRunner(Path folder, ChildSettings settings, List<Path> classPath)
       throws IOException {
+    this(folder, settings, classPath, Duration.ZERO, ProcessTaskRunner::logInFolder);
+  }
+
+  /**
+   * The same.
+   *
+   * @param keepWarm how long JVMs wait for the next job; zero if each job has its own
+   */
+  @InternalApi
+  public ProcessTaskRunner(
+      Path folder, ChildSettings settings, List<Path> classPath, Duration keepWarm, Logs logs)
+      throws IOException {
     this.settings = settings;
-    this.classPath = List.copyOf(classPath);
-    children = new Children(Files.createDirectories(folder.toAbsolutePath()));
+    this.classPathJobs = !classPath.isEmpty();
+    this.logs = logs;
+    children =
+        new Children(
+            Files.createDirectories(folder.toAbsolutePath()),
+            new ChildCommand(classPath),
+            settings.keepIdle(),
+            keepWarm);
     long interval = settings.checkInterval().toMillis();
     checks = watch.scheduleWithFixedDelay(this::check, interval, interval, TimeUnit.MILLISECONDS);
   }
 
-  private static Thread daemon(Runnable task, String name) {
+  private static OutputStream logInFolder(AttemptId attempt, Path folder) throws IOException {
+    return Files.newOutputStream(folder.resolve("log"));
+  }
+
+  /** Deletes what the children of a killed node have left in this folder, which no runner uses. */
+  @InternalApi
+  public static void cleanUp(Path folder) {
+    try {
+      for (Path file : Files.isDirectory(folder) ? Folders.list(folder) : List.<Path>of()) {
+        Folders.delete(file);
+      }
+    } catch (IOException e) {
+      LOG.warn("Files of a child JVM are left behind: {}", e.toString());
+    }
+  }
+
+  static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;
@@ -77,30 +124,24 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   @Override
   public CompletionStage<MapResult> map(MapTask task, Consumer<TaskProgress> progress) {
-    ChildOrder order = order(Optional.of(task), Optional.empty(), task.folder());
-    return start(task.id(), task.job(), task.jar(), order, progress, ChildAnswer::map);
+    ChildOrder order = order(Optional.of(task), Optional.empty());
+    return start(task.id(), task.job(), task.folder(), order, progress, ChildAnswer::map);
   }
 
   @Override
   public CompletionStage<ReduceResult> reduce(ReduceTask task, Consumer<TaskProgress> progress) {
-    ChildOrder order = order(Optional.empty(), Optional.of(task), task.folder());
-    return start(task.id(), task.job(), task.jar(), order, progress, ChildAnswer::reduce);
+    ChildOrder order = order(Optional.empty(), Optional.of(task));
+    return start(task.id(), task.job(), task.folder(), order, progress, ChildAnswer::reduce);
   }
 
-  private ChildOrder order(Optional<MapTask> map, Optional<ReduceTask> reduce, Path folder) {
-    return new ChildOrder(
-        map,
-        reduce,
-        Optional.empty(),
-        settings.engine(),
-        folder.toAbsolutePath().resolve("log"),
-        settings.logBytes());
+  private ChildOrder order(Optional<MapTask> map, Optional<ReduceTask> reduce) {
+    return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs);
   }
 
   private <T> CompletionStage<T> start(
       AttemptId id,
       JobSpec job,
-      Optional<Path> jar,
+      Path folder,
       ChildOrder order,
       Consumer<TaskProgress> progress,
       Function<ChildAnswer, Optional<T>> result) {
@@ -110,7 +151,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     try {
       threads.execute(
           () -> {
-            ChildAnswer answer = run(attempt, jar);
+            ChildAnswer answer = run(attempt, () -> logs.open(id, folder));
             attempts.remove(id);
             result
                 .apply(answer)
@@ -131,50 +172,54 @@ public final class ProcessTaskRunner implements TaskRunner {
   }
 
   /** Runs the attempt, and waits for its end. */
-  private ChildAnswer run(Attempt attempt, Optional<Path> jar) {
-    String job = attempt.id().job();
+  private ChildAnswer run(Attempt attempt, AttemptOutput.Log log) {
+    Optional<String> owner = children.owner(attempt.id().job(), attempt.order().isBuiltIn());
     ChildProcess child;
     try {
-      child = children.take(job, attempt.job(), jar.map(List::of).orElse(classPath));
+      child = children.take(owner, attempt.job().heapMegabytes());
     } catch (IOException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.DISK, "no JVM can be started for the task: " + e));
     }
-    ChildAnswer answer = runIn(child, attempt);
-    try {
-      // After a failure the job's classes may be in any state.
-      if (answer.fault().isEmpty()) {
-        children.giveBack(job, child, System.nanoTime());
-      } else {
-        child.close();
-      }
-    } catch (IOException e) {
-      LOG.warn("Files of a child JVM are left behind: {}", e.toString());
+    AttemptOutput output = child.printTo(log, settings.logBytes());
+    ChildAnswer answer = runIn(child, attempt, output);
+    output.finish();
+    Fault verdict = attempt.finish();
+    if (verdict != null) {
+      answer = ChildAnswer.of(verdict);
+    } else if (output.isTooMuch()) {
+      String text = "the task prints more than troupe.mapreduce.task.log-limit allows";
+      answer =
+          ChildAnswer.of(
+              new Fault(Fault.Kind.TOO_MUCH_OUTPUT, text, "", child.status().record(), -1));
     }
+    // After a failure the job's classes may be in any state.
+    boolean keep = answer.fault().isEmpty() && !attempt.wasAskedToEnd() && child.isClean();
+    children.giveBack(owner, child, keep);
     return answer;
   }
 
-  private static ChildAnswer runIn(ChildProcess child, Attempt attempt) {
-    ChildAnswer answer;
+  /** Null if the attempt was ended before it began. */
+  private static ChildAnswer runIn(ChildProcess child, Attempt attempt, AttemptOutput output) {
     try {
-      answer = attempt.runIn(child) ? child.run(attempt.order()) : null;
+      return attempt.runIn(child) ? child.run(attempt.order()) : null;
     } catch (Frames.BreachException e) {
-      String text = "the job's JVM breaks the protocol; does it write to FileDescriptor.out? ";
-      answer = ChildAnswer.of(ChildEnd.fault(Fault.Kind.PROTOCOL, text + e.getMessage(), child));
+      String text = "the job's JVM breaks the protocol: " + e.getMessage();
+      return ChildAnswer.of(ChildEnd.fault(Fault.Kind.PROTOCOL, text, child, output));
     } catch (IOException e) {
-      answer = ChildAnswer.of(ChildEnd.fault(child, attempt.job()));
+      int code = child.end();
+      output.finish();
+      return ChildAnswer.of(ChildEnd.fault(child, code, output));
     } catch (RuntimeException e) {
-      answer = ChildAnswer.of(Fault.of(Fault.Kind.PROTOCOL, "the task cannot be sent: " + e));
+      return ChildAnswer.of(Fault.of(Fault.Kind.PROTOCOL, "the task cannot be sent: " + e));
     }
-    Fault verdict = attempt.finish();
-    return verdict == null ? answer : ChildAnswer.of(verdict);
   }
 
   private void check() {
     long now = System.nanoTime();
     try {
       attempts.values().forEach(attempt -> attempt.check(now));
-      children.endOlderThan(now - settings.keepIdle().toNanos());
-    } catch (IOException | RuntimeException e) {
+      children.endExpired(now);
+    } catch (RuntimeException e) {
       // Whatever it was, the other attempts are looked after the next time.
       LOG.warn("Child JVMs could not be looked after", e);
     }
@@ -194,14 +239,7 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   @Override
   public void endJob(String job) {
-    threads.execute(
-        () -> {
-          try {
-            children.endJob(job);
-          } catch (IOException e) {
-            LOG.warn("Files of a child JVM are left behind: {}", e.toString());
-          }
-        });
+    threads.execute(() -> children.endJob(job));
   }
 
   @Override
@@ -210,10 +248,6 @@ public final class ProcessTaskRunner implements TaskRunner {
     watch.shutdown();
     threads.shutdown();
     attempts.values().forEach(ProcessTaskRunner::stop);
-    try {
-      children.close();
-    } catch (IOException e) {
-      LOG.warn("Files of a child JVM are left behind: {}", e.toString());
-    }
+    children.close();
   }
 }

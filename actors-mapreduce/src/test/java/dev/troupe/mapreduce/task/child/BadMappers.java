@@ -98,9 +98,10 @@ final class BadMappers {
   static final class Babbles extends Bad {
     @Override
     void misbehave() throws IOException {
-      try (FileOutputStream out = new FileOutputStream(FileDescriptor.out)) {
-        out.write("Hello, parent!".getBytes(StandardCharsets.UTF_8));
-      }
+      System.err.println("to System.err");
+      System.out.close();
+      // As the JVM does with a warning.
+      new FileOutputStream(FileDescriptor.out).write("to 1\n".getBytes(StandardCharsets.UTF_8));
     }
   }
 

@@ -3,61 +3,64 @@ package dev.troupe.mapreduce.task.child;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.SplitRun;
-import dev.troupe.mapreduce.task.TestJobs;
 import dev.troupe.testkit.process.JavaProcess;
-import java.nio.file.Files;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A child JVM does not outlive its node, even while a class of its job loops. */
+/** Neither a child JVM nor its programs outlive a node that is killed. */
+@EnabledOnOs(OS.LINUX)
 class OrphanTest {
+
+  private static final String ORPHANS =
+      "a=$(sleep 100 >&2 & echo $!); b=$(timeout 100 sleep 100 >&2 & echo $!); ";
 
   @TempDir Path folder;
 
-  /** A node with a task that loops; says when it does, and in which process. */
+  /** A node that runs a script as a task, and prints its log. */
   static final class Node {
     public static void main(String[] args) throws Exception {
       Path folder = Path.of(args[0]);
-      Path input = Files.writeString(folder.resolve("input"), "good\nbad");
-      JobSpec job =
-          TestJobs.spec(
-              TestJobs.of(BadMappers.Loops.class), input, folder.resolve("out"), Map.of());
       ChildSettings settings = ChildSettings.of(ConfigFactory.load());
-      try (ProcessTaskRunner runner = new ProcessTaskRunner(folder.resolve("children"), settings)) {
+      try (ProcessTaskRunner runner =
+          new ProcessTaskRunner(
+              folder.resolve("children"),
+              settings,
+              List.of(),
+              Duration.ZERO,
+              (attempt, own) -> new FileOutputStream(FileDescriptor.out))) {
         SplitRun files = new SplitRun(runner, folder, 1 << 20);
-        SplitRun.await(
-            runner.map(
-                files.mapTask(job, 0, LocalFiles.splits(job, 1 << 20).get(0)),
-                progress -> {
-                  if (progress.records() == 1) {
-                    System.out.println("looping " + children());
-                  }
-                }));
+        SplitRun.await(runner.map(Scripts.task(files, folder, args[1], Map.of()), progress -> {}));
       }
-    }
-
-    private static List<Long> children() {
-      return ProcessHandle.current().children().map(ProcessHandle::pid).toList();
     }
   }
 
-  @Test
-  void aChildEndsWithItsNode() throws Exception {
+  /** A JVM that is frozen cannot notice the node's end by itself. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "kill -STOP $PPID; "})
+  void theyEndWithTheirNode(String freeze) throws Exception {
+    String script = ORPHANS + freeze + "echo running $PPID $$ $a $b; exec sleep 100";
     try (JavaProcess node =
-        JavaProcess.of(Node.class).args(folder.toString()).in(folder, "node").start()) {
-      String line = node.awaitLine("looping", Duration.ofMinutes(1));
-      String pid = line.replaceAll("[^0-9]", "");
-      ProcessHandle child = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+        JavaProcess.of(Node.class).args(folder.toString(), script).in(folder, "node").start()) {
+      String line = node.awaitLine("running", Duration.ofMinutes(1));
+      List<Long> pids = Stream.of(line.strip().split(" ")).skip(1).map(Long::valueOf).toList();
+      assertThat(pids).hasSize(4);
+      Scripts.await("their start", () -> pids.stream().allMatch(Scripts::runs));
       node.kill9();
-      assertThat(child.onExit().get(1, TimeUnit.MINUTES).isAlive()).isFalse();
+      pids.forEach(Scripts::awaitEnd);
     }
+    assertThat(folder.resolve("children")).isNotEmptyDirectory();
+    ProcessTaskRunner.cleanUp(folder.resolve("children"));
+    assertThat(folder.resolve("children")).isEmptyDirectory();
   }
 }

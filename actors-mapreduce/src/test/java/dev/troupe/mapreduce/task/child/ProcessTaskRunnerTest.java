@@ -128,12 +128,19 @@ class ProcessTaskRunnerTest {
   }
 
   @Test
-  void exitingAndBabblingAreTold() throws Exception {
+  void exitingIsTold() throws Exception {
     Fault exit = fault(BadMappers.Exits.class);
     assertThat(exit.kind()).isEqualTo(Fault.Kind.EXIT);
     assertThat(exit.text()).contains("exit code 0", "System.exit");
     assertThat(exit.record()).isEqualTo(1);
-    assertThat(fault(BadMappers.Babbles.class).kind()).isEqualTo(Fault.Kind.PROTOCOL);
+  }
+
+  @Test
+  void whateverTheJvmPrintsIsTheLogOfItsAttempt() throws Exception {
+    run(BadMappers.Babbles.class);
+    run(BadMappers.Babbles.class);
+    assertThat(folder.resolve("attempt-0/log")).hasContent("to System.err\nto 1\n");
+    assertThat(folder.resolve("attempt-1/log")).hasContent("to System.err\nto 1\n");
   }
 
   @Test

@@ -152,6 +152,17 @@ class CodecTest {
   }
 
   @Test
+  void aNullFieldIsNamed() {
+    Codec<Visit> visits = Codecs.of(Visit.class);
+    assertThatThrownBy(() -> bytes(visits, new Visit(null, List.of(), true)))
+        .hasMessageContainingAll("the field page of", "Visit is null", "Optional");
+    assertThatThrownBy(() -> bytes(visits, new Visit("", Arrays.asList(1, null), true)))
+        .hasMessageContainingAll("the field path of", "has a null element");
+    assertThatThrownBy(() -> visits.writeText(new Visit("", null, true), new ByteSink(100)))
+        .hasMessageContaining("the field path of");
+  }
+
+  @Test
   void halfACharacterAndWhatIsTooLargeAreRefused() {
     Codec<String> codec = Codecs.of(String.class);
     assertThatThrownBy(() -> bytes(codec, "ab\ud83d")).hasMessageContaining("U+D83D");

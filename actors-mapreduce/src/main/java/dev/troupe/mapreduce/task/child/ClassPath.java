@@ -1,7 +1,5 @@
-package dev.troupe.mapreduce.cluster;
+package dev.troupe.mapreduce.task.child;
 
-import com.typesafe.config.ConfigException;
-import dev.troupe.mapreduce.api.Job;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -13,24 +11,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The jars and folders in which a child JVM finds what the application's class loader finds. */
-final class ClassPath {
+@InternalApi
+public final class ClassPath {
   private ClassPath() {}
 
-  /**
-   * In the order of the search, parents first.
-   *
-   * @throws ConfigException if Troupe itself comes from a jar within a jar, as with Spring Boot
-   */
-  static List<Path> of(ClassLoader loader) {
-    CodeSource engine = Job.class.getProtectionDomain().getCodeSource();
-    if (engine == null || file(engine.getLocation()).isEmpty()) {
-      throw new ConfigException.BadValue(
-          WorkerSettings.CLASS_PATH_JOBS,
-          "must be own-jvm, or the application unpacked: no child JVM can load " + engine);
-    }
+  /** In the order of the search, parents first. */
+  public static List<Path> of(ClassLoader loader) {
     return entries(loader).stream().map(Path::toAbsolutePath).distinct().toList();
+  }
+
+  /** The jar or folder of a class; empty for a jar within a jar, as Spring Boot makes them. */
+  public static Optional<Path> placeOf(Class<?> type) {
+    CodeSource source = type.getProtectionDomain().getCodeSource();
+    return source == null ? Optional.empty() : file(source.getLocation());
   }
 
   private static List<Path> entries(ClassLoader loader) {

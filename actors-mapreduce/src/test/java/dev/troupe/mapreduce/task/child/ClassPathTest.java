@@ -1,4 +1,4 @@
-package dev.troupe.mapreduce.cluster;
+package dev.troupe.mapreduce.task.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

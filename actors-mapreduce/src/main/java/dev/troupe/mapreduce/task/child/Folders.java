@@ -1,0 +1,33 @@
+package dev.troupe.mapreduce.task.child;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Folders in which a task may have left anything. */
+final class Folders {
+
+  private Folders() {}
+
+  static List<Path> list(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+
+  /** Deletes folders without permissions too, and follows no link. */
+  static void delete(Path path) throws IOException {
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      path.toFile().setReadable(true);
+      path.toFile().setWritable(true);
+      path.toFile().setExecutable(true);
+      for (Path file : list(path)) {
+        delete(file);
+      }
+    }
+    Files.deleteIfExists(path);
+  }
+}

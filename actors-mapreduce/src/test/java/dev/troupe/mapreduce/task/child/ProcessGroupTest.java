@@ -1,0 +1,42 @@
+package dev.troupe.mapreduce.task.child;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Systems without setsid. */
+@Timeout(120)
+@DisabledOnOs(OS.WINDOWS)
+class ProcessGroupTest {
+
+  /** The script prints the pid of a program that must end. */
+  private static void assertEnds(List<String> newSession, String script) throws IOException {
+    ProcessGroup group = ProcessGroup.start(new ProcessBuilder("sh", "-c", script), newSession);
+    try (BufferedReader out = group.leader().inputReader(StandardCharsets.UTF_8)) {
+      long program = Long.parseLong(out.readLine());
+      Scripts.await("the program's start", () -> Scripts.runs(program));
+      group.kill();
+      assertThat(group.awaitEnd()).isEqualTo(128 + 9);
+      Scripts.awaitEnd(program);
+    }
+  }
+
+  @Test
+  void perlMakesTheGroupAsOnMacOs() throws IOException {
+    assumeTrue(ProcessGroup.withPerl().isPresent(), "perl is not installed");
+    assertEnds(ProcessGroup.withPerl().get(), "echo $(sleep 100 >&2 & echo $!); exec sleep 100");
+  }
+
+  @Test
+  void withoutAGroupTheDescendantsEnd() throws IOException {
+    assertEnds(List.of(), "sleep 100 & echo $!; exec sleep 100");
+  }
+}

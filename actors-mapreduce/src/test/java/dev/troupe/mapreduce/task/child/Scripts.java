@@ -1,0 +1,54 @@
+package dev.troupe.mapreduce.task.child;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.mapreduce.api.Context;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.task.LocalFiles;
+import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.SplitRun;
+import dev.troupe.mapreduce.task.TestJobs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Tasks that run each line of their input in a shell, and what tests ask about processes. */
+final class Scripts implements Mapper<Long, String, String, Long> {
+
+  @Override
+  public void map(Long offset, String line, Context<String, Long> context) throws Exception {
+    context.count("process", offset == 0 ? ProcessHandle.current().pid() : 0);
+    new ProcessBuilder("sh", "-c", line).inheritIO().start().waitFor();
+  }
+
+  static MapTask task(SplitRun files, Path folder, String script, Map<String, String> parameters)
+      throws IOException {
+    Path input = Files.writeString(folder.resolve("script"), script);
+    JobSpec job =
+        TestJobs.spec(TestJobs.of(Scripts.class), input, folder.resolve("out"), parameters);
+    return files.mapTask(job, 0, LocalFiles.splits(job, 1 << 20).get(0));
+  }
+
+  /** A dead process stays listed until its parent asks for it, but has no command. */
+  static boolean runs(long pid) {
+    return ProcessHandle.of(pid).flatMap(process -> process.info().command()).isPresent();
+  }
+
+  static void awaitEnd(long pid) {
+    await("the end of process " + pid, () -> !runs(pid));
+  }
+
+  /** For what the system tells nobody. */
+  static void await(String what, BooleanSupplier happened) {
+    long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    while (!happened.getAsBoolean()) {
+      assertThat(end - System.nanoTime()).as("time left for " + what).isPositive();
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package dev.troupe.mapreduce.task.child;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.mapreduce.api.Context;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.jobs.InvertedIndex;
+import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.LocalFiles;
+import dev.troupe.mapreduce.task.MapResult;
+import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.SplitRun;
+import dev.troupe.mapreduce.task.TestJobs;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** JVMs that start before their job, in a folder with a colon in its name. */
+@Timeout(120)
+class WarmChildrenTest {
+
+  private static final Duration LONG = Duration.ofHours(1);
+
+  @TempDir Path top;
+  private Path folder;
+  private ProcessTaskRunner runner;
+  private SplitRun files;
+
+  /** Counts the ways in which it sees the file of its jar, and a library of the node. */
+  static final class Looks implements Mapper<Long, String, String, Long> {
+    @Override
+    public void map(Long offset, String line, Context<String, Long> context) throws IOException {
+      ClassLoader own = Thread.currentThread().getContextClassLoader();
+      for (ClassLoader loader : List.of(own, ClassLoader.getSystemClassLoader())) {
+        try (InputStream in = loader.getResourceAsStream("of-the-job")) {
+          context.count(new String(in.readAllBytes(), StandardCharsets.UTF_8), 1);
+        }
+      }
+      try {
+        own.loadClass("com.typesafe.config.Config");
+      } catch (ClassNotFoundException e) {
+        context.count("hidden", 1);
+      }
+    }
+  }
+
+  private void start(Duration keepWarm) throws IOException {
+    folder = Files.createDirectory(top.resolve("12:00"));
+    ChildSettings settings = ChildSettings.of(ConfigFactory.parseResources("reference.conf"));
+    runner =
+        new ProcessTaskRunner(
+            folder.resolve("children"),
+            settings,
+            List.of(),
+            keepWarm,
+            (attempt, own) -> OutputStream.nullOutputStream());
+    files = new SplitRun(runner, folder, 1 << 20);
+  }
+
+  @AfterEach
+  void close() {
+    runner.close();
+    assertThat(jvms()).isEmpty();
+  }
+
+  private List<Long> jvms() {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().commandLine().orElse("").contains("tmpdir=" + folder))
+        .map(ProcessHandle::pid)
+        .toList();
+  }
+
+  private MapResult run(String id, Job job, Optional<Path> jar) throws Exception {
+    Path input = Files.writeString(folder.resolve("input"), "word");
+    JobSpec spec = TestJobs.spec(job, input, folder.resolve("out"), Map.of());
+    MapTask like = files.mapTask(spec, 0, LocalFiles.splits(spec, 1 << 20).get(0));
+    AttemptId attempt = new AttemptId(id, like.id().task(), 0);
+    MapTask task =
+        new MapTask(
+            attempt, spec, like.split(), like.input(), like.head(), List.of(), like.folder(), jar);
+    return SplitRun.await(runner.map(task, progress -> {}));
+  }
+
+  private Map<String, Long> runFromJar(String id, Class<? extends Mapper<?, ?, ?, ?>> mapper)
+      throws Exception {
+    Path jar = folder.resolve(id + ".jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new JarEntry("of-the-job"));
+      out.write(id.getBytes(StandardCharsets.UTF_8));
+    }
+    return run(id, TestJobs.of(mapper), Optional.of(jar)).counters();
+  }
+
+  private long awaitAnother(long used) {
+    Scripts.await("a warm JVM", () -> jvms().stream().anyMatch(pid -> pid != used));
+    assertThat(jvms()).hasSize(1);
+    return jvms().get(0);
+  }
+
+  @Test
+  void theNextJobFindsAJvmThatHasSeenNoOtherJob() throws Exception {
+    start(LONG);
+    runner.endJob("none of its tasks ran here");
+    runFromJar("first", BadMappers.CountsRuns.class);
+    assertThat(jvms()).hasSize(1);
+    long used = jvms().get(0);
+
+    runner.endJob("first");
+    long warm = awaitAnother(used);
+
+    assertThat(runFromJar("second", BadMappers.CountsRuns.class))
+        .containsKeys("runs 1", "process " + warm);
+    assertThat(runFromJar("at-the-same-time", BadMappers.CountsRuns.class))
+        .containsKey("runs 1")
+        .doesNotContainKey("process " + warm);
+  }
+
+  @Test
+  void aJvmStaysWarmUntilItLoadsAJar() throws Exception {
+    start(LONG);
+    run("count", new WordCount(), Optional.empty());
+    List<Long> first = jvms();
+    runner.endJob("count");
+    long shared = Files.size(run("index", new InvertedIndex(), Optional.empty()).output());
+    assertThat(runFromJar("own", Looks.class)).containsEntry("own", 2L).containsKey("hidden");
+    assertThat(jvms()).containsAll(first);
+
+    runner.endJob("own");
+    Scripts.awaitEnd(first.get(0));
+    assertThat(run("index-2", new InvertedIndex(), Optional.empty()).output()).hasSize(shared);
+  }
+
+  @Test
+  void aWarmJvmEndsAfterAWhile() throws Exception {
+    start(Duration.ofMillis(100));
+    run("count", new WordCount(), Optional.empty());
+    Scripts.await("its end", () -> folder.resolve("children").toFile().list().length == 0);
+    assertThat(jvms()).isEmpty();
+  }
+}
