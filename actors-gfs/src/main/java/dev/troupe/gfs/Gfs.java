@@ -59,6 +59,16 @@ public interface Gfs extends AutoCloseable {
   CompletionStage<List<FileStatus>> list(String path);
 
   /**
+   * A part of {@link #list(String)}, for a folder of any size.
+   *
+   * @param after the name behind which to begin; empty for the first part
+   * @param most at least 1; there are fewer only at the folder's end
+   */
+  default CompletionStage<List<FileStatus>> list(String path, String after, int most) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("list"));
+  }
+
+  /**
    * Deletes a file or folder.
    *
    * @param recursive whether a folder goes with all that is in it; else it must be empty
@@ -74,6 +84,16 @@ public interface Gfs extends AutoCloseable {
 
   /** The chunks of a file with the nodes that hold them, so that work can go where the data is. */
   CompletionStage<List<FileChunk>> locations(String path);
+
+  /**
+   * A part of {@link #locations(String)}, for a file of any size.
+   *
+   * @param first the index of a chunk, counted from 0
+   * @param most at least 1; there are fewer only at the file's end
+   */
+  default CompletionStage<List<FileChunk>> locations(String path, int first, int most) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("locations"));
+  }
 
   /**
    * The bytes of a plain file. A file of records is read with {@link #records(String)}.

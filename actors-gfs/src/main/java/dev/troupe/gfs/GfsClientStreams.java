@@ -91,19 +91,28 @@ final class GfsClientStreams implements Gfs {
 
   @Override
   public CompletionStage<List<FileStatus>> list(String path) {
+    return list(path, "", Integer.MAX_VALUE);
+  }
+
+  @Override
+  public CompletionStage<List<FileStatus>> list(String path, String after, int most) {
+    if (most < 1) {
+      throw new IllegalArgumentException("most must be at least 1");
+    }
     return plain(
-        Source.unfoldAsync(Optional.of(""), after -> page(path, after))
+        Source.unfoldAsync(Optional.of(after), last -> page(path, last, Math.min(most, PAGE)))
             .mapConcat(files -> files)
+            .take(most)
             .runWith(Sink.seq(), system));
   }
 
   private CompletionStage<Optional<Pair<Optional<String>, List<FileStatus>>>> page(
-      String path, Optional<String> after) {
+      String path, Optional<String> after, int most) {
     if (after.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return askMaster(
-            path, (self, id) -> new GfsMessage.ListFolder(self, id, path, after.get(), PAGE))
+            path, (self, id) -> new GfsMessage.ListFolder(self, id, path, after.get(), most))
         .thenApply(answer -> (GfsMessage.Listing) answer)
         .thenApply(
             listing ->
@@ -134,12 +143,21 @@ final class GfsClientStreams implements Gfs {
 
   @Override
   public CompletionStage<List<FileChunk>> locations(String path) {
+    return locations(path, 0, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public CompletionStage<List<FileChunk>> locations(String path, int first, int most) {
+    if (first < 0 || most < 1) {
+      throw new IllegalArgumentException("first must be at least 0, and most at least 1");
+    }
     return stat(path)
         .thenCompose(
             file ->
-                Source.range(0, Math.max(0, file.chunks() - 1), PAGE)
-                    .mapAsync(1, first -> places(path, file, first))
+                Source.range(first, Math.max(first, file.chunks() - 1), PAGE)
+                    .mapAsync(1, from -> places(path, file, from))
                     .mapConcat(places -> places.chunks())
+                    .take(most)
                     .mapAsync(1, place -> chunk(path, file, place))
                     .runWith(Sink.seq(), system));
   }

@@ -106,6 +106,8 @@ final class DemoCommand implements Callable<Integer> {
     out.println("What to try next:");
     if (!keep) {
       out.println("  ./troupe up --detach            a cluster of your own, in ./data");
+    } else {
+      out.println("  " + file.places().get(0).page() + "#jobs   the job's time line");
     }
     out.println("  ./troupe status" + which);
     out.println("  ./troupe gfs put FILE /texts/" + which);

@@ -237,6 +237,7 @@ final class UpCommand implements Callable<Integer> {
     }
     out.println();
     out.print(StatusTable.of(view));
+    out.println("\nThe cluster's page: " + view.nodes().get(0).place().page());
     out.flush();
   }
 

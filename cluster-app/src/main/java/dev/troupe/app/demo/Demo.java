@@ -160,8 +160,8 @@ public final class Demo {
     cluster.awaitReady(started, UP_LIMIT);
     for (Place place : file.places()) {
       screen.line(
-          "  %s: pid %s, redis port %s, status at http://127.0.0.1:%s/status"
-              .formatted(place.name(), started.get(place).pid(), place.redis(), place.http()));
+          "  %s: pid %s, redis port %s, page at %s"
+              .formatted(place.name(), started.get(place).pid(), place.redis(), place.page()));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobStart;
+import dev.troupe.app.mapreduce.JobsPanel;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.LocalCluster;
@@ -128,6 +129,7 @@ final class JobCount {
   /** Returns when the job is done and both killed nodes are back. */
   private void watch(MapReduceConnection connection, JobStatus first) {
     NodeKill kill = new NodeKill(cluster, screen);
+    screen.line("  Watch it at " + JobsPanel.address(kill.withoutMasters(), first.job()));
     CompletableFuture<Void> back = null;
     boolean mapKilled = false;
     boolean reduceKilled = false;

@@ -49,6 +49,15 @@ final class NodeKill {
     run(victim, when);
   }
 
+  /** A node that {@link #masters} will leave alone. */
+  Place withoutMasters() {
+    Optional<Place> active = active();
+    return cluster.file().places().stream()
+        .filter(place -> !active.equals(Optional.of(place)))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private Optional<Place> active() {
     return cluster.view().nodes().stream()
         .filter(node -> node.services().at("/gfs/master").asText().equals(node.place().name()))

@@ -3,6 +3,7 @@ package dev.troupe.app.gfs;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
 import dev.troupe.gfs.ChunkServerStatus;
@@ -100,6 +101,11 @@ final class GfsPart implements NodeService.Running {
   public void bindTo(MeterRegistry registry) {
     GfsMeters.bind(registry, gfs);
     GfsMasterMeters.bind(registry, gfs);
+  }
+
+  @Override
+  public List<Panel> panels() {
+    return List.of(GfsPanel.of(gfs::client));
   }
 
   @Override

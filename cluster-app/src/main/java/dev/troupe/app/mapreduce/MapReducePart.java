@@ -2,6 +2,7 @@ package dev.troupe.app.mapreduce;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.WorkerStatus;
@@ -39,6 +40,11 @@ record MapReducePart(String name, MapReduceNode node) implements NodeService.Run
   @Override
   public void bindTo(MeterRegistry meters) {
     MapReduceMeters.bind(meters, node);
+  }
+
+  @Override
+  public List<Panel> panels() {
+    return List.of(JobsPanel.of(node));
   }
 
   @Override

@@ -82,10 +82,15 @@ final class MembersHttp {
   }
 
   private static boolean isFromOutside(HttpRequest request, Set<String> sites) {
-    String host = request.getUri().getHost().address();
     return request.getHeader("Origin").isPresent()
         || request.getHeader("Sec-Fetch-Site").filter(it -> !sites.contains(it.value())).isPresent()
-        || !(host.equals(NodeHttp.HOST) || host.equals("localhost"));
+        || isForAnotherHost(request);
+  }
+
+  /** As when another site has made its own name lead to this machine's loopback. */
+  static boolean isForAnotherHost(HttpRequest request) {
+    String host = request.getUri().getHost().address();
+    return !(host.equals(NodeHttp.HOST) || host.equals("localhost"));
   }
 
   private CompletionStage<HttpResponse> carryOut(HttpRequest request, byte[] body) {

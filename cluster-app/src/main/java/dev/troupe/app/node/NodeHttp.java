@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
  * stand, as JSON. {@code GET /health}: 200 if the node can serve its clients, else 503; {@code
  * /health/NAME}: the same of one service. {@code GET /metrics}: what it measures, for Prometheus.
  * {@code GET /nodes}: how all nodes of the cluster stand. {@code POST /members} and {@code
- * /shards}: see {@link MembersHttp}. Services add routes of their own. A {@link MonitoringPort}
- * shows health and meters to other machines.
+ * /shards}: see {@link MembersHttp}. {@code GET /}: see {@link PageRoutes}. Services add routes of
+ * their own. A {@link MonitoringPort} shows health and meters to other machines.
  */
 final class NodeHttp {
 
@@ -57,6 +57,7 @@ final class NodeHttp {
   private final NodeSystem node;
   private final StatusExchange others;
   private final MembersHttp members;
+  private final PageRoutes pageRoutes;
   private final Map<String, NodeService.Route> routes;
 
   /** What is answered from how the node's members stand, by path. */
@@ -65,10 +66,10 @@ final class NodeHttp {
 
   private final List<ServerBinding> bindings = new ArrayList<>();
 
-  private NodeHttp(NodeSystem node, Map<String, NodeService.Route> routes) {
+  private NodeHttp(NodeSystem node, NodeServices services) {
     // The service's own routes replace those that tell of its absence.
     this.routes = new TreeMap<>(AllServices.routesWithoutRole(node.system()));
-    this.routes.putAll(routes);
+    this.routes.putAll(services.routes());
     this.node = node;
     this.others = StatusExchange.start(node);
     this.members =
@@ -79,11 +80,17 @@ final class NodeHttp {
                 node.retirement(),
                 () -> node.status().thenCompose(others::all).thenApply(ClusterView::ofNodes)),
             node.settings().votes());
+    List<Panel> panels = new ArrayList<>(services.panels());
+    String name = node.settings().name();
+    Panel.Data nodes =
+        query -> node.status().thenCompose(others::all).thenApply(all -> all.put("self", name));
+    panels.add(0, new Panel("cluster", "Cluster", PageRoutes.class, Map.of("nodes", nodes)));
+    boolean on = new SettingsReader(node.system().settings().config()).bool(PageRoutes.SETTING);
+    this.pageRoutes = new PageRoutes(name, on, panels);
   }
 
-  static NodeHttp start(NodeSystem node, Map<String, NodeService.Route> routes, Duration limit)
-      throws Exception {
-    NodeHttp http = new NodeHttp(node, routes);
+  static NodeHttp start(NodeSystem node, NodeServices services, Duration limit) throws Exception {
+    NodeHttp http = new NodeHttp(node, services);
     int port = node.settings().httpPort();
     var own = Http.get(node.system()).newServerAt(HOST, port).bind(http::answer);
     http.await(own, "port %s (troupe.node.ports.http)".formatted(port), limit);
@@ -140,6 +147,10 @@ final class NodeHttp {
 
   private CompletionStage<HttpResponse> answer(HttpRequest request) {
     String path = request.getUri().path();
+    if (PageRoutes.has(path)) {
+      request.discardEntityBytes(node.system());
+      return pageRoutes.answer(request);
+    }
     int second = path.indexOf('/', 1);
     NodeService.Route route = routes.get(second < 0 ? path : path.substring(0, second));
     if (route != null) {

@@ -140,6 +140,11 @@ public interface NodeService {
       return Map.of();
     }
 
+    /** Its tabs on the node's page. */
+    default List<Panel> panels() {
+      return List.of();
+    }
+
     /**
      * Closes the doors to clients, so that nothing new comes in, and what lives beside the
      * ActorSystem, which ends after it. Comes twice.

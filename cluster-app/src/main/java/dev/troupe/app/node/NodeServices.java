@@ -47,6 +47,11 @@ public interface NodeServices {
     return Map.of();
   }
 
+  /** Those of {@link NodeService.Running#panels}, all together. */
+  default List<Panel> panels() {
+    return List.of();
+  }
+
   /** Closes the doors to clients, so that nothing new comes in; the ActorSystem ends after it. */
   void close();
 }

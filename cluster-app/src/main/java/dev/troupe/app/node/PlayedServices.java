@@ -222,6 +222,11 @@ final class PlayedServices implements NodeServices {
     return routes;
   }
 
+  @Override
+  public List<Panel> panels() {
+    return running.values().stream().flatMap(service -> service.panels().stream()).toList();
+  }
+
   /** The last one first, as later ones may stand on earlier ones. */
   @Override
   public void close() {

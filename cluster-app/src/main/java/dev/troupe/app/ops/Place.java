@@ -73,6 +73,11 @@ public record Place(
     return ports.get(NodePort.HTTP);
   }
 
+  /** The address of its page, for a browser on its machine. */
+  public String page() {
+    return "http://" + Ports.HTTP_HOST + ":" + http() + "/";
+  }
+
   /** Port of Pekko's remoting. */
   public int cluster() {
     return ports.get(NodePort.CLUSTER);

@@ -3,6 +3,7 @@ package dev.troupe.app.zookeeper;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.RoleGroup;
 import dev.troupe.app.node.RoleVoters;
 import dev.troupe.app.node.ServiceStatus;
@@ -116,6 +117,11 @@ final class ZooKeeperPart implements NodeService.Running {
     Map<String, NodeService.Route> all = new TreeMap<>(tree);
     all.put(CommandRoutes.ROOT, routes::answer);
     return all;
+  }
+
+  @Override
+  public List<Panel> panels() {
+    return List.of(Panel.link("tree", "ZooKeeper"));
   }
 
   @Override

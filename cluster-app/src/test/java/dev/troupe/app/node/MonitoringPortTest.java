@@ -67,6 +67,9 @@ class MonitoringPortTest {
   void hasNothingElseOfTheHttpPort() throws IOException {
     for (String path :
         List.of(
+            "/",
+            "/page/page.js",
+            "/page/cluster/nodes",
             "/status",
             "/nodes",
             "/members",

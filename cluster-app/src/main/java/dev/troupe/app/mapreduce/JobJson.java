@@ -1,0 +1,45 @@
+package dev.troupe.app.mapreduce;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.ops.Json;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.TaskCount;
+import java.time.Instant;
+import java.util.Locale;
+import org.apache.pekko.annotation.InternalApi;
+
+/** A job as {@code mr --json} prints it, and as the page reads it. */
+@InternalApi
+public final class JobJson {
+
+  private JobJson() {}
+
+  public static ObjectNode of(JobStatus job) {
+    ObjectNode json =
+        Json.MAPPER
+            .createObjectNode()
+            .put("job", job.job())
+            .put("name", job.name())
+            .put("output", job.outputFolder())
+            .put("phase", job.phase().name().toLowerCase(Locale.ROOT));
+    json.set("map", of(job.maps()));
+    json.set("reduce", of(job.reduces()));
+    json.put("workers", job.workers())
+        .put("failures", job.failures())
+        .put("error", job.error().isEmpty() ? null : job.error())
+        .put("accepted", Instant.ofEpochMilli(job.acceptedMillis()).toString())
+        .put(
+            "ended",
+            job.endedMillis() == 0 ? null : Instant.ofEpochMilli(job.endedMillis()).toString());
+    return json.set("counters", Json.MAPPER.valueToTree(job.counters()));
+  }
+
+  private static ObjectNode of(TaskCount tasks) {
+    return Json.MAPPER
+        .createObjectNode()
+        .put("total", tasks.total())
+        .put("running", tasks.running())
+        .put("done", tasks.done())
+        .put("part", tasks.part());
+  }
+}

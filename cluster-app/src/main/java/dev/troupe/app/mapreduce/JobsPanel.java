@@ -1,0 +1,121 @@
+package dev.troupe.app.mapreduce;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.node.Panel;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.Place;
+import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
+import dev.troupe.mapreduce.TimedAttempt;
+import dev.troupe.mapreduce.cluster.MapReduceNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The data of the page's tab Jobs. */
+@InternalApi
+public final class JobsPanel {
+
+  private static final int MOST_JOBS = 200;
+
+  private final MapReduceNode node;
+
+  /**
+   * One request a job at a time: a registry of an older release never answers it, and logs each.
+   */
+  private final Map<String, CompletableFuture<JobTimeline>> asked = new ConcurrentHashMap<>();
+
+  private JobsPanel(MapReduceNode node) {
+    this.node = node;
+  }
+
+  static Panel of(MapReduceNode node) {
+    JobsPanel jobs = new JobsPanel(node);
+    return new Panel(
+        "jobs",
+        "Jobs",
+        JobsPanel.class,
+        Map.of(
+            "list", query -> node.client().list().thenApply(JobsPanel::json),
+            "job", query -> jobs.status(job(query)),
+            "timeline", query -> jobs.timeline(job(query)).thenApply(JobsPanel::json),
+            "logs", query -> LogsJson.read(node.logs(), query)));
+  }
+
+  /** Where a node's page shows a job. */
+  public static String address(Place node, String job) {
+    return node.page() + "#jobs?job=" + job;
+  }
+
+  static String job(Map<String, String> query) {
+    String job = query.getOrDefault("job", "");
+    if (!job.matches("[A-Za-z0-9._-]{1,80}")) {
+      throw new IllegalArgumentException("a job's id is 1 to 80 letters, digits, '-', '_' and '.'");
+    }
+    return job;
+  }
+
+  private static ObjectNode json(List<JobStatus> jobs) {
+    ObjectNode json = Json.MAPPER.createObjectNode().put("total", jobs.size());
+    ArrayNode shown = json.putArray("jobs");
+    jobs.stream().limit(MOST_JOBS).forEach(job -> shown.add(JobJson.of(job)));
+    return json;
+  }
+
+  private CompletionStage<ObjectNode> status(String job) {
+    return node.client()
+        .status(job)
+        .thenApply(JobsPanel::json)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    failure.getCause() instanceof JobRefusedException no && !no.mayAskAgain()
+                        ? new NoSuchElementException(no.getMessage())
+                        : failure));
+  }
+
+  /** Counters are texts, because a number of JavaScript has only 53 bits. */
+  private static ObjectNode json(JobStatus job) {
+    ObjectNode json = JobJson.of(job);
+    ArrayNode counters = json.putArray("counters");
+    job.counters().forEach((name, value) -> counters.addArray().add(name).add(value.toString()));
+    return json;
+  }
+
+  private CompletionStage<JobTimeline> timeline(String job) {
+    CompletableFuture<JobTimeline> answer =
+        asked.computeIfAbsent(job, id -> node.client().timeline(id).toCompletableFuture());
+    return answer.whenComplete((timeline, failure) -> asked.remove(job, answer));
+  }
+
+  private static ObjectNode json(JobTimeline answer) {
+    ObjectNode json =
+        Json.MAPPER
+            .createObjectNode()
+            .put("now", answer.nowMillis())
+            .put("cut", answer.timeline().cut());
+    answer.timeline().takeovers().forEach(json.putArray("takeovers")::add);
+    ArrayNode attempts = json.putArray("attempts");
+    for (TimedAttempt attempt : answer.timeline().attempts()) {
+      attempts
+          .addObject()
+          .put("task", attempt.task().toString())
+          .put("attempt", attempt.attempt())
+          .put("node", attempt.node())
+          .put("rerun", attempt.rerun())
+          .put("backup", attempt.backup())
+          .put("outcome", attempt.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+          .put("why", attempt.why())
+          .put("began", attempt.beganMillis())
+          .put("ended", attempt.endedMillis());
+    }
+    return json;
+  }
+}

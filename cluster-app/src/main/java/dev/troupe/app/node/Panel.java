@@ -1,0 +1,36 @@
+package dev.troupe.app.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A tab of the node's page. The browser runs {@code page/NAME.js}, a resource beside the class
+ * {@code owner}. That script shows what {@link Data} answers at {@code /page/NAME/KEY}.
+ *
+ * @param name lower-case letters
+ * @param title the tab's text
+ * @param owner null for a {@link #link}
+ * @param data by key, in lower-case letters
+ */
+@InternalApi
+public record Panel(String name, String title, Class<?> owner, Map<String, Data> data) {
+
+  /** Reads something for the panel's script. It must neither block nor change anything. */
+  @FunctionalInterface
+  public interface Data {
+    /**
+     * The page shows the message of a failure. An {@link IllegalArgumentException} becomes status
+     * 400, a {@link java.util.NoSuchElementException} 404, and any other 503.
+     *
+     * @param query the address's parameters, which may be anything
+     */
+    CompletionStage<? extends JsonNode> read(Map<String, String> query);
+  }
+
+  /** A tab that leads to {@code /NAME}, a {@link NodeService.Route} with HTML of its own. */
+  public static Panel link(String name, String title) {
+    return new Panel(name, title, null, Map.of());
+  }
+}

@@ -1,0 +1,102 @@
+// The tab Cluster: what GET /nodes says.
+
+import {
+  h, badge, bytes, count, heading, meter, note, notice, number, section, separated, table, tiles,
+} from '../view.js';
+
+const MOST_NODES = 100;
+const MOST_PROBLEMS = 10;
+
+const sum = (all, value) => all.reduce((total, it) => total + (value(it) ?? 0), 0);
+const answers = node => node.reachable !== false;
+const services = node => Object.entries(node.services ?? {});
+
+function problems(node) {
+  if (!answers(node)) return [`${node.name} does not answer.`];
+  return services(node).filter(([, it]) => !it.ready || it.damage)
+    .map(([service, it]) => `${node.name}, ${service}: ${it.problem ?? it.damage}`);
+}
+
+/** By group. A deposed leader may not know it yet, so the highest term counts. */
+function leaders(nodes) {
+  const groups = new Map();
+  const claim = (group, leader, term) => {
+    const known = groups.get(group);
+    const alive = nodes.some(node => node.name === leader && answers(node)) ? leader : null;
+    if (!known || term > known.term || (term === known.term && alive)) {
+      groups.set(group, { group, leader: alive, term });
+    }
+  };
+  for (const node of nodes) {
+    node.groups?.forEach(it => claim(it.group, it.leader, it.term));
+    services(node).filter(([, it]) => 'term' in it)
+      .forEach(([service, it]) => claim(service, it.leader ?? it.active, it.term));
+  }
+  return [...groups.values()];
+}
+
+function summary(nodes) {
+  const running = service => nodes.map(node => node.services?.[service]).filter(Boolean);
+  const [gfs, workers, voters] = [running('gfs'), running('mapreduce'), nodes.filter(it => it.votes)];
+  const files = gfs.find(it => it.files)?.files;
+  const jobs = workers.find(it => it.coordinates)?.coordinates;
+  return tiles(
+    ['Nodes that answer', `${number(nodes.filter(answers).length)} of ${number(nodes.length)}`,
+      `${count(voters.length, 'voter')} among them`],
+    gfs.length > 0 && ['Stored in GFS', bytes(sum(gfs, it => it.usedBytes)),
+      files?.active ? `${count(files.files, 'file')}, with all replicas` : 'its master is not known'],
+    workers.length > 0 && ['Task slots in use',
+      `${number(sum(workers, it => it.running))} of ${number(sum(workers, it => it.slots))}`,
+      jobs ? `${count(jobs.running, 'job')} running, ${number(jobs.waiting)} waiting` : 'the jobs’ node is not known']);
+}
+
+function room(service) {
+  if (service?.usedBytes === undefined) return null;
+  const { usedBytes: used, freeBytes: free } = service;
+  return [h('small', {}, `${bytes(used)} used, ${bytes(free)} free`),
+    meter(used / Math.max(1, used + free), 'Room in use')];
+}
+
+function row(node, here) {
+  // An HTTP port is on its machine's loopback, so a link reaches only this machine's nodes.
+  const near = answers(node) && node.host === here?.host && node !== here
+    && Number(location.port) === here.ports.http;
+  const tone = it => (it.ready ? (it.damage ? 'warn' : '') : 'bad');
+  const state = !answers(node) ? badge('no answer', 'bad')
+    : problems(node).length > 0 ? badge('has a problem', 'warn') : badge('ready', 'good');
+  return [
+    [h('b', {}, near ? h('a', { href: `//${location.hostname}:${Number(node.ports.http)}/` }, node.name) : node.name),
+      ' ', h('small', {}, separated([node.host, node.votes === false && 'no vote'].filter(Boolean), ', '))],
+    state,
+    separated(services(node).map(([service, it]) => badge(service, tone(it))), ' '),
+    room(node.services?.gfs),
+    room(node.services?.frangipani),
+  ];
+}
+
+export default async function (query, read) {
+  const { self, nodes } = await read('nodes');
+  const here = nodes.find(node => node.name === self);
+  const wrong = nodes.flatMap(problems);
+  const rank = node => (problems(node).length > 0 ? 0 : node.votes ? 1 : 2);
+  const shown = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_NODES));
+  const groups = leaders(nodes);
+  return {
+    title: 'Cluster',
+    every: Math.max(2000, 20 * nodes.length), // every node is asked each time
+    body: [
+      heading('Cluster', wrong.length > 0 ? badge(count(wrong.length, 'problem'), 'warn') : badge('all is well', 'good')),
+      wrong.length > 0 && notice('warn', separated(wrong.slice(0, MOST_PROBLEMS), '\n'),
+        wrong.length > MOST_PROBLEMS && '\n…'),
+      summary(nodes),
+      section('Nodes',
+        table(['Node', 'State', 'Services', 'Room for GFS', 'Room for Frangipani'],
+          nodes.filter(node => shown.has(node)).map(node => row(node, here))),
+        nodes.length > shown.size && note(`${shown.size} of ${number(nodes.length)} nodes are shown: `
+          + 'first those with a problem, then the voters.')),
+      groups.length > 0 && section('Leaders', table(['Group', 'Leader', '#Term'], groups.map(it => [
+        [it.group, it.group === 'masters' && h('small', {}, ' of GFS, MapReduce and Frangipani')],
+        it.leader ?? badge('none', 'bad'), number(it.term)]))),
+    ],
+  };
+}
