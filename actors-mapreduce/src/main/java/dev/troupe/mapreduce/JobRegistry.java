@@ -282,7 +282,10 @@ public final class JobRegistry
               start(
                   state,
                   new JobAccepted(
-                      submit.job(), submit.spec(), planned.plan().splits(), clock.wallMillis())))
+                      submit.job(),
+                      planned.plan().spec(),
+                      planned.plan().splits(),
+                      clock.wallMillis())))
           .thenRun(
               after -> {
                 spawnMissing(after);

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.task.files.InputNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ final class JobStatuses {
         new TaskCount(accepted.spec().reducers(), 0, 0, 0),
         0,
         0,
-        new TreeMap<>(),
+        InputNotes.counters(accepted.spec(), new TreeMap<>()),
         phase == JobPhase.FAILED ? JobRegistry.KILLED : "",
         accepted.millis(),
         endedMillis);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Paths in GFS begin with '/'. '-' is standard input or output.",
-      "Paths to read may have *, ? and [abc] as in a shell; quote them.",
+      "Paths to read may have *, ?, [abc], {a,b} and **/ as in a shell; quote them.",
       "cat and get read the records of a file that append has written."
     },
     subcommands = {

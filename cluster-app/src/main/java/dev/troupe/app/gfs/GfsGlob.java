@@ -1,19 +1,24 @@
 package dev.troupe.app.gfs;
 
-import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
-import java.util.ArrayList;
+import dev.troupe.mapreduce.GfsTree;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.FileWalk;
+import dev.troupe.mapreduce.task.files.PathPattern;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
-/** Finds what a pattern stands for, as shells do: {@code *}, {@code ?} and {@code [abc]}. */
+/** Finds what a pattern stands for, as shells do. */
 public final class GfsGlob {
 
-  private static final Pattern SPECIAL = Pattern.compile("[*?\\[]");
+  /** More paths would only make each of a job's messages large. */
+  private static final int MOST_JOB_INPUTS = 1_000;
 
   private final Gfs gfs;
 
@@ -28,21 +33,41 @@ public final class GfsGlob {
    * @throws GfsException if nothing matches a pattern
    */
   public List<String> expand(String text) {
-    if (!SPECIAL.matcher(text).find() || stat(text).isPresent()) {
+    if (!PathPattern.isPattern(text)
+        || GfsConnection.await(new GfsTree(gfs).stat(text)).isPresent()) {
       return List.of(text);
     }
-    List<String> found = List.of("");
-    for (String part : text.split("/")) {
-      if (!part.isEmpty()) {
-        List<String> next = new ArrayList<>();
-        found.forEach(folder -> next.addAll(below(folder, part)));
-        found = next;
-      }
-    }
+    List<String> found = matches(FileWalk.asShell(new GfsTree(gfs)), text);
     if (found.isEmpty()) {
       throw new GfsException(Refusal.NOT_FOUND, text, "nothing matches");
     }
     return found;
+  }
+
+  /**
+   * The inputs to submit for a path or pattern. The cluster resolves patterns itself, but fd3f04f6
+   * does not, so they are expanded here wherever that means the same.
+   */
+  @InternalApi
+  public List<String> forJob(String text) {
+    boolean mayOverlap = text.contains("{") || text.contains("**");
+    if (!PathPattern.isPattern(text) || mayOverlap || stat(text).isPresent()) {
+      return List.of(text);
+    }
+    FileWalk walk = FileWalk.forJob(new GfsTree(gfs));
+    List<String> found = matches(walk, text);
+    if (found.isEmpty() && walk.hidden() == 0) {
+      throw new GfsException(Refusal.NOT_FOUND, text, "nothing matches");
+    }
+    return walk.hidden() > 0 || found.size() > MOST_JOB_INPUTS ? List.of(text) : found;
+  }
+
+  private static List<String> matches(FileWalk walk, String pattern) {
+    try {
+      return GfsConnection.await(walk.matches(pattern)).stream().map(FileTree.Entry::path).toList();
+    } catch (InvalidJobException e) {
+      throw new GfsException(Refusal.BAD_REQUEST, pattern, e.getMessage());
+    }
   }
 
   /**
@@ -74,25 +99,6 @@ public final class GfsGlob {
     }
   }
 
-  private List<String> below(String folder, String part) {
-    if (!SPECIAL.matcher(part).find()) {
-      String path = folder + "/" + part;
-      return stat(path).isPresent() ? List.of(path) : List.of();
-    }
-    String path = folder.isEmpty() ? "/" : folder;
-    if (stat(path).filter(file -> file.kind() == FileKind.FOLDER).isEmpty()) {
-      return List.of();
-    }
-    Pattern pattern = pattern(part);
-    return GfsConnection.await(gfs.list(path)).stream()
-        .map(GfsGlob::name)
-        .filter(name -> pattern.matcher(name).matches())
-        // Names that begin with a dot are meant only by those who say the dot.
-        .filter(name -> part.startsWith(".") || !name.startsWith("."))
-        .map(name -> folder + "/" + name)
-        .toList();
-  }
-
   /** The last part of a path. */
   public static String name(FileStatus file) {
     return file.path().substring(file.path().lastIndexOf('/') + 1);
@@ -100,22 +106,6 @@ public final class GfsGlob {
 
   /** The regular expression that means the same. */
   public static Pattern pattern(String glob) {
-    StringBuilder regex = new StringBuilder();
-    for (int i = 0; i < glob.length(); i++) {
-      char c = glob.charAt(i);
-      int end = c == '[' ? glob.indexOf(']', i + 2) : -1;
-      if (end > 0) {
-        String inside = glob.substring(i + 1, end).replace("\\", "\\\\").replace("[", "\\[");
-        regex.append('[').append(inside.replace("&&", "&\\&").replaceFirst("^!", "^")).append(']');
-        i = end;
-      } else if (c == '*') {
-        regex.append(".*");
-      } else if (c == '?') {
-        regex.append('.');
-      } else {
-        regex.append(Pattern.quote(String.valueOf(c)));
-      }
-    }
-    return Pattern.compile(regex.toString(), Pattern.DOTALL);
+    return PathPattern.regex(glob);
   }
 }

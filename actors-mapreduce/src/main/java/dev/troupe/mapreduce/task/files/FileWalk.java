@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -134,10 +135,18 @@ public final class FileWalk {
       boolean top = folder.path().isEmpty() || folder.path().equals("/");
       return tree.stat(folder.path() + (top ? "" : "/") + part).thenApply(FileWalk::asList);
     }
-    Pattern regex = PathPattern.regex(part);
+    Pattern regex = regex(part);
     return list(folder)
         .thenApply(all -> all.stream().filter(e -> regex.matcher(e.name()).matches()).toList())
         .thenApply(found -> isHidden(part) ? found : visible(found));
+  }
+
+  private static Pattern regex(String part) {
+    try {
+      return PathPattern.regex(part);
+    } catch (PatternSyntaxException e) {
+      throw new InvalidJobException(part + " is no pattern: " + e.getDescription(), e);
+    }
   }
 
   private CompletionStage<List<Entry>> withAllBelow(List<Entry> entries) {

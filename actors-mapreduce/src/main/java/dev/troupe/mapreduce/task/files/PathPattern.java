@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -82,7 +81,7 @@ public final class PathPattern {
     return text.charAt(at) == '[' ? text.indexOf(']', at + 2) : -1;
   }
 
-  /** The regular expression for the wildcards in one name. */
+  /** The regular expression for the wildcards in one name; a set such as [z-a] makes it throw. */
   public static Pattern regex(String name) {
     StringBuilder regex = new StringBuilder();
     for (int i = 0; i < name.length(); ) {
@@ -100,10 +99,6 @@ public final class PathPattern {
       }
       i = end > 0 ? end + 1 : i + Character.charCount(c);
     }
-    try {
-      return Pattern.compile(regex.toString(), Pattern.DOTALL);
-    } catch (PatternSyntaxException e) {
-      throw new InvalidJobException(name + " is no pattern: " + e.getDescription(), e);
-    }
+    return Pattern.compile(regex.toString(), Pattern.DOTALL);
   }
 }
