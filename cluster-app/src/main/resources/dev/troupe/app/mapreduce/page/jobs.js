@@ -29,8 +29,8 @@ function progress(job, kind) {
 
 function list({ jobs, total }) {
   const rows = jobs.map(job => [
-    [link('jobs', { job: job.job }, job.job), h('br', {}),
-      h('small', {}, name(job.name), ' → ', name(job.output))],
+    [link('jobs', { job: job.job }, job.job),
+      h('small', { class: 'detail' }, name(job.name), ' → ', name(job.output))],
     phase(job), progress(job, 'map'), progress(job, 'reduce'), time(job.accepted), took(job, Date.now())]);
   return {
     title: 'Jobs',
@@ -60,7 +60,8 @@ function attempts(job, history) {
   return [
     section('Attempts', timeline(job, history)),
     unusual.length > 0 && section('Faults, re-runs and backup tasks',
-      attemptTable(job, unusual.slice(-MOST_UNUSUAL), history.now),
+      attemptTable(job, unusual.slice(-MOST_UNUSUAL), history.now, 'Task',
+        it => link('jobs', { job: job.job, task: it.task }, it.task)),
       unusual.length > MOST_UNUSUAL && note(`The latest ${MOST_UNUSUAL} of ${number(unusual.length)}.`)),
   ];
 }
@@ -131,7 +132,8 @@ function taskBody(job, task, history, found) {
   return [
     heading(separated([link('jobs', {}, 'Jobs'), link('jobs', { job: job.job }, job.job), name(task)], ' / ')),
     section('Attempts', history.failure ? notice('warn', `No attempts: ${history.failure}.`)
-      : own.length > 0 ? attemptTable(job, own, history.now) : note('None has begun, or none is remembered.')),
+      : own.length > 0 ? attemptTable(job, own, history.now, 'Attempt', it => it.attempt)
+        : note('None has begun, or none is remembered.')),
     logSection(job, found, all => all.map(log => logText(log, found.mostBytes))),
   ];
 }

@@ -1,11 +1,11 @@
 // A job's attempts: as bars on the time line of each worker, and as a table.
 
-import { h, address, badge, duration, link, name, note, number, percent, table } from '../view.js';
+import { h, address, badge, duration, name, note, number, percent, table } from '../view.js';
 
 /** Rows of bars. Further workers are left out, those without a fault first. */
-const MOST_TRACKS = 160;
+const MOST_TRACKS = 64;
 const MOST_TALL_TRACKS = 24;
-const MOST_TICKS = 6;
+const MOST_TICKS = 7;
 
 const OUTCOMES = {
   running: ['running', 'busy'],
@@ -33,9 +33,10 @@ function classes(attempt) {
     .filter(Boolean);
 }
 
-export function attemptTable(job, attempts, now) {
-  return table(['Task', 'Worker', 'Began as', 'Outcome', '#Began after', '#Time'], attempts.map(it => [
-    [link('jobs', { job: job.job, task: it.task }, it.task), h('small', {}, ` attempt\u00a0${it.attempt}`)],
+/** `title` and `cell` make its first column. */
+export function attemptTable(job, attempts, now, title, cell) {
+  return table([title, 'Worker', 'Began as', 'Outcome', '#Began at', '#Time'], attempts.map(it => [
+    cell(it),
     it.node,
     cause(it) ?? 'first attempt',
     [badge(...OUTCOMES[it.outcome]), it.why ? h('div', { class: 'why' }, h('small', {}, name(it.why))) : null],

@@ -6,6 +6,7 @@ import {
 
 const MOST_NODES = 100;
 const MOST_PROBLEMS = 10;
+const GROUPS = new Map([['kv', 'the store'], ['masters', 'of GFS, MapReduce and Frangipani']]);
 
 const sum = (all, value) => all.reduce((total, it) => total + (value(it) ?? 0), 0);
 const answers = node => node.reachable !== false;
@@ -41,10 +42,10 @@ function summary(nodes) {
   const files = gfs.find(it => it.files)?.files;
   const jobs = workers.find(it => it.coordinates)?.coordinates;
   return tiles(
-    ['Nodes that answer', `${number(nodes.filter(answers).length)} of ${number(nodes.length)}`,
+    ['Nodes up', `${number(nodes.filter(answers).length)} of ${number(nodes.length)}`,
       `${count(voters.length, 'voter')} among them`],
     gfs.length > 0 && ['Stored in GFS', bytes(sum(gfs, it => it.usedBytes)),
-      files?.active ? `${count(files.files, 'file')}, with all replicas` : 'its master is not known'],
+      files?.active ? `replicas of ${count(files.files, 'file')}` : 'its master is not known'],
     workers.length > 0 && ['Task slots in use',
       `${number(sum(workers, it => it.running))} of ${number(sum(workers, it => it.slots))}`,
       jobs ? `${count(jobs.running, 'job')} running, ${number(jobs.waiting)} waiting` : 'the jobs’ node is not known']);
@@ -66,7 +67,7 @@ function row(node, here) {
     : problems(node).length > 0 ? badge('has a problem', 'warn') : badge('ready', 'good');
   return [
     [h('b', {}, near ? h('a', { href: `//${location.hostname}:${Number(node.ports.http)}/` }, node.name) : node.name),
-      ' ', h('small', {}, separated([node.host, node.votes === false && 'no vote'].filter(Boolean), ', '))],
+      h('small', { class: 'detail host' }, separated([node.host, node.votes === false && 'no vote'].filter(Boolean), ', '))],
     state,
     separated(services(node).map(([service, it]) => badge(service, tone(it))), ' '),
     room(node.services?.gfs),
@@ -95,7 +96,7 @@ export default async function (query, read) {
         nodes.length > shown.size && note(`${shown.size} of ${number(nodes.length)} nodes are shown: `
           + 'first those with a problem, then the voters.')),
       groups.length > 0 && section('Leaders', table(['Group', 'Leader', '#Term'], groups.map(it => [
-        [it.group, it.group === 'masters' && h('small', {}, ' of GFS, MapReduce and Frangipani')],
+        [it.group, ' ', h('small', {}, GROUPS.get(it.group))],
         it.leader ?? badge('none', 'bad'), number(it.term)]))),
     ],
   };
