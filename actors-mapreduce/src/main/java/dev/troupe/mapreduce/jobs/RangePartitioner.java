@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Gives each reduce task a range of keys, so that the output files one after the other are sorted.
@@ -46,11 +47,17 @@ public final class RangePartitioner<K> implements Partitioner<K> {
     }
     bytes.clear();
     codec.write(key, bytes);
+    return partitionOfBytes(bytes, partitions);
+  }
+
+  /** The same for a key that is bytes already. */
+  @InternalApi
+  public int partitionOfBytes(ByteSink key, int partitions) {
     int low = 0;
     int high = Math.min(bounds.length, partitions - 1);
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (isBefore(bounds[middle])) {
+      if (isBefore(key, bounds[middle])) {
         high = middle;
       } else {
         low = middle + 1;
@@ -59,7 +66,7 @@ public final class RangePartitioner<K> implements Partitioner<K> {
     return low;
   }
 
-  private boolean isBefore(byte[] bound) {
-    return Arrays.compareUnsigned(bytes.array(), 0, bytes.length(), bound, 0, bound.length) < 0;
+  private static boolean isBefore(ByteSink key, byte[] bound) {
+    return Arrays.compareUnsigned(key.array(), 0, key.length(), bound, 0, bound.length) < 0;
   }
 }

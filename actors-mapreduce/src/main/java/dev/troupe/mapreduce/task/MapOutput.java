@@ -2,7 +2,9 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Partitioner;
+import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.input.Lines;
 import dev.troupe.mapreduce.task.sort.KeyHash;
 import dev.troupe.mapreduce.task.sort.PairSorter;
 import dev.troupe.mapreduce.task.sort.Run;
@@ -46,7 +48,11 @@ final class MapOutput implements MapSink {
     valueBytes = new ByteSink(maxRecord);
     partitions = task.job().reducers();
     partitioner = classes.partitioner().orElse(null);
-    partition = partitioner == null ? this::byHash : this::byPartitioner;
+    if (partitioner instanceof RangePartitioner<?> ranges) {
+      partition = hash -> ranges.partitionOfBytes(keyBytes, partitions);
+    } else {
+      partition = partitioner == null ? this::byHash : this::byPartitioner;
+    }
     if (partitioner != null) {
       partitioner.begin(parameters);
     }
@@ -70,9 +76,9 @@ final class MapOutput implements MapSink {
             combiner);
   }
 
-  /** At most a quarter of the heap: for moments there are two buffers, and a copy of one. */
+  /** Leaves most of the heap to the job's own code. */
   private static int bufferBytes(EngineSettings settings) {
-    return (int) Math.min(settings.sortBufferBytes(), Runtime.getRuntime().maxMemory() / 4);
+    return (int) Math.min(settings.sortBufferBytes(), Runtime.getRuntime().maxMemory() / 8 * 3);
   }
 
   @Override
@@ -82,6 +88,23 @@ final class MapOutput implements MapSink {
     valueBytes.clear();
     values.write(value, valueBytes);
     key = newKey;
+    add();
+  }
+
+  /** Whether {@link #emitLine} may be called: the job's own partitioner would need the key. */
+  boolean takesLines() {
+    return partitioner == null || partitioner instanceof RangePartitioner;
+  }
+
+  /** The same as emitting the line with {@code Nothing}, without making a {@code String} of it. */
+  void emitLine(Lines line) {
+    keyBytes.clear();
+    keyBytes.put(line.array(), line.offset(), line.length());
+    valueBytes.clear();
+    add();
+  }
+
+  private void add() {
     try {
       sorter.add(keyBytes, valueBytes, partition);
     } catch (RuntimeException e) {

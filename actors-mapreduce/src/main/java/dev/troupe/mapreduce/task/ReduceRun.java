@@ -52,7 +52,7 @@ public final class ReduceRun {
         PairWriter.of(
             task.job(),
             output,
-            classes.outputKeys(),
+            UndecodedText.ifUnread(task.job(), classes.outputKeys()),
             classes.outputValues(),
             InputParameters.maxRecord(parameters));
     try (writer;
@@ -70,7 +70,7 @@ public final class ReduceRun {
   private void reduceAll(KeyGroups segments, TaskContext context, Emitter emitter)
       throws Exception {
     Reducer<Object, Object, Object, Object> reducer = classes.reducer();
-    Codec<Object> keys = classes.keys();
+    Codec<Object> keys = UndecodedText.ifUnread(task.job(), classes.keys());
     Codec<Object> values = classes.values();
     ByteSource source = new ByteSource();
     Set<Long> skip = new HashSet<>(task.skip());
@@ -80,7 +80,7 @@ public final class ReduceRun {
     reducer.begin(context);
     for (; segments.nextKey(); key++) {
       status.record(key);
-      if (skip.contains(key)) {
+      if (!skip.isEmpty() && skip.contains(key)) {
         skipped++;
         continue;
       }

@@ -22,13 +22,22 @@ public final class KeyHash {
     for (; at <= length - 8; at += 8) {
       hash = mix(hash ^ (long) LONG.get(bytes, at));
     }
-    long rest = 0;
-    for (int i = length - 1; i >= at; i--) {
-      rest = (rest << 8) | (bytes[i] & 0xff);
-    }
+    long rest = rest(bytes, at, length - at);
     // The lower half of a product depends on the lower halves of its factors alone, so one mix
     // would leave some bytes of the key without a say.
     return (int) (mix(mix(hash ^ rest)) >>> 32);
+  }
+
+  /** Up to seven bytes as one number, the first one lowest. */
+  static long rest(byte[] bytes, int from, int count) {
+    if (from <= bytes.length - Long.BYTES) {
+      return (long) LONG.get(bytes, from) & ~(-1L << (8 * count));
+    }
+    long rest = 0;
+    for (int i = from + count - 1; i >= from; i--) {
+      rest = (rest << 8) | (bytes[i] & 0xff);
+    }
+    return rest;
   }
 
   private static long mix(long value) {

@@ -7,43 +7,65 @@ import java.util.List;
 /**
  * Several segments as one: each key once, with its values segment by segment. Only one block of
  * each segment is in memory.
+ *
+ * <p>The segments form a tree of losers (Knuth, volume 3, §5.4.1), so the next key costs one
+ * comparison for each level, and mostly only of two prefixes.
  */
 final class Merge implements Values {
 
-  /**
-   * Sorted as a heap: the first one has the smallest key, of equal ones that of the first segment.
-   */
-  private final Source[] heap;
+  private final SegmentReader[] segments;
+
+  /** Of the key at which each segment stands; the highest for a segment that has ended. */
+  private final long[] prefixes;
+
+  private final boolean[] ended;
+
+  /** Node 1 is the root, and segment s is the leaf {@code segments.length + s}. */
+  private final int[] losers;
 
   private final ByteSink key = new ByteSink(Integer.MAX_VALUE - 8);
-  private int size;
+  private long keyPrefix;
 
-  /** Whether the first source stands within the current key. */
+  /** The segment with the smallest key, of equal ones the first. */
+  private int winner;
+
+  /** Whether the winner stands within the current key. */
   private boolean withinKey;
 
-  Merge(List<SegmentReader> segments) {
-    heap = new Source[segments.size()];
-    for (int i = 0; i < heap.length; i++) {
-      Source source = new Source(segments.get(i), i);
-      if (source.advance()) {
-        heap[size++] = source;
-      }
+  Merge(List<SegmentReader> readers) {
+    segments = readers.toArray(SegmentReader[]::new);
+    prefixes = new long[segments.length];
+    ended = new boolean[segments.length];
+    losers = new int[segments.length];
+    if (segments.length > 0) {
+      winner = build(1);
     }
-    for (int i = size / 2 - 1; i >= 0; i--) {
-      sink(i);
+  }
+
+  /** Fills the tree below a node, and returns the winner there. */
+  private int build(int node) {
+    if (node >= segments.length) {
+      advance(node - segments.length);
+      return node - segments.length;
     }
+    int left = build(2 * node);
+    int right = build(2 * node + 1);
+    boolean leftWins = isBefore(left, right);
+    losers[node] = leftWins ? right : left;
+    return leftWins ? left : right;
   }
 
   /** Goes to the next key, past the values that are left of this one. */
   boolean nextKey() {
     while (withinKey) {
-      leaveSource();
+      leaveWinner();
     }
-    if (size == 0) {
+    if (segments.length == 0 || ended[winner]) {
       return false;
     }
     key.clear();
-    key.put(heap[0].key.array(), 0, heap[0].key.length());
+    key.put(array(), offset(), length());
+    keyPrefix = prefixes[winner];
     withinKey = true;
     return true;
   }
@@ -57,86 +79,83 @@ final class Merge implements Values {
   @Override
   public boolean next() {
     while (withinKey) {
-      if (heap[0].segment.next()) {
+      if (segments[winner].next()) {
         return true;
       }
-      leaveSource();
+      leaveWinner();
     }
     return false;
   }
 
-  /** Moves the first source to its next key, and sees whether another one has the current key. */
-  private void leaveSource() {
-    if (!heap[0].advance()) {
-      heap[0] = heap[--size];
-      heap[size] = null;
+  /** Moves the winner to its next key, and sees whether the new winner has the current key. */
+  private void leaveWinner() {
+    int best = winner;
+    advance(best);
+    for (int node = (segments.length + best) >>> 1; node > 0; node >>>= 1) {
+      int other = losers[node];
+      if (isBefore(other, best)) {
+        losers[node] = best;
+        best = other;
+      }
     }
-    if (size > 0) {
-      sink(0);
-    }
-    withinKey =
-        size > 0
-            && heap[0].key.length() == key.length()
-            && Arrays.equals(heap[0].key.array(), 0, key.length(), key.array(), 0, key.length());
+    winner = best;
+    withinKey = prefixes[best] == keyPrefix && !ended[best] && winnerHasKey();
   }
 
-  private void sink(int from) {
-    Source source = heap[from];
-    int at = from;
-    while (2 * at + 1 < size) {
-      int child = 2 * at + 1;
-      if (child + 1 < size && heap[child + 1].compareTo(heap[child]) < 0) {
-        child++;
-      }
-      if (source.compareTo(heap[child]) <= 0) {
-        break;
-      }
-      heap[at] = heap[child];
-      at = child;
+  private boolean winnerHasKey() {
+    int length = length();
+    return length == key.length()
+        && (length <= Long.BYTES
+            || Arrays.equals(array(), offset(), offset() + length, key.array(), 0, length));
+  }
+
+  private void advance(int segment) {
+    if (segments[segment].nextKey()) {
+      // With the highest bit inverted, prefixes compare as signed numbers.
+      prefixes[segment] = segments[segment].prefix() ^ Long.MIN_VALUE;
+    } else {
+      prefixes[segment] = Long.MAX_VALUE;
+      ended[segment] = true;
     }
-    heap[at] = source;
+  }
+
+  private boolean isBefore(int one, int other) {
+    if (prefixes[one] != prefixes[other]) {
+      return prefixes[one] < prefixes[other];
+    }
+    int order =
+        ended[one] || ended[other]
+            ? Boolean.compare(ended[one], ended[other])
+            : compareKeys(segments[one], segments[other]);
+    return order != 0 ? order < 0 : one < other;
+  }
+
+  /** Of keys with equal prefixes. */
+  private static int compareKeys(SegmentReader a, SegmentReader b) {
+    if (Math.min(a.length(), b.length()) <= Long.BYTES) {
+      return a.length() - b.length();
+    }
+    return Arrays.compareUnsigned(
+        a.array(),
+        a.offset() + Long.BYTES,
+        a.offset() + a.length(),
+        b.array(),
+        b.offset() + Long.BYTES,
+        b.offset() + b.length());
   }
 
   @Override
   public byte[] array() {
-    return heap[0].segment.array();
+    return segments[winner].array();
   }
 
   @Override
   public int offset() {
-    return heap[0].segment.offset();
+    return segments[winner].offset();
   }
 
   @Override
   public int length() {
-    return heap[0].segment.length();
-  }
-
-  /** A segment and the key at which it stands. */
-  private static final class Source {
-    private final SegmentReader segment;
-    private final int index;
-    private final ByteSink key = new ByteSink(Integer.MAX_VALUE - 8);
-
-    Source(SegmentReader segment, int index) {
-      this.segment = segment;
-      this.index = index;
-    }
-
-    boolean advance() {
-      if (!segment.nextKey()) {
-        return false;
-      }
-      key.clear();
-      key.put(segment.array(), segment.offset(), segment.length());
-      return true;
-    }
-
-    int compareTo(Source other) {
-      int order =
-          Arrays.compareUnsigned(
-              key.array(), 0, key.length(), other.key.array(), 0, other.key.length());
-      return order != 0 ? order : Integer.compare(index, other.index);
-    }
+    return segments[winner].length();
   }
 }

@@ -29,15 +29,32 @@ final class RunMerger {
   /** As many runs as can be read at once: the shortest neighbours are merged until that is so. */
   List<Run> fewer(List<Run> runs) {
     List<Run> left = new ArrayList<>(runs);
+    while (left.size() > (long) settings.fanIn() * settings.fanIn()) {
+      left = mergeAllNeighbours(left);
+    }
     while (left.size() > settings.fanIn()) {
       int count = Math.min(settings.fanIn(), left.size() - settings.fanIn() + 1);
       int first = shortest(left, count);
       List<Run> some = left.subList(first, first + count);
-      Run merged = mergeOnce(List.copyOf(some), settings.folder().resolve("merged-" + files++));
+      Run merged = mergeOnce(List.copyOf(some), nextFile());
       some.clear();
       left.add(first, merged);
     }
     return left;
+  }
+
+  /** Of so many runs each one is merged more than once, so choosing among them saves little. */
+  private List<Run> mergeAllNeighbours(List<Run> runs) {
+    List<Run> merged = new ArrayList<>();
+    for (int first = 0; first < runs.size(); first += settings.fanIn()) {
+      List<Run> some = runs.subList(first, Math.min(runs.size(), first + settings.fanIn()));
+      merged.add(some.size() == 1 ? some.get(0) : mergeOnce(some, nextFile()));
+    }
+    return merged;
+  }
+
+  private Path nextFile() {
+    return settings.folder().resolve("merged-" + files++);
   }
 
   /** Where so many neighbours begin that have the fewest bytes together. */
@@ -70,6 +87,7 @@ final class RunMerger {
   }
 
   private void copy(Merge merge, RunWriter out) {
+    CombinedOutput combined = new CombinedOutput(combiner, out);
     while (merge.nextKey()) {
       ByteSink key = merge.key();
       if (combiner == null) {
@@ -78,29 +96,8 @@ final class RunMerger {
           out.value(merge.array(), merge.offset(), merge.length());
         }
       } else {
-        combiner.combine(key.array(), 0, key.length(), merge, new CombinedKey(key, out));
+        combined.write(key.array(), 0, key.length(), merge);
       }
-    }
-  }
-
-  /** Writes the key before its first value: the combiner may leave none. */
-  private static final class CombinedKey implements Combiner.ValueSink {
-    private final ByteSink key;
-    private final RunWriter out;
-    private boolean written;
-
-    CombinedKey(ByteSink key, RunWriter out) {
-      this.key = key;
-      this.out = out;
-    }
-
-    @Override
-    public void value(byte[] bytes, int offset, int length) {
-      if (!written) {
-        out.key(key.array(), 0, key.length());
-        written = true;
-      }
-      out.value(bytes, offset, length);
     }
   }
 }

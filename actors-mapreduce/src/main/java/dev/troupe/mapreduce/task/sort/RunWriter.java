@@ -40,8 +40,20 @@ final class RunWriter implements AutoCloseable {
     segment = new SegmentWriter(out, deflater);
   }
 
-  int partition() {
-    return lengths.size();
+  /** Ends all partitions before this one. */
+  void skipTo(int partition) {
+    while (lengths.size() < partition) {
+      nextPartition();
+    }
+  }
+
+  /** Copies a range of whole {@link Items}. */
+  void items(byte[] items, int from, int to) {
+    try {
+      segment.items(items, from, to);
+    } catch (IOException e) {
+      throw FaultException.disk(e);
+    }
   }
 
   void key(byte[] bytes, int offset, int length) {

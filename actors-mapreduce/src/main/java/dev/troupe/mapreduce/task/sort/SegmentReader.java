@@ -3,7 +3,10 @@ package dev.troupe.mapreduce.task.sort;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
@@ -12,6 +15,9 @@ import java.util.zip.Inflater;
 
 /** Reads a segment as {@link SegmentWriter} writes it; each block is checked before it is used. */
 final class SegmentReader implements Values {
+
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final FileChannel file;
   private final int map;
@@ -42,7 +48,7 @@ final class SegmentReader implements Values {
   /** Goes to the next key, past the values that are left of this one. */
   boolean nextKey() {
     while (hasItem()) {
-      boolean isKey = (block[next] & 1) != 0;
+      boolean isKey = Items.isKey(block, next);
       readItem();
       if (isKey) {
         return true;
@@ -54,7 +60,7 @@ final class SegmentReader implements Values {
   /** Goes to the next value of the key. */
   @Override
   public boolean next() {
-    if (!hasItem() || (block[next] & 1) != 0) {
+    if (!hasItem() || Items.isKey(block, next)) {
       return false;
     }
     readItem();
@@ -76,18 +82,16 @@ final class SegmentReader implements Values {
     return length;
   }
 
+  /** The first eight bytes of the key or value, filled up with zeros. */
+  long prefix() {
+    long bytes = (long) LONG.get(block, offset);
+    return length >= Long.BYTES ? bytes : bytes & ~(-1L >>> (8 * length));
+  }
+
   private void readItem() {
-    int at = next;
-    long head = block[at++];
-    int shift = 7;
-    while (head < 0) {
-      // The sign of the byte before says that there is another one.
-      head = (head & ((1L << shift) - 1)) | ((long) block[at++] << shift);
-      shift += 7;
-    }
-    offset = at;
-    length = (int) (head >>> 1);
-    next = at + length;
+    length = Items.length(block, next);
+    offset = next + Items.headSize(length);
+    next = offset + length;
   }
 
   private boolean hasItem() {
@@ -131,8 +135,13 @@ final class SegmentReader implements Values {
     ended = items == 0;
   }
 
-  private static byte[] room(byte[] array, int bytes) {
-    return bytes <= array.length ? array : new byte[Math.max(bytes, SegmentWriter.BLOCK)];
+  /** With eight bytes to spare, which {@link #prefix} may read. */
+  private byte[] room(byte[] array, int bytes) {
+    if (bytes <= array.length - Long.BYTES) {
+      return array;
+    }
+    int laterBlocks = (int) Math.min(SegmentWriter.BLOCK, end - position);
+    return new byte[Math.max(bytes, laterBlocks) + Long.BYTES];
   }
 
   private void inflate(int bytes, int items) {

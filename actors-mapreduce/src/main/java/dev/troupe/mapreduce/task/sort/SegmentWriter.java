@@ -8,11 +8,10 @@ import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
 
 /**
- * Writes a segment: sorted keys, each followed by its values, in blocks.
+ * Writes a segment: sorted keys, each followed by its values, as {@link Items} in blocks.
  *
  * <pre>
  * block:  length of its items 4 | length as stored 4 | CRC-32C 4 | items, deflated if that is shorter
- * item:   length and whether it is a key, in 1 to 5 bytes | bytes
  * </pre>
  *
  * <p>The checksum covers the lengths and bytes of all blocks of the segment up to this one. A block
@@ -40,25 +39,30 @@ final class SegmentWriter {
 
   /** Begins the next key. */
   void key(byte[] bytes, int offset, int length) throws IOException {
-    item(bytes, offset, length, 1);
+    item(bytes, offset, length, Items.KEY);
   }
 
   /** A value of the key. */
   void value(byte[] bytes, int offset, int length) throws IOException {
-    item(bytes, offset, length, 0);
+    item(bytes, offset, length, Items.VALUE);
   }
 
-  private void item(byte[] bytes, int offset, int length, int isKey) throws IOException {
-    if (block.length() > 0 && block.length() + length > BLOCK) {
+  /** Keys and values that are items already. */
+  void items(byte[] items, int from, int to) throws IOException {
+    int at = reserve(to - from);
+    System.arraycopy(items, from, block.array(), at, to - from);
+  }
+
+  private void item(byte[] bytes, int offset, int length, int kind) throws IOException {
+    int at = reserve(Items.size(length));
+    Items.put(block.array(), at, kind, bytes, offset, length);
+  }
+
+  private int reserve(int size) throws IOException {
+    if (size > BLOCK - block.length() && block.length() > 0) {
       endBlock();
     }
-    long head = ((long) length << 1) | isKey;
-    while (head >= 0x80) {
-      block.put((int) head | 0x80);
-      head >>>= 7;
-    }
-    block.put((int) head);
-    block.put(bytes, offset, length);
+    return block.reserve(size);
   }
 
   private void endBlock() throws IOException {
