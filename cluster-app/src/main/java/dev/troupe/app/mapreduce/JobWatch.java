@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 /** Shows on standard error how a job goes on, until it has ended. */
 public final class JobWatch {
 
-  private static final long INTERVAL_MILLIS = 200;
+  /** The command ends half of this after its job, on average. */
+  private static final long INTERVAL_MILLIS = 50;
+
   private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(2);
 
   /** How long the node that coordinates may be away before the command gives up. */

@@ -15,6 +15,7 @@ import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -51,9 +52,11 @@ public final class MapReduceConnection implements AutoCloseable {
    * @throws CommandFailure if no node answers, or none plays in MapReduce
    */
   public static MapReduceConnection open(KnownCluster cluster) {
+    CompletableFuture<List<NodeView>> nodes =
+        CompletableFuture.supplyAsync(() -> new StatusClient().ask(cluster));
     GfsConnection files = GfsConnection.open(cluster);
     try {
-      return new MapReduceConnection(files, new StatusClient().ask(cluster));
+      return new MapReduceConnection(files, GfsConnection.await(nodes));
     } catch (RuntimeException e) {
       files.close();
       throw e;

@@ -7,6 +7,8 @@ import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.LoggerFactory;
@@ -26,29 +28,38 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
           "pekko.actor.serialization-bindings",
           "pekko.library-extensions");
 
+  private static final ClassLoader LOADER =
+      new WithoutManifests(CommandLane.class.getClassLoader());
+
   /**
    * @param role of the service, which also names its messages
    * @param actor what the service has on each of its nodes
    * @throws CommandFailure if no node answers, or none has the role
    */
   public static CommandLane open(KnownCluster cluster, String role, String actor) {
+    // Reading the defaults of all libraries takes as long as finding the nodes.
+    CompletableFuture<Config> config = CompletableFuture.supplyAsync(() -> config(role));
     List<Address> nodes = LaneNodes.of(cluster, role, actor);
     LaneSettings plain = LaneSettings.client("client-" + UUID.randomUUID());
     LaneSettings self = LaneNodes.tls(cluster).map(plain::withTls).orElse(plain);
     // Before there are threads that log: else SLF4J says on the terminal what it thinks of that.
     LoggerFactory.getILoggerFactory();
-    ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "troupe-client", config(role));
+    ActorSystem<Void> system =
+        ActorSystem.create(
+            Behaviors.empty(),
+            "troupe-client",
+            BootstrapSetup.create(config.join()).withClassloader(LOADER));
     return new CommandLane(system, DataLane.open(system, self), nodes);
   }
 
   private static Config config(String role) {
-    Config defaults = ConfigFactory.defaultReference();
+    Config defaults = ConfigFactory.defaultReference(LOADER);
     Config messages = defaults.withOnlyPath("troupe.kryo.modules." + role);
     for (String costly : UNUSED) {
       defaults = defaults.withoutPath(costly);
     }
     return messages
-        .withFallback(ConfigFactory.parseResources("troupe-client.conf"))
+        .withFallback(ConfigFactory.parseResources(LOADER, "troupe-client.conf"))
         .withFallback(defaults)
         .resolve();
   }

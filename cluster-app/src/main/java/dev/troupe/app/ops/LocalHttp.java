@@ -4,14 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * One question to one node of this machine: loads less, and so is quicker than {@link
- * StatusClient}.
- */
+/** One question to one node of this machine. */
 public final class LocalHttp {
 
   private LocalHttp() {}
@@ -21,11 +19,16 @@ public final class LocalHttp {
     try {
       HttpURLConnection http =
           (HttpURLConnection)
-              URI.create("http://" + Ports.HTTP_HOST + ":" + port + path).toURL().openConnection();
+              URI.create("http://" + Ports.HTTP_HOST + ":" + port + path)
+                  .toURL()
+                  .openConnection(Proxy.NO_PROXY);
+      http.setInstanceFollowRedirects(false);
       http.setConnectTimeout((int) limit.toMillis());
       http.setReadTimeout((int) limit.toMillis());
       try (InputStream body = http.getInputStream()) {
-        return Optional.of(Json.MAPPER.readTree(body));
+        return http.getResponseCode() == HttpURLConnection.HTTP_OK
+            ? Optional.of(Json.MAPPER.readTree(body))
+            : Optional.empty();
       }
     } catch (IOException e) {
       return Optional.empty();

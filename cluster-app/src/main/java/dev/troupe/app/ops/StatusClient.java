@@ -1,19 +1,16 @@
 package dev.troupe.app.ops;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -29,11 +26,17 @@ public final class StatusClient {
   /** As long as none has answered. */
   public static final Duration FIRST_LIMIT = Duration.ofSeconds(10);
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(FIRST_LIMIT)
-          .build();
+  /**
+   * A thread for each open question. The JDK's asynchronous client would need none, but it sets up
+   * TLS first, and its selector holds up the JVM's exit: together half a second of each command.
+   */
+  private static final Executor ASKING =
+      Executors.newCachedThreadPool(
+          question -> {
+            Thread thread = new Thread(question, "troupe-status");
+            thread.setDaemon(true);
+            return thread;
+          });
 
   /**
    * The whole cluster: its nodes on this machine first, then the others that those name, which one
@@ -55,12 +58,7 @@ public final class StatusClient {
 
   /** What a node says of all nodes of its cluster; nothing if it does not answer, or is older. */
   private Optional<JsonNode> askAll(Place place) {
-    return get(place.http(), "/nodes")
-        .thenApply(
-            response ->
-                response.statusCode() == 200 ? read(response.body()) : Optional.<JsonNode>empty())
-        .exceptionally(unanswered -> Optional.empty())
-        .join();
+    return LocalHttp.get(place.http(), "/nodes", FIRST_LIMIT.plus(LIMIT));
   }
 
   /** All nodes, in the given order; those that do not answer in time without a status. */
@@ -97,8 +95,11 @@ public final class StatusClient {
   }
 
   private CompletableFuture<Optional<JsonNode>> ask(int port, CompletableFuture<Void> spoken) {
-    return get(port, "/status")
-        .thenApply(StatusClient::parse)
+    return CompletableFuture.supplyAsync(
+            () ->
+                LocalHttp.get(port, "/status", FIRST_LIMIT.plus(LIMIT))
+                    .filter(StatusClient::isNode),
+            ASKING)
         .exceptionally(unanswered -> Optional.empty())
         .whenComplete(
             (answer, never) -> {
@@ -108,33 +109,11 @@ public final class StatusClient {
             });
   }
 
-  private CompletableFuture<HttpResponse<String>> get(int port, String path) {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .timeout(FIRST_LIMIT.plus(LIMIT))
-            .build();
-    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
-  }
-
-  /** The answer, if it is one of a node: another program may hold the port. */
-  private static Optional<JsonNode> parse(HttpResponse<String> response) {
-    return response.statusCode() == 200
-        ? read(response.body()).filter(StatusClient::isNode)
-        : Optional.empty();
-  }
-
+  /** Whether the answer is one of a node: another program may hold the port. */
   private static boolean isNode(JsonNode json) {
     return json.path("name").isTextual()
         && json.path("data").isTextual()
         && json.path("pid").isIntegralNumber();
-  }
-
-  private static Optional<JsonNode> read(String text) {
-    try {
-      return Optional.of(Json.MAPPER.readTree(text));
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
-    }
   }
 
   /** True if the answer is one of the node that is meant, by whatever path its folder is seen. */
