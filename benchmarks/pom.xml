@@ -47,18 +47,6 @@
       <groupId>dev.troupe</groupId>
       <artifactId>actors-mapreduce</artifactId>
     </dependency>
-    <!-- The command line prepares a job with it. -->
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>actors-mapreduce-cluster</artifactId>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-raft</artifactId>

@@ -1,32 +1,44 @@
 package dev.troupe.bench.cli;
 
+import dev.troupe.bench.mapreduce.JobKind;
+import dev.troupe.bench.mapreduce.JobSystem;
+import dev.troupe.bench.mapreduce.JobTimes;
 import dev.troupe.bench.mapreduce.MapReduceBench;
 import dev.troupe.bench.mapreduce.MapReducePlan;
 import dev.troupe.bench.mapreduce.OneThread;
+import dev.troupe.bench.mapreduce.PeerJobs;
 import dev.troupe.bench.mapreduce.TroupeJobs;
-import dev.troupe.bench.work.Stints;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** MapReduce beside one thread. */
+/** MapReduce beside Spark, Hadoop and one thread. */
 @Command(
     name = MapReduceCommand.NAME,
     description = {
-      "Measures word count and sort beside one thread.",
-      "Three nodes take turns with a hand-written program that reads a local file."
+      "Measures word count and sort beside Spark, Hadoop and one thread.",
+      "Maven fetches Spark and Hadoop when they are first needed."
     })
 final class MapReduceCommand implements Callable<Integer> {
 
   static final String NAME = "mapreduce";
 
+  private static final String SYSTEMS = "troupe,spark,spark-rdd,hadoop,plain";
   private static final int MEGABYTE = 1_000_000;
-
-  /** The one thread has all lines in this JVM's heap to sort them. */
-  private static final int MOST_MEGABYTES = 400;
+  private static final int MOST_MEGABYTES = 10_000;
+  private static final int MOST_NODES = 9;
 
   @Spec private CommandSpec spec;
 
@@ -36,30 +48,93 @@ final class MapReduceCommand implements Callable<Integer> {
       names = "--megabytes",
       paramLabel = "N",
       defaultValue = "256",
-      description = "Size of the generated text (default: ${DEFAULT-VALUE}).")
+      description = "Size of each work's generated input (default: ${DEFAULT-VALUE}).")
   private int megabytes;
 
   @Option(
       names = "--runs",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Runs, each with nodes started anew (default: ${DEFAULT-VALUE}).")
+      description = "Runs, each with all systems started anew (default: ${DEFAULT-VALUE}).")
   private int runs;
+
+  @Option(
+      names = "--works",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = "word-count,sort",
+      description = "The jobs (default: ${DEFAULT-VALUE}).")
+  private Set<JobKind> works;
+
+  @Option(
+      names = "--systems",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = SYSTEMS,
+      description = "The systems (default: ${DEFAULT-VALUE}).")
+  private Set<String> systems;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "1,3",
+      description = "The sizes of Troupe's clusters (default: ${DEFAULT-VALUE}).")
+  private Set<Integer> nodes;
+
+  @Option(
+      names = "--cold",
+      description = "Leave out the job on a sixteenth of the input that warms each system up.")
+  private boolean cold;
 
   @Override
   public Integer call() throws Exception {
+    check();
+    MapReducePlan plan =
+        new MapReducePlan(
+            List.copyOf(works), (long) megabytes * MEGABYTE, !cold, runs, reporting.data(NAME));
+    List<JobSystem> measured = prepare(plan);
+    reporting.begin();
+    Map<String, String> versions = new LinkedHashMap<>();
+    for (JobSystem system : measured) {
+      reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
+      versions.put(system.name(), system.version());
+    }
+    JobTimes times = new MapReduceBench(plan, measured, reporting::progress).run();
+    Map<String, Object> figures = plan.figures();
+    figures.put("systems", versions);
+    reporting.end(NAME, times.table(), figures, times.summary(), times.samples());
+    return 0;
+  }
+
+  private void check() {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    MapReducePlan plan = new MapReducePlan((long) megabytes * MEGABYTE, runs, reporting.data(NAME));
-    TroupeJobs ours = TroupeJobs.asDelivered(Launcher.path(spec));
-    reporting.begin();
-    Stints stints = new MapReduceBench(plan, ours, new OneThread(), reporting::progress).run();
-    reporting.end(
-        NAME,
-        stints.table(MapReduceBench.works()),
-        plan.figures(),
-        stints.summary(),
-        stints.samples());
-    return 0;
+    nodes.forEach(count -> reporting.within("--nodes", count, 1, MOST_NODES));
+    Set<String> unknown = new LinkedHashSet<>(systems);
+    unknown.removeAll(List.of(SYSTEMS.split(",")));
+    if (!unknown.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(), "--systems takes " + SYSTEMS + ", not " + String.join(",", unknown));
+    }
+  }
+
+  private List<JobSystem> prepare(MapReducePlan plan) throws IOException, InterruptedException {
+    Path programs = reporting.programs(NAME);
+    List<JobSystem> measured = new ArrayList<>();
+    if (systems.contains(TroupeJobs.NAME)) {
+      for (int count : nodes) {
+        measured.add(TroupeJobs.asDelivered(Launcher.path(spec), count, programs));
+      }
+    }
+    for (PeerJobs.Kind peer : PeerJobs.Kind.values()) {
+      if (systems.contains(peer.toString())) {
+        measured.add(PeerJobs.prepare(peer, programs, reporting::progress));
+      }
+    }
+    if (systems.contains(OneThread.NAME)) {
+      measured.add(new OneThread(plan.bytes()));
+    }
+    return measured;
   }
 }

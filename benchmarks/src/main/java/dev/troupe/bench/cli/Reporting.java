@@ -39,6 +39,11 @@ final class Reporting {
     return folder.toAbsolutePath().resolve("data").resolve(benchmark);
   }
 
+  /** Where a benchmark keeps what it has fetched or compiled, from one call to the next. */
+  Path programs(String benchmark) {
+    return folder.toAbsolutePath().resolve("programs").resolve(benchmark);
+  }
+
   /** Looks at the machine, and says what it is. These benchmarks have the default transport. */
   void begin() throws IOException {
     machine = Machine.here(DiskProbe.medianSync(folder));

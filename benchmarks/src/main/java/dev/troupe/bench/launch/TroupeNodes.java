@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Three node JVMs, which our own command line starts, finds and ends. */
+/** Node JVMs, three by default, which our own command line starts, finds and ends. */
 public final class TroupeNodes {
 
   /** The first one listens 10 ports after the base, the others 10 ports after each other. */
-  private static final int PORTS = 40;
+  private static final int PORTS_OF_NODE = 10;
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
@@ -50,15 +50,20 @@ public final class TroupeNodes {
     return folder;
   }
 
-  /** Starts them on an empty folder; returns when they serve. */
+  /** Starts three on an empty folder; returns when they serve. */
   public void start() throws IOException, InterruptedException {
+    start(3);
+  }
+
+  /** The same with another number of nodes. */
+  public void start(int nodes) throws IOException, InterruptedException {
     Folders.empty(folder);
     // redis-benchmark ends at the first error, and a stall belongs among the latencies.
     Files.writeString(
         folder.resolve("troupe.conf"), "troupe.redis.request-timeout = 5 s\n" + settings);
-    String port = Integer.toString(PortRow.free(PORTS));
+    String port = Integer.toString(PortRow.free(PORTS_OF_NODE * (nodes + 1)));
     started = true;
-    troupe("up", "--detach", "--base-port", port);
+    troupe("up", "--detach", "--base-port", port, "--nodes", Integer.toString(nodes));
     findProcesses();
   }
 
@@ -84,10 +89,16 @@ public final class TroupeNodes {
 
   private String troupe(String command, String... options)
       throws IOException, InterruptedException {
+    return troupe(LIMIT, command, options);
+  }
+
+  /** Runs a command of the command line on these nodes, and returns its standard output. */
+  public String troupe(Duration limit, String command, String... options)
+      throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(launcher.toString(), command));
     words.addAll(List.of("--data", folder.toString()));
     words.addAll(List.of(options));
-    return Program.run(words, LIMIT).out();
+    return Program.run(words, limit).out();
   }
 
   /** Of all nodes in a status. */

@@ -1,23 +1,20 @@
 package dev.troupe.bench.mapreduce;
 
 import dev.troupe.bench.work.Work;
-import dev.troupe.mapreduce.api.Job;
-import dev.troupe.mapreduce.jobs.Sort;
-import dev.troupe.mapreduce.jobs.WordCount;
+import java.io.IOException;
+import java.nio.file.Path;
 
-/** The jobs that are measured, in this order. */
-enum JobKind {
-  /** How often each word is in the text. */
-  WORD_COUNT("word count", WordCount.class),
-  /** All lines, sorted. */
-  SORT("sort", Sort.class);
+/** The jobs that are measured. */
+public enum JobKind {
+  /** How often each word is in a text. */
+  WORD_COUNT("word count"),
+  /** Lines of 100 bytes, sorted. */
+  SORT("sort");
 
   private final String label;
-  private final Class<? extends Job> job;
 
-  JobKind(String label, Class<? extends Job> job) {
+  JobKind(String label) {
     this.label = label;
-    this.job = job;
   }
 
   /** As tables speak of it. */
@@ -25,8 +22,18 @@ enum JobKind {
     return new Work(label, "MB");
   }
 
-  /** The job that does it. */
-  Class<? extends Job> job() {
-    return job;
+  /** As the command line names it. */
+  @Override
+  public String toString() {
+    return label.replace(' ', '-');
+  }
+
+  /** Writes an input of about so many bytes. */
+  void writeInput(Path file, long bytes) throws IOException {
+    if (this == SORT) {
+      LinesMaker.write(file, bytes);
+    } else {
+      TextMaker.write(file, bytes);
+    }
   }
 }

@@ -2,21 +2,25 @@ package dev.troupe.bench.mapreduce;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
-/** Runs jobs for one turn. */
+/** A started system. */
 interface JobRunner extends AutoCloseable {
 
-  /** Makes a text of this machine known under its file's name, where jobs read it. */
-  void put(Path text) throws IOException;
+  /** How long a job may take. */
+  Duration LIMIT = Duration.ofHours(1);
 
-  /** Runs a job; its result is safe when it returns. */
-  void run(JobKind kind, String text) throws IOException, InterruptedException;
+  /** Makes a file of this machine the input of the next job. */
+  void put(Path input) throws IOException, InterruptedException;
 
-  /** The {@link Result} of the last job, which is deleted. */
-  String result(JobKind kind) throws IOException;
+  /** Runs a job to its end. Only this call is timed. */
+  void run(JobKind kind) throws IOException, InterruptedException;
 
-  /** The servers. */
+  /** Brings the last job's output into a local folder, which the caller deletes. */
+  Path output() throws IOException, InterruptedException;
+
+  /** Its processes that are no descendants of this JVM. */
   List<ProcessHandle> servers();
 
   @Override

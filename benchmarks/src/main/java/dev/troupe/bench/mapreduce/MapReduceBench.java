@@ -2,19 +2,19 @@ package dev.troupe.bench.mapreduce;
 
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.Turns;
+import dev.troupe.bench.launch.ProcessorTime;
 import dev.troupe.bench.work.Stint;
-import dev.troupe.bench.work.Stints;
-import dev.troupe.bench.work.StopWatch;
-import dev.troupe.bench.work.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Carries out a plan. */
 public final class MapReduceBench {
@@ -22,29 +22,21 @@ public final class MapReduceBench {
   private static final double MEGABYTE = 1e6;
 
   private final MapReducePlan plan;
-  private final JobSystem ours;
-  private final JobSystem floor;
+  private final List<JobSystem> systems;
   private final Consumer<String> progress;
-  private final Stints stints;
+  private final JobTimes times;
 
-  /** Of each job on each text, as the first one to run it had it. */
-  private final Map<String, String> results = new HashMap<>();
+  /** The result for each input, as the first system to read it had it. */
+  private final Map<Path, String> results = new HashMap<>();
 
   /**
    * @param progress is told what has been done, line by line
    */
-  public MapReduceBench(
-      MapReducePlan plan, JobSystem ours, JobSystem floor, Consumer<String> progress) {
+  public MapReduceBench(MapReducePlan plan, List<JobSystem> systems, Consumer<String> progress) {
     this.plan = plan;
-    this.ours = ours;
-    this.floor = floor;
+    this.systems = systems;
     this.progress = progress;
-    this.stints = new Stints(ours.name(), floor.name());
-  }
-
-  /** All that is measured, in this order. */
-  public static List<Work> works() {
-    return Stream.of(JobKind.values()).map(JobKind::work).toList();
+    this.times = new JobTimes(systems);
   }
 
   /**
@@ -53,50 +45,67 @@ public final class MapReduceBench {
    * @throws IOException if servers do not start, or a job fails
    * @throws IllegalStateException if results are not equal
    */
-  public Stints run() throws IOException, InterruptedException {
+  public JobTimes run() throws IOException, InterruptedException {
     Folders.empty(plan.folder());
-    Path text = plan.folder().resolve("text");
-    Path less = plan.folder().resolve("less-text");
-    TextMaker.write(text, plan.bytes());
-    TextMaker.write(less, plan.warmUpBytes());
-    Turns.take(
-        plan.runs(),
-        List.of(ours, floor),
-        plan.folder(),
-        progress,
-        (run, system, folder) -> turn(run, system, folder, text, less));
+    for (JobKind kind : plan.works()) {
+      progress.accept("generating the input of the " + kind.work().name());
+      kind.writeInput(input(kind), plan.bytes());
+      kind.writeInput(smallInput(kind), plan.warmUpBytes());
+    }
+    Turns.take(plan.runs(), systems, plan.folder(), progress, this::measure);
     Folders.delete(plan.folder());
-    return stints;
+    return times;
   }
 
-  private void turn(int run, JobSystem system, Path folder, Path text, Path less)
+  private Path input(JobKind kind) {
+    return plan.folder().resolve(kind + ".txt");
+  }
+
+  private Path smallInput(JobKind kind) {
+    return plan.folder().resolve(kind + "-warm-up.txt");
+  }
+
+  private void measure(int run, JobSystem system, Path folder)
       throws IOException, InterruptedException {
     try (JobRunner runner = system.start(folder)) {
-      runner.put(less);
-      runner.put(text);
-      StopWatch watch = new StopWatch(runner.servers());
-      for (JobKind kind : JobKind.values()) {
-        one(kind, system, runner, less, watch);
-      }
-      for (JobKind kind : JobKind.values()) {
-        Stint stint = one(kind, system, runner, text, watch);
-        stints.add(kind.work(), system.name(), stint);
+      for (JobKind kind : plan.works()) {
+        if (plan.warmUp()) {
+          checked(kind, system, runner, smallInput(kind));
+        }
+        Stint stint = checked(kind, system, runner, input(kind));
+        times.add(kind, system, stint);
         progress.accept(line(run, system, kind, stint));
       }
     }
   }
 
-  private Stint one(JobKind kind, JobSystem system, JobRunner runner, Path text, StopWatch watch)
+  private Stint checked(JobKind kind, JobSystem system, JobRunner runner, Path input)
       throws IOException, InterruptedException {
-    String name = text.getFileName().toString();
-    Stint stint = watch.time(Files.size(text) / MEGABYTE, latencies -> runner.run(kind, name));
-    String result = runner.result(kind);
-    String first = results.putIfAbsent(kind + " " + name, result);
+    runner.put(input);
+    Stint stint = timed(kind, runner, Files.size(input) / MEGABYTE);
+    Path output = runner.output();
+    String result = Result.digest(kind, output);
+    String first = results.putIfAbsent(input, result);
     if (first != null && !first.equals(result)) {
       throw new IllegalStateException(
           kind.work().name() + " by " + system.name() + " has another result than before");
     }
+    Folders.delete(output);
     return stint;
+  }
+
+  /** The processor time of this JVM's descendants covers the peers and Troupe's command. */
+  private static Stint timed(JobKind kind, JobRunner runner, double megabytes)
+      throws IOException, InterruptedException {
+    List<ProcessHandle> processes = new ArrayList<>(runner.servers());
+    processes.add(ProcessHandle.current());
+    ProcessorTime processor = new ProcessorTime(processes);
+    Duration before = processor.used();
+    long begin = System.nanoTime();
+    runner.run(kind);
+    Duration time = Duration.ofNanos(System.nanoTime() - begin);
+    Duration used = processor.used().minus(before);
+    return new Stint(megabytes, time, used, OptionalDouble.empty(), OptionalDouble.empty());
   }
 
   private static String line(int run, JobSystem system, JobKind kind, Stint stint) {

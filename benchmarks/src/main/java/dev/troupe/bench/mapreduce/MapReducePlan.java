@@ -2,22 +2,27 @@ package dev.troupe.bench.mapreduce;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * What is measured.
  *
- * @param bytes of the text
- * @param runs how often each system has its turn
- * @param folder where the text is, and servers write; deleted at the end if all went well
+ * @param bytes of each work's input
+ * @param warmUp whether a system does each work on a smaller input first
+ * @param runs how often each system is started and measured
+ * @param folder where the inputs are, and servers write; deleted at the end if all went well
  */
-public record MapReducePlan(long bytes, int runs, Path folder) {
+public record MapReducePlan(
+    List<JobKind> works, long bytes, boolean warmUp, int runs, Path folder) {
+
+  /** Reduce tasks, in all systems. */
+  static final int REDUCERS = 4;
 
   private static final int SMALLER = 16;
 
-  /** Of the text for the jobs that each turn begins with, to get warm. */
   long warmUpBytes() {
-    return bytes / SMALLER;
+    return warmUp ? bytes / SMALLER : 0;
   }
 
   /** What reports tell of it. */
@@ -26,7 +31,7 @@ public record MapReducePlan(long bytes, int runs, Path folder) {
     figures.put("bytes", bytes);
     figures.put("warmUpBytes", warmUpBytes());
     figures.put("runs", runs);
-    figures.put("reducers", ClusterRunner.REDUCERS);
+    figures.put("reducers", REDUCERS);
     return figures;
   }
 }

@@ -1,19 +1,26 @@
 package dev.troupe.bench.mapreduce;
 
-import dev.troupe.bench.drive.Folders;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
-/** One thread of this program, which reads local files and writes local files. */
-public class OneThread implements JobSystem {
+/** {@link PlainThread} in a JVM of its own, whose heap holds the whole input. */
+public final class OneThread implements JobSystem {
+
+  /** As on the command line. */
+  public static final String NAME = "plain";
+
+  private final long heapMegabytes;
+
+  /** For inputs of up to so many bytes. */
+  public OneThread(long bytes) {
+    // A line of 100 bytes takes 150 in a list of strings, and a third of the heap is for the young.
+    this.heapMegabytes = 512 + 3 * (bytes >> 20);
+  }
 
   @Override
   public String name() {
-    return "plain";
+    return NAME;
   }
 
   @Override
@@ -28,44 +35,8 @@ public class OneThread implements JobSystem {
 
   @Override
   public JobRunner start(Path folder) throws IOException {
-    Folders.empty(folder);
-    return new Runner(folder.resolve("result"));
-  }
-
-  private static final class Runner implements JobRunner {
-
-    private final Path result;
-    private final Map<String, Path> texts = new HashMap<>();
-
-    private Runner(Path result) {
-      this.result = result;
-    }
-
-    @Override
-    public void put(Path text) {
-      texts.put(text.getFileName().toString(), text);
-    }
-
-    @Override
-    public void run(JobKind kind, String text) throws IOException {
-      PlainThread.run(kind, texts.get(text), result);
-    }
-
-    @Override
-    public String result(JobKind kind) throws IOException {
-      String digest = Result.digest(kind, Files.newInputStream(result));
-      Files.delete(result);
-      return digest;
-    }
-
-    @Override
-    public List<ProcessHandle> servers() {
-      return List.of();
-    }
-
-    @Override
-    public void close() {
-      // it has no servers
-    }
+    String classPath = System.getProperty("java.class.path");
+    return JvmRunner.start(
+        folder, heapMegabytes, List.of("-cp", classPath, PlainThread.class.getName()));
   }
 }

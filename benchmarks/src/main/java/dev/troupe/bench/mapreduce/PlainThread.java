@@ -3,6 +3,7 @@ package dev.troupe.bench.mapreduce;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,19 @@ final class PlainThread {
   private static final int BLOCK = 1 << 20;
 
   private PlainThread() {}
+
+  /** Runs the jobs that a {@link JvmRunner} requests. */
+  public static void main(String[] args) throws IOException {
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    System.out.println(JvmRunner.READY);
+    for (String kind = in.readLine(); kind != null; kind = in.readLine()) {
+      Path text = Path.of(in.readLine());
+      Path folder = Files.createDirectory(Path.of(in.readLine()));
+      run(JobKind.valueOf(kind), text, folder.resolve("part-0"));
+      System.out.println(JvmRunner.READY);
+    }
+  }
 
   /** Does a job; the result is on the disk when it returns. */
   static void run(JobKind kind, Path text, Path result) throws IOException {

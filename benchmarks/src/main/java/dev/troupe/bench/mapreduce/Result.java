@@ -5,17 +5,36 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The result of a job, in short: the SHA-256 of what its files have together. */
 final class Result {
 
   private Result() {}
+
+  /** Reads the files {@code part-*} of an output folder. */
+  static String digest(JobKind kind, Path folder) throws IOException {
+    List<InputStream> parts = new ArrayList<>();
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.sorted().toList()) {
+        if (file.getFileName().toString().startsWith("part-")) {
+          parts.add(Files.newInputStream(file));
+        }
+      }
+    }
+    return digest(kind, new SequenceInputStream(Collections.enumeration(parts)));
+  }
 
   /**
    * Reads it.

@@ -6,30 +6,24 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Text of words that nobody knows, distributed as in natural languages: the word of rank r comes
- * about 1 / (r + 2.7) times as often as the first (Zipf's law, as Mandelbrot has it), and frequent
- * words are short. It is ASCII, in sentences, in lines of about 70 characters, and the same text
- * each time.
+ * Text of words that nobody knows, distributed as in natural languages: the word of rank r has a
+ * frequency in proportion to (r + 7.5)^-1.4 (Zipf's law, as Mandelbrot has it), and frequent words
+ * are short. The vocabulary grows with the text, to about 900,000 words in 256 MB. It is ASCII, in
+ * sentences, in lines of about 70 characters, and the same text each time.
  */
 final class TextMaker {
 
-  private static final int WORDS = 50_000;
-  private static final double SHIFT = 2.7;
+  private static final double SHIFT = 7.5;
 
-  /** Ranks up to which words have one syllable, two and three; others have four. */
-  private static final int[] SHORT = {200, 4_000, 20_000};
+  /** Keeps the rarest rank within a long. */
+  private static final double LEAST_DRAW = 1e-6;
 
   private static final String[] BEGINNINGS = {
-    "b", "d", "f", "g", "h", "k", "l", "m", "n", "p", "r", "s", "t", "v", "w", "st", "tr", "ch", ""
+    "b", "d", "f", "g", "h", "k", "l", "m", "n", "p", "r", "s", "t", "v", "w", "st", "tr", "ch"
   };
   private static final String[] VOWELS = {"a", "e", "i", "o", "u", "ea", "ou"};
   private static final String[] ENDS = {"", "", "n", "r", "s", "t", "l", "nd"};
@@ -40,23 +34,8 @@ final class TextMaker {
   private static final int COMMA_EACH = 9;
 
   private final SplittableRandom random = new SplittableRandom(20_041_206);
-  private final List<String> words = new ArrayList<>(WORDS);
 
-  /** Up to which number between 0 and their last one a word is drawn. */
-  private final double[] bounds = new double[WORDS];
-
-  private TextMaker() {
-    Set<String> made = new LinkedHashSet<>();
-    while (made.size() < WORDS) {
-      made.add(word(made.size()));
-    }
-    words.addAll(made);
-    double sum = 0;
-    for (int rank = 0; rank < WORDS; rank++) {
-      sum += 1 / (rank + SHIFT);
-      bounds[rank] = sum;
-    }
-  }
+  private TextMaker() {}
 
   /** Writes a text of about so many bytes, which ends with a line. */
   static void write(Path file, long bytes) throws IOException {
@@ -66,25 +45,22 @@ final class TextMaker {
     }
   }
 
-  private String word(int rank) {
+  /** The rank's digits as syllables. Consonants and vowels alternate, so no two words are equal. */
+  private static String word(long rank) {
+    int syllables = BEGINNINGS.length * VOWELS.length;
     StringBuilder word = new StringBuilder();
-    int syllables = 1;
-    for (int bound : SHORT) {
-      syllables += rank < bound ? 0 : 1;
+    for (long rest = rank; rest >= 0; rest = rest / syllables - 1) {
+      int syllable = (int) (rest % syllables);
+      word.append(BEGINNINGS[syllable % BEGINNINGS.length]);
+      word.append(VOWELS[syllable / BEGINNINGS.length]);
     }
-    for (int i = 0; i < syllables; i++) {
-      word.append(one(BEGINNINGS)).append(one(VOWELS)).append(one(ENDS));
-    }
-    return word.toString();
+    return word.append(ENDS[(int) (rank % ENDS.length)]).toString();
   }
 
-  private String one(String... parts) {
-    return parts[random.nextInt(parts.length)];
-  }
-
+  /** Inverts the distribution: the ranks from r on have the share (1 + r / SHIFT)^-0.4. */
   private String draw() {
-    int found = Arrays.binarySearch(bounds, random.nextDouble() * bounds[WORDS - 1]);
-    return words.get(found < 0 ? -found - 1 : found);
+    double share = random.nextDouble(LEAST_DRAW, 1);
+    return word((long) (SHIFT / (share * share * Math.sqrt(share)) - SHIFT));
   }
 
   private void write(OutputStream out, long bytes) throws IOException {

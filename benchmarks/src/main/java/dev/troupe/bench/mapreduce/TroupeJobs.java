@@ -4,25 +4,38 @@ import dev.troupe.bench.launch.TroupeNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Ours: three nodes on this machine as {@code ./troupe up} starts them. */
+/** Ours: nodes on this machine as {@code ./troupe up} starts them. */
 public final class TroupeJobs implements JobSystem {
 
+  /** With the default of three nodes. Other numbers are added to it, as in {@code troupe-1}. */
+  public static final String NAME = "troupe";
+
   private final Path launcher;
+  private final int nodes;
+  private final Path jar;
   private final String version;
 
-  private TroupeJobs(Path launcher, String version) {
+  private TroupeJobs(Path launcher, int nodes, Path jar, String version) {
     this.launcher = launcher;
+    this.nodes = nodes;
+    this.jar = jar;
     this.version = version;
   }
 
-  /** As it is delivered; built before this returns, if it was not. */
-  public static TroupeJobs asDelivered(Path launcher) throws IOException, InterruptedException {
-    return new TroupeJobs(launcher, TroupeNodes.version(launcher));
+  /**
+   * As it is delivered; built before this returns, if it was not.
+   *
+   * @param programs gets the jar of the user's word count
+   */
+  public static TroupeJobs asDelivered(Path launcher, int nodes, Path programs)
+      throws IOException, InterruptedException {
+    Path jar = JobSources.wordCountJar(programs.resolve(NAME));
+    return new TroupeJobs(launcher, nodes, jar, TroupeNodes.version(launcher));
   }
 
   @Override
   public String name() {
-    return "troupe";
+    return nodes == 3 ? NAME : NAME + "-" + nodes;
   }
 
   @Override
@@ -32,7 +45,7 @@ public final class TroupeJobs implements JobSystem {
 
   @Override
   public String setup() {
-    return "three nodes by ./troupe up, settings as they are delivered, the text in GFS";
+    return "./troupe up --nodes " + nodes + ", settings as they are delivered, the input in GFS";
   }
 
   @Override
@@ -42,6 +55,6 @@ public final class TroupeJobs implements JobSystem {
 
   @Override
   public JobRunner start(Path folder) throws IOException, InterruptedException {
-    return ClusterRunner.start(new TroupeNodes(launcher, folder, ""));
+    return ClusterRunner.start(new TroupeNodes(launcher, folder, ""), nodes, jar);
   }
 }

@@ -46,12 +46,12 @@ public final class Stints {
   }
 
   /** Median, least and greatest of a figure over the runs. */
-  Spread spread(Work work, String system, ToDoubleFunction<Stint> figure) {
+  public Spread spread(Work work, String system, ToDoubleFunction<Stint> figure) {
     return Spread.of(of(work, system).stream().mapToDouble(figure).boxed().toList());
   }
 
   /** How many times as much ours does in a second as the floor, run by run. */
-  Spread ratio(Work work) {
+  public Spread ratio(Work work) {
     return ratio(work, pairs.get(0));
   }
 

@@ -3,7 +3,6 @@ package dev.troupe.bench.mapreduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +16,7 @@ class ClientClassesTest {
   private static final Pattern OURS = Pattern.compile("dev/troupe/(?:[a-z]+/)+[A-Z][A-Za-z]*");
 
   @ParameterizedTest
-  @ValueSource(classes = {JobStart.class, MapReduceConnection.class, GfsConnection.class})
+  @ValueSource(classes = {MapReduceConnection.class, GfsConnection.class})
   void whatAClientOfTheCommandLineUsesIsThere(Class<?> client) throws IOException {
     try (InputStream in = client.getResourceAsStream(client.getSimpleName() + ".class")) {
       String constants = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -1,61 +1,79 @@
 package dev.troupe.bench.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.troupe.bench.work.Stints;
+import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.TaskFailure;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.SequenceInputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The floor beside the engine of MapReduce in one thread, on a short text. */
+/** The hand-written thread beside the engine of MapReduce in one thread, on short inputs. */
 class MapReduceBenchTest {
 
   private static final int BYTES = 60_000;
 
   @TempDir private Path folder;
 
-  private final List<String> progress = new ArrayList<>();
-
-  private Stints measure(JobSystem ours) throws Exception {
-    MapReducePlan plan = new MapReducePlan(BYTES, 2, folder.resolve("data"));
-    return new MapReduceBench(plan, ours, new OneThread(), progress::add).run();
+  private JobTimes measure(int runs, String stray) throws Exception {
+    MapReducePlan plan =
+        new MapReducePlan(List.of(JobKind.values()), BYTES, true, runs, folder.resolve("data"));
+    JobSystem ours = new InThisThread(JobSources.wordCountJar(folder.resolve("jar")), stray);
+    return new MapReduceBench(plan, List.of(ours, new OneThread(BYTES)), line -> {}).run();
   }
 
   @Test
-  void theFloorHasTheResultOfTheRealJobs() throws Exception {
-    Stints stints = measure(new InThisThread(Map.of()));
-    assertThat(stints.summary()).containsOnlyKeys("word count", "sort");
-    assertThat(stints.samples()).hasSize(2 * 2 * 2);
+  void theThreadHasTheResultsOfTheRealJobs() throws Exception {
+    JobTimes times = measure(2, "");
+    assertThat(times.summary()).containsOnlyKeys("word count", "sort");
+    assertThat(times.summary().get("sort").toString()).contains("ratio=", "seconds=");
+    assertThat(times.samples()).hasSize(2 * 2 * 2);
+    assertThat(times.table()).hasLineCount(5).contains("ratio of troupe");
     assertThat(folder.resolve("data")).doesNotExist();
   }
 
   @Test
   void anotherResultEndsTheMeasurement() {
     assertThatIllegalStateException()
-        .isThrownBy(() -> measure(new InThisThread(Map.of("input.encoding", "UTF-16"))))
+        .isThrownBy(() -> measure(1, "stray\t1\n"))
         .withMessageContaining("another result");
   }
 
-  /** Runs the jobs that nodes would run. */
-  private record InThisThread(Map<String, String> parameters) implements JobSystem {
+  @Test
+  void aPeerThatFailsEndsTheMeasurementAndNamesItsLog() throws Exception {
+    try (JobRunner runner = new OneThread(BYTES).start(folder.resolve("plain"))) {
+      runner.put(folder.resolve("missing"));
+      assertThatIOException()
+          .isThrownBy(() -> runner.run(JobKind.SORT))
+          .withMessageContaining(folder.resolve("plain/log").toString());
+    }
+    assertThat(folder.resolve("plain/log")).content().contains("NoSuchFileException");
+  }
+
+  /** Runs the jobs that nodes would run, and adds some text to their output. */
+  private record InThisThread(Path jar, String stray) implements JobSystem {
 
     @Override
     public String name() {
-      return "local";
+      return TroupeJobs.NAME;
+    }
+
+    @Override
+    public boolean ours() {
+      return true;
     }
 
     @Override
@@ -71,43 +89,47 @@ class MapReduceBenchTest {
     @Override
     public JobRunner start(Path folder) throws IOException {
       Files.createDirectories(folder);
-      return new Runner(folder, parameters);
+      return new Runner(this, folder.resolve("result"));
     }
   }
 
-  private record Runner(Path folder, Map<String, String> parameters) implements JobRunner {
+  private static final class Runner implements JobRunner {
+    private final InThisThread system;
+    private final Path output;
+    private Path input;
 
-    @Override
-    public void put(Path text) throws IOException {
-      Files.copy(text, folder.resolve(text.getFileName()));
+    Runner(InThisThread system, Path output) {
+      this.system = system;
+      this.output = output;
     }
 
     @Override
-    public void run(JobKind kind, String text) throws IOException {
-      try {
+    public void put(Path file) {
+      input = file;
+    }
+
+    @Override
+    public void run(JobKind kind) throws IOException {
+      String name = kind == JobKind.SORT ? Sort.class.getName() : JobSources.WORD_COUNT;
+      URL[] jar = {system.jar().toUri().toURL()};
+      try (URLClassLoader loader = new URLClassLoader(jar, getClass().getClassLoader())) {
         JobSpec job =
             JobBuilder.describe(
-                kind.job().getDeclaredConstructor().newInstance(),
-                List.of(folder.resolve(text).toString()),
-                folder.resolve("result").toString(),
-                parameters,
+                loader.loadClass(name).asSubclass(Job.class).getConstructor().newInstance(),
+                List.of(input.toString()),
+                output.toString(),
+                Map.of(),
                 Optional.empty());
-        LocalRunner.run(job, getClass().getClassLoader());
+        LocalRunner.run(job, loader);
+        Files.writeString(output.resolve("part-stray"), system.stray());
       } catch (ReflectiveOperationException | TaskFailure e) {
         throw new IOException(e);
       }
     }
 
     @Override
-    public String result(JobKind kind) throws IOException {
-      List<InputStream> parts = new ArrayList<>();
-      for (int part = 0; part < ClusterRunner.REDUCERS; part++) {
-        Path file = folder.resolve("result/part-r-%05d".formatted(part));
-        parts.add(Files.newInputStream(file));
-        Files.delete(file);
-      }
-      Files.delete(folder.resolve("result"));
-      return Result.digest(kind, new SequenceInputStream(Collections.enumeration(parts)));
+    public Path output() {
+      return output;
     }
 
     @Override

@@ -33,15 +33,24 @@ class TextMakerTest {
     assertThat(text.lines()).allMatch(line -> line.length() >= 60 && line.length() < 100);
   }
 
-  /** The tenth word comes (1 + 2.7) / (10 + 2.7) times as often as the first, and so on. */
+  @Test
+  void theLinesToSortHave100BytesAndDiffer() throws Exception {
+    Path file = folder.resolve("lines");
+    LinesMaker.write(file, BYTES);
+    List<String> lines = Files.readAllLines(file);
+    assertThat(lines).hasSize(BYTES / 100).allMatch(line -> line.matches("[ -~]{99}"));
+    assertThat(lines.stream().map(line -> line.substring(0, 10))).doesNotHaveDuplicates();
+  }
+
+  /** The tenth word comes (8 / 17)^1.4 times as often as the first, and so on. */
   @Test
   void fewWordsAreFrequentAndMostAreRare() throws Exception {
     Map<String, Long> counts =
         Stream.of(text("one").toLowerCase(Locale.ROOT).split("[^a-z]+"))
             .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     List<Long> sorted = counts.values().stream().sorted((a, b) -> Long.compare(b, a)).toList();
-    assertThat((double) sorted.get(9) / sorted.get(0)).isBetween(0.2, 0.4);
-    assertThat((double) sorted.get(99) / sorted.get(0)).isBetween(0.015, 0.045);
-    assertThat(sorted).hasSizeGreaterThan(5_000);
+    assertThat((double) sorted.get(9) / sorted.get(0)).isBetween(0.28, 0.42);
+    assertThat((double) sorted.get(99) / sorted.get(0)).isBetween(0.02, 0.035);
+    assertThat(sorted).hasSizeBetween(9_000, 12_000);
   }
 }

@@ -1,0 +1,115 @@
+package dev.troupe.bench.mapreduce;
+
+import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.launch.AtExit;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs jobs on local files in another JVM. That JVM prints {@code ready} when it has started, and
+ * after each job. A request is three lines: the name of a {@link JobKind}, the input file and the
+ * output folder.
+ */
+final class JvmRunner implements JobRunner {
+  static final String READY = "ready";
+
+  private final Process process;
+  private final AtExit end;
+  private final BufferedReader answers;
+  private final Writer requests;
+  private final Path folder;
+  private Path input;
+
+  private JvmRunner(Process process, Path folder) {
+    this.process = process;
+    this.end = AtExit.of(() -> process.destroyForcibly().onExit().join());
+    this.answers = process.inputReader(StandardCharsets.UTF_8);
+    this.requests = process.outputWriter(StandardCharsets.UTF_8);
+    this.folder = folder;
+  }
+
+  /**
+   * Returns when the JVM is ready.
+   *
+   * @param arguments of {@code java}, with the main class and its own
+   */
+  static JvmRunner start(Path folder, long heapMegabytes, List<String> arguments)
+      throws IOException {
+    Folders.empty(folder);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xms" + heapMegabytes + "m", "-Xmx" + heapMegabytes + "m"));
+    // Batch jobs want the collector with the highest throughput.
+    command.addAll(List.of("-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError"));
+    command.add("-Djava.io.tmpdir=" + folder);
+    command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command).redirectError(log(folder).toFile());
+    builder.environment().put("SPARK_LOCAL_IP", "127.0.0.1");
+    JvmRunner runner = new JvmRunner(builder.start(), folder);
+    try {
+      runner.awaitReady();
+      return runner;
+    } catch (IOException e) {
+      runner.close();
+      throw e;
+    }
+  }
+
+  private static Path log(Path folder) {
+    return folder.resolve("log");
+  }
+
+  private void awaitReady() throws IOException {
+    CompletableFuture<Void> limit = new CompletableFuture<>();
+    var unused =
+        limit
+            .completeOnTimeout(null, LIMIT.toSeconds(), TimeUnit.SECONDS)
+            .thenRun(process::destroyForcibly);
+    try {
+      String last = "";
+      for (String line = answers.readLine(); line != null; line = answers.readLine()) {
+        if (line.equals(READY)) {
+          return;
+        }
+        last = " after printing '" + line + "'";
+      }
+      throw new IOException("the JVM has ended" + last + "; see " + log(folder));
+    } finally {
+      limit.cancel(false);
+    }
+  }
+
+  @Override
+  public void put(Path file) {
+    input = file;
+  }
+
+  @Override
+  public void run(JobKind kind) throws IOException {
+    requests.write(kind.name() + "\n" + input + "\n" + output() + "\n");
+    requests.flush();
+    awaitReady();
+  }
+
+  @Override
+  public Path output() {
+    return folder.resolve("result");
+  }
+
+  @Override
+  public List<ProcessHandle> servers() {
+    return List.of();
+  }
+
+  @Override
+  public void close() throws IOException {
+    end.close();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.troupe.bench.mapreduce;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Spark or Hadoop, in a JVM whose class path has only that peer and the user's program. */
+public final class PeerJobs implements JobSystem {
+
+  /** The peers, each with the name of its POM and its main class among the resources. */
+  public enum Kind {
+    SPARK("spark", "spark", "SparkJobs", "datasets", "Spark in local mode, with Datasets"),
+    SPARK_RDD("spark-rdd", "spark", "SparkJobs", "rdd", "Spark in local mode, with RDDs"),
+    HADOOP("hadoop", "hadoop", "HadoopJobs", "mapreduce", "Hadoop's local runner");
+
+    private final String label;
+    private final String libraries;
+    private final String main;
+    private final String api;
+    private final String setup;
+
+    Kind(String label, String libraries, String main, String api, String setup) {
+      this.label = label;
+      this.libraries = libraries;
+      this.main = main;
+      this.api = api;
+      this.setup = setup;
+    }
+
+    /** As on the command line. */
+    @Override
+    public String toString() {
+      return label;
+    }
+  }
+
+  private static final int HEAP_MEGABYTES_OF_CORE = 2048;
+  private static final Pattern VERSION =
+      Pattern.compile("<dependency>.*?<version>(.*?)<", Pattern.DOTALL);
+
+  /** The packages of the JDK that spark-submit opens and these jobs need. */
+  private static final List<String> OPENED =
+      Stream.of(
+              "java.lang",
+              "java.lang.invoke",
+              "java.lang.reflect",
+              "java.io",
+              "java.net",
+              "java.nio",
+              "java.util",
+              "java.util.concurrent",
+              "java.util.concurrent.atomic",
+              "jdk.internal.ref",
+              "sun.nio.ch",
+              "sun.nio.cs",
+              "sun.util.calendar")
+          .map(name -> "--add-opens=java.base/" + name + "=ALL-UNNAMED")
+          .toList();
+
+  private final Kind kind;
+  private final String version;
+  private final String classPath;
+
+  private PeerJobs(Kind kind, String version, String classPath) {
+    this.kind = kind;
+    this.version = version;
+    this.classPath = classPath;
+  }
+
+  /** Fetches the peer if necessary, and compiles its program into a subfolder of programs. */
+  public static PeerJobs prepare(Kind kind, Path programs, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    String pom = JobSources.text(kind.libraries + ".pom");
+    Path folder = programs.resolve(kind.libraries);
+    String libraries = PeerLibraries.classPath(pom, folder, progress);
+    Path classes = JobSources.compile(folder, libraries, kind.main, "Requests", "Tokens");
+    Matcher version = VERSION.matcher(pom);
+    return new PeerJobs(
+        kind, version.find() ? version.group(1) : "", classes + File.pathSeparator + libraries);
+  }
+
+  @Override
+  public String name() {
+    return kind.label;
+  }
+
+  @Override
+  public String version() {
+    return version;
+  }
+
+  @Override
+  public String setup() {
+    return kind.setup + ", a thread for each core, from a local file to local files";
+  }
+
+  @Override
+  public JobRunner start(Path folder) throws IOException {
+    List<String> arguments = new ArrayList<>(OPENED);
+    arguments.addAll(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", classPath));
+    String reducers = Integer.toString(MapReducePlan.REDUCERS);
+    arguments.addAll(List.of(kind.main, folder.toString(), reducers, kind.api));
+    long heap = (long) HEAP_MEGABYTES_OF_CORE * Runtime.getRuntime().availableProcessors();
+    return JvmRunner.start(folder, heap, arguments);
+  }
+}
