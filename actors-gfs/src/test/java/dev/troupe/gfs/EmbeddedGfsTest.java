@@ -137,6 +137,25 @@ class EmbeddedGfsTest {
         .containsOnly(List.of("n1"));
   }
 
+  /** The master answers with at most 500 at a time. */
+  @Test
+  void aFolderAndAFileAreListedInParts() {
+    await(Source.range(1000, 1599).mapAsync(64, name -> gfs.mkdirs("/parts/" + name)).run(system));
+    List<FileStatus> all = await(gfs.list("/parts"));
+    assertThat(all).hasSize(600);
+    assertThat(await(gfs.list("/parts", "", 2))).isEqualTo(all.subList(0, 2));
+    assertThat(await(gfs.list("/parts", "1009", 550))).isEqualTo(all.subList(10, 560));
+    assertThat(await(gfs.list("/parts", "1597", 9))).isEqualTo(all.subList(598, 600));
+
+    ByteString bytes = ByteString.fromArray(new byte[4 * GfsLimits.BLOCK + 1]);
+    WriteOptions small = ALONE.withChunkSize(GfsLimits.BLOCK);
+    await(Source.single(bytes).runWith(gfs.write("/chunks", small), system));
+    List<FileChunk> chunks = await(gfs.locations("/chunks"));
+    assertThat(await(gfs.locations("/chunks", 1, 2))).isEqualTo(chunks.subList(1, 3));
+    assertThat(await(gfs.locations("/chunks", 4, 9))).isEqualTo(chunks.subList(4, 5));
+    assertThat(await(gfs.locations("/chunks", 9, 1))).isEmpty();
+  }
+
   @Test
   void aStreamThatFailsLeavesNoFile() {
     Source<ByteString, ?> broken =
