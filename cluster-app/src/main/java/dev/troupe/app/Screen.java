@@ -39,9 +39,24 @@ public final class Screen {
    * @param text what is said of it, beside the bar
    */
   public synchronized void progress(long done, long total, String text) {
+    progress(bar((double) done / Math.max(1, total), BAR) + " " + text, text);
+  }
+
+  /** Such as {@code [###.......]}, for a part from 0 to 1. */
+  public static String bar(double part, int width) {
+    int filled = (int) (width * Math.min(1, part));
+    return "[" + "#".repeat(filled) + ".".repeat(width - filled) + "]";
+  }
+
+  /**
+   * The same with bars of the caller's.
+   *
+   * @param line for a terminal; one that is longer than its width cannot be written over
+   * @param text for what is no terminal
+   */
+  public synchronized void progress(String line, String text) {
     if (terminal) {
-      int filled = (int) (BAR * done / Math.max(1, total));
-      out.print(CLEAR_LINE + "  [" + "#".repeat(filled) + ".".repeat(BAR - filled) + "] " + text);
+      out.print(CLEAR_LINE + "  " + line);
       out.flush();
       open = true;
       return;

@@ -25,6 +25,7 @@ public final class JobWatch {
   private static final Duration SILENCE = Duration.ofMinutes(10);
 
   private static final int PERCENT = 100;
+  private static final int BAR = 10;
 
   private final MapReduceClient jobs;
   private final Screen screen;
@@ -44,8 +45,7 @@ public final class JobWatch {
         shown = now.phase();
         screen.line(now.job() + " is " + shown.name().toLowerCase(Locale.ROOT));
       }
-      screen.progress(
-          Math.round(PERCENT * (now.maps().part() + now.reduces().part())), 2 * PERCENT, text(now));
+      screen.progress(bars(now), text(now));
       TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
       now = next(now);
     }
@@ -66,6 +66,16 @@ public final class JobWatch {
         screen.line("  " + e.getMessage() + "; the job goes on when it is back");
       }
     }
+  }
+
+  /** A bar for each phase, within 80 columns also for the largest job. */
+  static String bars(JobStatus job) {
+    String reduce = job.reduces().total() == 0 ? "" : "  reduce " + bar(job.reduces());
+    return "map " + bar(job.maps()) + reduce + "  workers " + job.workers();
+  }
+
+  private static String bar(TaskCount tasks) {
+    return Screen.bar(tasks.part(), BAR) + " " + tasks.done() + "/" + tasks.total();
   }
 
   private static String text(JobStatus job) {

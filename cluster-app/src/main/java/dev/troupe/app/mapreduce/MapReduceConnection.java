@@ -6,6 +6,7 @@ import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceClient;
@@ -15,6 +16,7 @@ import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -27,8 +29,9 @@ public final class MapReduceConnection implements AutoCloseable {
   private final GfsConnection files;
   private final MapReduceClient jobs;
   private final TaskLogs logs;
+  private final Optional<Place> page;
 
-  private MapReduceConnection(GfsConnection files, List<NodeView> nodes) {
+  private MapReduceConnection(GfsConnection files, List<NodeView> nodes, List<Place> local) {
     this.files = files;
     List<Address> registry = registry(nodes);
     ActorSystem<?> system = files.system();
@@ -44,6 +47,12 @@ public final class MapReduceConnection implements AutoCloseable {
             Props.empty());
     this.jobs = new MapReduceClient(requests);
     this.logs = new TaskLogs(requests, () -> workers(nodes));
+    this.page =
+        nodes.stream()
+            .filter(node -> node.services().has(MapReduceService.NAME))
+            .map(NodeView::place)
+            .filter(place -> local.stream().anyMatch(own -> own.name().equals(place.name())))
+            .findFirst();
   }
 
   /**
@@ -56,7 +65,7 @@ public final class MapReduceConnection implements AutoCloseable {
         CompletableFuture.supplyAsync(() -> new StatusClient().ask(cluster));
     GfsConnection files = GfsConnection.open(cluster);
     try {
-      return new MapReduceConnection(files, GfsConnection.await(nodes));
+      return new MapReduceConnection(files, GfsConnection.await(nodes), cluster.places());
     } catch (RuntimeException e) {
       files.close();
       throw e;
@@ -109,6 +118,11 @@ public final class MapReduceConnection implements AutoCloseable {
   /** What their tasks have printed. */
   public TaskLogs logs() {
     return logs;
+  }
+
+  /** A node of this machine whose page shows jobs, if there is one. */
+  public Optional<Place> page() {
+    return page;
   }
 
   @Override
