@@ -77,6 +77,7 @@
     <commons-codec.version>1.23.0</commons-codec.version> <!-- likewise -->
     <zstd-jni.version>1.5.7-9</zstd-jni.version>     <!-- zstd in a job's files: the reference library, which reads long windows -->
     <lz4-java.version>1.11.2</lz4-java.version>      <!-- lz4 in a job's files; the maintained fork of org.lz4 -->
+    <asm.version>9.7.1</asm.version>                 <!-- finds the classes that a job's jars lack; the version of jnr-ffi -->
     <picocli.version>4.7.7</picocli.version>         <!-- command line -->
     <jedis.version>8.0.2</jedis.version>             <!-- client of the key-value commands and of the demo -->
     <micrometer.version>1.17.2</micrometer.version>  <!-- metrics of a node, in Prometheus' text format -->
@@ -383,6 +384,16 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-tree</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>org.luaj</groupId>

@@ -59,6 +59,15 @@ public record JobSpec(
 
   /** The same job with other parameters. */
   public JobSpec withParameters(Map<String, String> others) {
+    return with(inputs, others);
+  }
+
+  /** The same job with other inputs. */
+  public JobSpec withInputs(List<String> others) {
+    return with(others, parameters);
+  }
+
+  private JobSpec with(List<String> paths, Map<String, String> others) {
     return new JobSpec(
         name,
         mapper,
@@ -67,7 +76,7 @@ public record JobSpec(
         partitioner,
         input,
         output,
-        inputs,
+        paths,
         outputFolder,
         reducers,
         splitBytes,

@@ -1,8 +1,8 @@
 package dev.troupe.mapreduce.api;
 
 /**
- * The paper's Map: {@code (k1, v1) -> list(k2, v2)} (§2.2). There is one object for each attempt of
- * a map task, made with the constructor that has no parameters.
+ * The paper's Map: {@code (k1, v1) -> list(k2, v2)} (§2.2). An attempt of a map task has one object
+ * for each file that it reads, made with the constructor that has no parameters.
  */
 public interface Mapper<K1, V1, K2, V2> {
 

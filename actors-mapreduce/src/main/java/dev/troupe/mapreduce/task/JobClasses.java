@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.task.type.UnknownTypeException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,6 +60,18 @@ public final class JobClasses {
   JobClasses of(JobSpec task) {
     boolean same = task.mapper().equals(job.mapper()) && task.input() == job.input();
     return same ? this : new JobClasses(task, loader);
+  }
+
+  /** The names of the classes of which the job's tasks make objects. */
+  static List<String> names(JobSpec job) {
+    List<String> names = new ArrayList<>();
+    MapperInputs.of(job).forEach(input -> names.add(input.mapper()));
+    if (!job.isMapOnly()) {
+      names.add(job.reducer());
+    }
+    job.combiner().ifPresent(names::add);
+    Grouping.ownPartitioner(job).ifPresent(names::add);
+    return names;
   }
 
   private TypeArguments checkedReducer() {
@@ -135,6 +148,10 @@ public final class JobClasses {
       String where = job.jar().isPresent() ? "in the job's jar" : "on the worker's class path";
       throw new InvalidJobException("there is no class " + name + " " + where, e);
     } catch (LinkageError e) {
+      if (e.getCause() instanceof ClassNotFoundException missed
+          && loader instanceof JobClassLoader) {
+        throw new InvalidJobException(LibraryCheck.lacks(name, missed), e);
+      }
       throw new InvalidJobException("the class " + name + " cannot be loaded: " + e, e);
     }
   }

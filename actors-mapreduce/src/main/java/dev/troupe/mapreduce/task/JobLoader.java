@@ -1,12 +1,13 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.input.Inputs;
 import java.io.IOException;
-import java.net.MalformedURLException;
+import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -14,30 +15,61 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.JarFile;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Makes the description of a job from its class, as whoever starts it does: what does not fit is
- * seen before anything runs. The class comes from a jar on the local disk, or is one that Troupe
- * brings.
+ * seen before anything runs. The class comes from jars on the local disk, and then sees what its
+ * tasks will see; or it is one that Troupe brings.
  */
 public final class JobLoader implements AutoCloseable {
+
+  /** Calls a job's own code. */
+  @InternalApi
+  public interface Call<T, A extends Exception, B extends Exception> {
+    T run() throws A, B;
+  }
 
   private final URLClassLoader loader;
 
   /** Throws an {@link InvalidJobException} if there is no such jar. */
   public JobLoader(Optional<Path> jar) {
-    URL[] urls = jar.map(JobLoader::url).stream().toArray(URL[]::new);
-    loader = new URLClassLoader(urls, JobLoader.class.getClassLoader());
+    this(loader(jar.stream().toList()));
   }
 
-  private static URL url(Path jar) {
+  private JobLoader(URLClassLoader loader) {
+    this.loader = loader;
+  }
+
+  /** For a job's jar and its libraries; throws an {@link InvalidJobException} if one is no jar. */
+  public static JobLoader of(List<Path> jars) {
+    return new JobLoader(loader(jars));
+  }
+
+  /** For jobs on an application's class path. */
+  @InternalApi
+  public static JobLoader of(ClassLoader application) {
+    return new JobLoader(new URLClassLoader(new URL[0], application));
+  }
+
+  private static URLClassLoader loader(List<Path> jars) {
+    jars.forEach(JobLoader::check);
+    return jars.isEmpty()
+        ? new URLClassLoader(new URL[0], JobLoader.class.getClassLoader())
+        : new JobClassLoader(jars);
+  }
+
+  private static void check(Path jar) {
     if (!Files.isReadable(jar)) {
       throw new InvalidJobException("there is no jar " + jar);
     }
-    try {
-      return jar.toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new InvalidJobException("the jar " + jar + " has an impossible name", e);
+    if (Files.isRegularFile(jar)) {
+      try {
+        new JarFile(jar.toFile()).close();
+      } catch (IOException e) {
+        throw new InvalidJobException(jar + " is no jar: " + e.getMessage(), e);
+      }
     }
   }
 
@@ -55,30 +87,105 @@ public final class JobLoader implements AutoCloseable {
       String outputFolder,
       Map<String, String> parameters,
       Optional<String> jar) {
-    JobSpec spec = JobBuilder.describe(job(name), inputs, outputFolder, parameters, jar);
-    classes(spec);
-    Inputs.check(spec);
-    return spec;
+    return describe(job(name), inputs, outputFolder, parameters, jar);
   }
 
-  private Job job(String name) {
+  /** Likewise, for a job that {@link #job} or a chain of this loader has made. */
+  @InternalApi
+  public JobSpec describe(
+      Job job,
+      List<String> inputs,
+      String outputFolder,
+      Map<String, String> parameters,
+      Optional<String> jar) {
+    return call(
+        job.getClass().getName(),
+        () -> {
+          JobSpec spec = JobBuilder.describe(job, inputs, outputFolder, parameters, jar);
+          if (loader instanceof JobClassLoader) {
+            LibraryCheck.check(spec, JobClasses.names(spec), loader);
+          }
+          classes(spec);
+          MapperInputs.of(spec).forEach(Inputs::check);
+          return spec;
+        });
+  }
+
+  /** Makes the job of this class. */
+  @InternalApi
+  public Job job(String name) {
+    return make(name, Job.class);
+  }
+
+  /** Makes the chain of this class; empty if the class is none. */
+  @InternalApi
+  public Optional<Chain> chain(String name) {
+    return Chain.class.isAssignableFrom(load(name))
+        ? Optional.of(make(name, Chain.class))
+        : Optional.empty();
+  }
+
+  private Class<?> load(String name) {
     try {
-      Class<?> type = Class.forName(name, true, loader);
-      if (!Job.class.isAssignableFrom(type)) {
-        throw new InvalidJobException(name + " does not implement " + Job.class.getName());
-      }
-      return (Job) type.getDeclaredConstructor().newInstance();
+      return call(name, () -> Class.forName(name, true, loader));
     } catch (ClassNotFoundException e) {
       throw new InvalidJobException("there is no class " + name, e);
-    } catch (ReflectiveOperationException | LinkageError e) {
+    } catch (ExceptionInInitializerError e) {
+      throw new InvalidJobException("the class " + name + " fails to load: " + e.getCause(), e);
+    } catch (LinkageError e) {
+      throw new InvalidJobException("the class " + name + " cannot be loaded: " + e, e);
+    }
+  }
+
+  private <T> T make(String name, Class<T> contract) {
+    Class<?> type = load(name);
+    if (!contract.isAssignableFrom(type)) {
+      throw new InvalidJobException(name + " does not implement " + contract.getName());
+    }
+    try {
+      return contract.cast(
+          this.<Object, ReflectiveOperationException, RuntimeException>call(
+              name, () -> type.getDeclaredConstructor().newInstance()));
+    } catch (InvocationTargetException e) {
+      throw new InvalidJobException("the constructor of " + name + " fails: " + e.getCause(), e);
+    } catch (ReflectiveOperationException e) {
       throw new InvalidJobException(
           name + " needs to be public, with a public constructor without parameters: " + e, e);
+    }
+  }
+
+  /**
+   * Runs code of the job as a task would: libraries find their services through the thread's class
+   * loader.
+   *
+   * @param who is named if the code misses a class
+   */
+  @InternalApi
+  public <T, A extends Exception, B extends Exception> T call(String who, Call<T, A, B> code)
+      throws A, B {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try {
+      return code.run();
+    } catch (NoClassDefFoundError | TypeNotPresentException e) {
+      if (e.getCause() instanceof ClassNotFoundException missed) {
+        throw new InvalidJobException(LibraryCheck.lacks(who, missed), e);
+      }
+      throw e;
+    } finally {
+      thread.setContextClassLoader(before);
     }
   }
 
   /** The classes of a job that this has described. */
   public JobClasses classes(JobSpec spec) {
     return new JobClasses(spec, loader);
+  }
+
+  /** Finds the job's classes, as {@link LocalRunner} needs it. */
+  public ClassLoader classLoader() {
+    return loader;
   }
 
   @Override

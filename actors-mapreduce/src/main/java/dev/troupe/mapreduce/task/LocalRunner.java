@@ -1,21 +1,26 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.TaskCount;
+import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs a whole job in the thread that calls it, on local files: so that breakpoints in user code
@@ -30,11 +35,16 @@ public final class LocalRunner {
   private final JobClasses classes;
   private final Path folder;
   private final SortedMap<String, Long> counters = new TreeMap<>();
+  private final List<List<ReduceTask.Segment>> partitions = new ArrayList<>();
+  private int maps;
 
   private LocalRunner(JobSpec job, JobClasses classes, Path folder) {
     this.job = job;
     this.classes = classes;
     this.folder = folder;
+    for (int i = 0; i < job.reducers(); i++) {
+      partitions.add(new ArrayList<>());
+    }
   }
 
   /**
@@ -47,58 +57,155 @@ public final class LocalRunner {
    */
   public static SortedMap<String, Long> run(JobSpec job, ClassLoader loader)
       throws IOException, TaskFailure {
-    JobClasses classes = new JobClasses(job, loader);
-    Path output = Path.of(job.outputFolder());
+    return toEnd(job, loader).counters();
+  }
+
+  /**
+   * Runs a chain of jobs, whose classes its own class loader finds.
+   *
+   * @return the counters of the step that has become the output
+   * @throws InvalidJobException if a job cannot begin, or the output is there
+   * @throws TaskFailure if a task fails
+   */
+  public static SortedMap<String, Long> run(
+      Chain chain, List<String> inputs, String outputFolder, Map<String, String> parameters)
+      throws IOException, TaskFailure, InterruptedException {
+    try (JobLoader loader = JobLoader.of(chain.getClass().getClassLoader())) {
+      return toEnd(chain, inputs, outputFolder, parameters, loader).counters();
+    }
+  }
+
+  /** Runs a chain, and tells how it has ended as a cluster would. */
+  @InternalApi
+  public static JobStatus toEnd(
+      Chain chain,
+      List<String> inputs,
+      String outputFolder,
+      Map<String, String> parameters,
+      JobLoader loader)
+      throws IOException, TaskFailure, InterruptedException {
+    Path output = newOutput(outputFolder);
+    try (TemporaryFolder steps = TemporaryFolder.beside(output)) {
+      ChainRun run =
+          new ChainRun(
+              new LocalSteps(loader, steps, output), inputs, steps.path().toString(), parameters);
+      return loader.call(chain.getClass().getName(), () -> run.toEnd(chain, outputFolder));
+    } catch (LocalSteps.Failed e) {
+      throw e.failure();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** Runs a job, and tells how it has ended as a cluster would. */
+  @InternalApi
+  public static JobStatus toEnd(JobSpec job, ClassLoader loader) throws IOException, TaskFailure {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-job-")) {
+      JobClasses classes = new JobClasses(job, loader);
+      Path output = newOutput(job.outputFolder());
+      long begun = System.currentTimeMillis();
+      JobSpec ready = withBounds(withSideFiles(job, folder.path()), classes, folder.path());
+      LocalRunner runner = new LocalRunner(ready, classes, folder.path());
+      runner.run(output);
+      return runner.status(begun);
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  private static Path newOutput(String folder) {
+    Path output = Path.of(folder);
     if (Files.exists(output)) {
       throw new InvalidJobException("the output " + output + " is there already");
     }
-    Path folder = Files.createTempDirectory("troupe-job-");
-    try {
-      LocalRunner runner = new LocalRunner(job, classes, folder);
-      if (KeySample.isNeeded(job)) {
-        runner = new LocalRunner(runner.withBounds(), classes, folder);
-      }
-      runner.run(output);
-      return runner.counters;
-    } finally {
-      delete(folder);
-    }
+    return output;
   }
 
-  private JobSpec withBounds() throws IOException, TaskFailure {
-    List<MapTask> samples = LocalFiles.samples(job, folder);
+  private static JobSpec withSideFiles(JobSpec job, Path folder) throws IOException {
+    SortedMap<String, String> files = SideFiles.of(job.parameters());
+    if (files.isEmpty()) {
+      return job;
+    }
+    Path copies = Files.createDirectory(folder.resolve("side-files"));
+    for (var file : files.entrySet()) {
+      Path original = Path.of(file.getValue());
+      if (!Files.isRegularFile(original)) {
+        throw new InvalidJobException("there is no side file " + original);
+      }
+      Files.copy(original, copies.resolve(file.getKey())).toFile().setExecutable(true);
+    }
+    return SideFiles.in(copies, job);
+  }
+
+  private static JobSpec withBounds(JobSpec job, JobClasses classes, Path folder)
+      throws IOException, TaskFailure {
+    if (!KeySample.isNeeded(job)) {
+      return job;
+    }
+    List<MapTask> samples = new ArrayList<>();
+    for (JobSpec input : MapperInputs.of(job)) {
+      samples.addAll(LocalFiles.samples(input, folder));
+    }
     return KeySample.withBounds(job, samples, classes);
   }
 
-  private MapTask mapTask(int number, Split split, Path input, byte[] head, List<Long> skip) {
-    AttemptId id = new AttemptId("local", TaskId.map(number), skip.size());
-    return new MapTask(id, job, split, input, head, skip, folder, Optional.empty());
+  /** The parts come together beside the output, so that it appears whole or not at all. */
+  private void run(Path output) throws IOException, TaskFailure {
+    List<JobSpec> inputs = MapperInputs.of(job);
+    List<InputListing> listings = new ArrayList<>();
+    for (JobSpec input : inputs) {
+      listings.add(LocalFiles.listing(input));
+    }
+    count(InputNotes.counters(InputNotes.noted(job, listings), new TreeMap<>()));
+    try (TemporaryFolder beside = TemporaryFolder.beside(output)) {
+      Path parts = Files.createDirectory(beside.path().resolve("output"));
+      for (int i = 0; i < inputs.size(); i++) {
+        for (Split split : LocalFiles.tasks(inputs.get(i), listings.get(i), folder)) {
+          keep(map(inputs.get(i), split), parts);
+        }
+      }
+      for (int i = 0; i < job.reducers(); i++) {
+        Files.move(reduce(i, partitions.get(i)).output(), part(parts, partName(i)));
+      }
+      beside.moveOut(parts, output);
+    }
   }
 
-  private void run(Path output) throws IOException, TaskFailure {
-    List<List<ReduceTask.Segment>> partitions = new ArrayList<>();
+  private void keep(MapResult result, Path parts) throws IOException {
+    Path file =
+        job.isMapOnly()
+            ? part(parts, String.format(Locale.ROOT, "part-m-%05d", maps))
+            : folder.resolve("map-" + maps);
+    Files.move(result.output(), file);
     for (int i = 0; i < job.reducers(); i++) {
-      partitions.add(new ArrayList<>());
+      partitions
+          .get(i)
+          .add(new ReduceTask.Segment(maps, file, result.offset(i), result.lengths().get(i)));
     }
-    int map = 0;
-    InputListing listing = LocalFiles.listing(job);
-    count(InputNotes.counters(InputNotes.noted(job, List.of(listing)), new TreeMap<>()));
-    for (Split split : LocalFiles.tasks(job, listing, folder)) {
-      MapResult result = map(map, split);
-      Path file = Files.move(result.output(), folder.resolve("map-" + map));
-      for (int i = 0; i < job.reducers(); i++) {
-        partitions
-            .get(i)
-            .add(new ReduceTask.Segment(map, file, result.offset(i), result.lengths().get(i)));
-      }
-      map++;
-    }
-    Files.createDirectories(output);
-    for (int i = 0; i < job.reducers(); i++) {
-      Files.move(
-          reduce(i, partitions.get(i)).output(),
-          output.resolve(partName(i) + OutputPacking.suffix(job)));
-    }
+    maps++;
+  }
+
+  private Path part(Path parts, String name) {
+    return parts.resolve(name + OutputPacking.suffix(job));
+  }
+
+  private JobStatus status(long begunMillis) {
+    return new JobStatus(
+        "local",
+        job.name(),
+        job.outputFolder(),
+        JobPhase.DONE,
+        new TaskCount(maps, 0, maps, 1),
+        new TaskCount(job.reducers(), 0, job.reducers(), 1),
+        1,
+        0,
+        counters,
+        "",
+        begunMillis,
+        System.currentTimeMillis());
   }
 
   /** The name of an output file. */
@@ -106,13 +213,16 @@ public final class LocalRunner {
     return String.format(Locale.ROOT, "part-r-%05d", partition);
   }
 
-  private MapResult map(int number, Split split) throws IOException, TaskFailure {
+  private MapResult map(JobSpec ofInput, Split split) throws IOException, TaskFailure {
     byte[] head = LocalFiles.head(split);
-    Path input = LocalFiles.input(job, split, head, folder);
+    Path input = LocalFiles.input(ofInput, split, head, folder);
     List<Long> skip = new ArrayList<>();
     while (true) {
       try {
-        MapTask task = mapTask(number, split, input, head, List.copyOf(skip));
+        AttemptId id = new AttemptId("local", TaskId.map(maps), skip.size());
+        MapTask task =
+            new MapTask(
+                id, ofInput, split, input, head, List.copyOf(skip), folder, Optional.empty());
         MapResult result = MapRun.run(task, classes, SETTINGS, TaskStatus.local());
         count(result.counters());
         return result;
@@ -148,13 +258,5 @@ public final class LocalRunner {
 
   private void count(SortedMap<String, Long> more) {
     more.forEach((name, value) -> counters.merge(name, value, Long::sum));
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

@@ -34,12 +34,19 @@ abstract class MrBase implements Callable<Integer> {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
-    try (MapReduceConnection connection = mr.connect()) {
-      return speak(connection);
+    try {
+      return execute();
     } catch (GfsException | JobRefusedException | JobFilesException | InvalidJobException e) {
       throw new CommandFailure(ExitCode.FAILED, e.getMessage(), e);
     } finally {
       out().flush();
+    }
+  }
+
+  /** A command that may need no cluster overrides this. */
+  int execute() throws IOException, InterruptedException {
+    try (MapReduceConnection connection = mr.connect()) {
+      return speak(connection);
     }
   }
 

@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "Inputs are files, folders, or quoted patterns with *, ? and [abc].",
-      "The output folder must not exist. It appears at the end, with files part-r-*.",
+      "Inputs are files, folders, or quoted patterns with *, ?, [abc], {a,b} and **.",
+      "The output folder must not exist. It appears at the end, with files part-*.",
       "Ctrl-C ends the job, unless it was started with --background."
     },
     subcommands = {
@@ -24,6 +24,8 @@ import picocli.CommandLine.Spec;
       MrJobCommands.Index.class,
       MrJobCommands.Find.class,
       MrJobCommands.Sorted.class,
+      MrJobCommands.Urls.class,
+      MrJobCommands.Ranks.class,
       MrStatusCommands.Jobs.class,
       MrStatusCommands.Status.class,
       MrLogsCommand.class,

@@ -2,28 +2,45 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.JobWatch;
+import dev.troupe.app.mapreduce.LocalJob;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.jobs.Grep;
 import dev.troupe.mapreduce.jobs.InvertedIndex;
+import dev.troupe.mapreduce.jobs.PageRank;
 import dev.troupe.mapreduce.jobs.Sort;
+import dev.troupe.mapreduce.jobs.UrlCount;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.files.InputNotes;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Commands that run a job. */
@@ -35,6 +52,7 @@ final class MrJobCommands {
   abstract static class Start extends MrBase {
 
     private static final long KILL_LIMIT_MILLIS = 3_000;
+    private static final long CHAIN_STOP_LIMIT_MILLIS = 10_000;
 
     @Option(
         names = "-D",
@@ -47,18 +65,124 @@ final class MrJobCommands {
         description = "Start the job and return. `mr status` shows it, and `mr kill` ends it.")
     private boolean background;
 
-    /**
-     * Runs a job.
-     *
-     * @param paths its inputs, and last its output
-     */
-    int run(MapReduceConnection connection, String job, Optional<Path> jar, List<String> paths)
+    @Option(
+        names = "--file",
+        paramLabel = "FILE[#NAME]",
+        description = "A local file that every task can read, under its own name or NAME.")
+    final List<String> files = new ArrayList<>();
+
+    @Option(
+        names = "--local",
+        description = "Run in this process, without a cluster. All paths are local ones.")
+    boolean local;
+
+    /** Called once; it may add to {@link #parameters} and {@link #files}. */
+    abstract JobRequest request();
+
+    private JobRequest checkedRequest() {
+      JobRequest request = request();
+      SourcesAndTarget.check(spec, request.paths());
+      return request;
+    }
+
+    @Override
+    final int execute() throws IOException, InterruptedException {
+      if (!local) {
+        return super.execute();
+      } else if (background) {
+        throw new ParameterException(
+            spec.commandLine(), "--background needs a cluster, not --local");
+      }
+      JobRequest request = checkedRequest();
+      out(); // holds on to the real standard output
+      PrintStream stdout = System.out;
+      if (json) {
+        System.setOut(System.err); // for what the job's own code prints
+      }
+      try (JobLoader loader = JobLoader.of(request.jars())) {
+        return told(noted(LocalJob.run(request, loader, sideFiles(), parameters)));
+      } finally {
+        System.setOut(stdout);
+      }
+    }
+
+    /** Says what the planner has left out of the input. */
+    private JobStatus noted(JobStatus job) {
+      InputNotes.lines(job.counters()).forEach(err()::println);
+      err().flush();
+      return job;
+    }
+
+    private Map<String, Path> sideFiles() {
+      Map<String, Path> byName = new LinkedHashMap<>();
+      for (String file : files) {
+        int mark = Files.isRegularFile(Path.of(file)) ? -1 : file.lastIndexOf('#');
+        Path path = Path.of(mark < 0 ? file : file.substring(0, mark));
+        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
+          throw new InvalidJobException("--file: " + path + " is no file that can be read");
+        }
+        String name = mark < 0 ? path.getFileName().toString() : file.substring(mark + 1);
+        Path other = byName.put(SideFiles.checked(name), path);
+        if (other != null && !other.equals(path)) {
+          throw new InvalidJobException("two side files are called " + name + ": write FILE#NAME");
+        }
+      }
+      return byName;
+    }
+
+    @Override
+    final int speak(MapReduceConnection connection) throws IOException, InterruptedException {
+      JobRequest request = checkedRequest();
+      try (JobLoader loader = JobLoader.of(request.jars())) {
+        Optional<Chain> chain = loader.chain(request.job());
+        return chain.isPresent()
+            ? run(connection, chain.get(), request, loader)
+            : watch(
+                connection,
+                noted(new JobStart(connection).submit(request, loader, sideFiles(), parameters)));
+      }
+    }
+
+    private int run(
+        MapReduceConnection connection, Chain chain, JobRequest request, JobLoader loader)
         throws IOException, InterruptedException {
-      SourcesAndTarget.check(spec, paths);
-      int inputs = paths.size() - 1;
-      JobStatus begun =
-          new JobStart(connection)
-              .run(job, jar, paths.subList(0, inputs), paths.get(inputs), parameters);
+      if (background) {
+        throw new ParameterException(
+            spec.commandLine(), "this command drives the chain's jobs, so it has no --background");
+      }
+      Thread command = Thread.currentThread();
+      CountDownLatch cleanedUp = new CountDownLatch(1);
+      Thread stop = new Thread(() -> stop(command, cleanedUp), "troupe-chain-stop");
+      Runtime.getRuntime().addShutdownHook(stop);
+      try {
+        JobSubmission.Watch watch =
+            step -> new JobWatch(connection.jobs(), err()).untilEnd(noted(step));
+        return told(
+            new JobStart(connection).run(chain, request, loader, sideFiles(), parameters, watch));
+      } catch (InterruptedException e) {
+        err().println("\ntroupe: the chain was ended");
+        err().flush();
+        return ExitCode.FAILED;
+      } finally {
+        cleanedUp.countDown();
+        callOff(stop);
+      }
+    }
+
+    /** Ctrl-C has come: the chain ends its job, and deletes its steps. */
+    private static void stop(Thread command, CountDownLatch cleanedUp) {
+      command.interrupt();
+      try {
+        if (!cleanedUp.await(CHAIN_STOP_LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
+          System.err.println("\ntroupe: the chain may leave a job, and a folder _temporary-*");
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    private int watch(MapReduceConnection connection, JobStatus begun)
+        throws IOException, InterruptedException {
       if (background) {
         return told(begun);
       }
@@ -119,11 +243,12 @@ final class MrJobCommands {
         description = "Inputs in GFS; the last one is the output folder.")
     List<String> paths;
 
-    abstract Class<? extends Job> job();
+    /** A job or a chain. */
+    abstract Class<?> job();
 
     @Override
-    int speak(MapReduceConnection connection) throws IOException, InterruptedException {
-      return run(connection, job().getName(), Optional.empty(), paths);
+    JobRequest request() {
+      return new JobRequest(job().getName(), List.of(), paths);
     }
   }
 
@@ -151,6 +276,24 @@ final class MrJobCommands {
     }
   }
 
+  @Command(name = "urls", description = "Counts the requests for each URL in a web server's logs.")
+  static final class Urls extends OfPaths {
+    @Override
+    Class<? extends Job> job() {
+      return UrlCount.class;
+    }
+  }
+
+  @Command(
+      name = "pagerank",
+      description = "Ranks the pages of a graph; a line has a page and those it links to.")
+  static final class Ranks extends OfPaths {
+    @Override
+    Class<?> job() {
+      return PageRank.class;
+    }
+  }
+
   @Command(name = "grep", description = "Finds the lines that match a regular expression.")
   static final class Find extends Start {
 
@@ -165,9 +308,9 @@ final class MrJobCommands {
     private List<String> paths;
 
     @Override
-    int speak(MapReduceConnection connection) throws IOException, InterruptedException {
+    JobRequest request() {
       parameters.put(Grep.PATTERN, pattern);
-      return run(connection, Grep.class.getName(), Optional.empty(), paths);
+      return new JobRequest(Grep.class.getName(), List.of(), paths);
     }
   }
 
@@ -182,10 +325,16 @@ final class MrJobCommands {
     private Path jar;
 
     @Option(
+        names = "--lib",
+        paramLabel = "FILE",
+        description = "A jar that the job's classes need, or a folder of such jars.")
+    private List<Path> libraries = new ArrayList<>();
+
+    @Option(
         names = "--job",
         required = true,
         paramLabel = "CLASS",
-        description = "The class that implements dev.troupe.mapreduce.api.Job.")
+        description = "The class that implements Job or Chain of dev.troupe.mapreduce.api.")
     private String name;
 
     @Parameters(
@@ -195,8 +344,25 @@ final class MrJobCommands {
     private List<String> paths;
 
     @Override
-    int speak(MapReduceConnection connection) throws IOException, InterruptedException {
-      return run(connection, name, Optional.of(jar), paths);
+    JobRequest request() {
+      List<Path> jars = new ArrayList<>(List.of(jar));
+      libraries.forEach(library -> jars.addAll(jarsAt(library)));
+      return new JobRequest(name, jars, paths);
+    }
+
+    private static List<Path> jarsAt(Path library) {
+      if (!Files.isDirectory(library)) {
+        return List.of(library);
+      }
+      try (Stream<Path> all = Files.list(library)) {
+        List<Path> jars = all.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+        if (jars.isEmpty()) {
+          throw new InvalidJobException("--lib: the folder " + library + " has no jar");
+        }
+        return jars;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 }

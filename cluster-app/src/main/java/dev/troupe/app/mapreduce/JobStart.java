@@ -4,13 +4,14 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
-import dev.troupe.gfs.WriteOptions;
 import dev.troupe.mapreduce.GfsJobFiles;
-import dev.troupe.mapreduce.JobPaths;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.cluster.JobPreparation;
+import dev.troupe.mapreduce.cluster.JobAttachments;
+import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.TaskFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import org.apache.pekko.stream.javadsl.FileIO;
+import java.util.stream.Stream;
 
-/** Describes a job, brings its classes into GFS, and has it run. */
+/** Describes a job, brings its jars and side files into GFS, and has it run. */
 public final class JobStart {
 
   private final MapReduceConnection connection;
@@ -47,32 +48,81 @@ public final class JobStart {
       String output,
       Map<String, String> parameters)
       throws IOException {
-    GfsGlob glob = new GfsGlob(connection.files().gfs());
-    List<String> paths = inputs.stream().flatMap(path -> glob.expand(path).stream()).toList();
-    String id = JobPreparation.newId(job);
-    Optional<String> jarPath = jar.map(file -> JobPaths.jar(id));
-    JobSpec spec;
-    try (JobLoader loader = new JobLoader(jar)) {
-      spec = withBounds(loader.describe(job, paths, output, parameters, jarPath), loader);
+    List<String> paths = Stream.concat(inputs.stream(), Stream.of(output)).toList();
+    JobRequest request = new JobRequest(job, jar.stream().toList(), paths);
+    try (JobLoader loader = JobLoader.of(request.jars())) {
+      return submit(request, loader, Map.of(), parameters);
     }
-    if (jar.isPresent()) {
-      GfsConnection.await(
-          FileIO.fromPath(jar.get())
-              .runWith(
-                  connection.files().gfs().write(JobPaths.jar(id), WriteOptions.replace()),
-                  connection.files().system()));
-    }
-    return GfsConnection.await(connection.jobs().submit(id, spec));
   }
 
-  private JobSpec withBounds(JobSpec spec, JobLoader loader) throws IOException {
+  /**
+   * Starts a job.
+   *
+   * @param loader has the request's jars
+   * @param sideFiles local files, by their names
+   */
+  public JobStatus submit(
+      JobRequest request,
+      JobLoader loader,
+      Map<String, Path> sideFiles,
+      Map<String, String> parameters) {
     try {
-      return JobPreparation.withBounds(spec, loader.classes(spec), files);
+      return submission(request, loader, sideFiles)
+          .begin(
+              loader.job(request.job()),
+              request.inputs(),
+              request.output(),
+              parameters,
+              this::expanded)
+          .toCompletableFuture()
+          .join();
     } catch (CompletionException e) {
-      throw GfsConnection.unwrapped(e);
-    } catch (TaskFailure e) {
-      throw new CommandFailure(
-          ExitCode.FAILED, e.getMessage() + "\n" + e.fault().trace().stripTrailing(), e);
+      throw unwrapped(e);
     }
+  }
+
+  /** The position of an input tells its mapper, so such a job keeps its patterns. */
+  private JobSpec expanded(JobSpec spec) {
+    if (spec.mapper().equals(MapperInputs.SEVERAL)) {
+      return spec;
+    }
+    GfsGlob glob = new GfsGlob(connection.files().gfs());
+    return spec.withInputs(
+        spec.inputs().stream().flatMap(path -> glob.forJob(path).stream()).toList());
+  }
+
+  /** Runs a chain to its end, and tells how its last step has ended. */
+  public JobStatus run(
+      Chain chain,
+      JobRequest request,
+      JobLoader loader,
+      Map<String, Path> sideFiles,
+      Map<String, String> parameters,
+      JobSubmission.Watch watch)
+      throws InterruptedException {
+    try {
+      return submission(request, loader, sideFiles)
+          .run(chain, request.inputs(), request.output(), parameters, watch);
+    } catch (CompletionException e) {
+      throw unwrapped(e);
+    }
+  }
+
+  private JobSubmission submission(
+      JobRequest request, JobLoader loader, Map<String, Path> sideFiles) {
+    return new JobSubmission(
+        files, connection.jobs(), loader, new JobAttachments(request.jars(), sideFiles));
+  }
+
+  private static RuntimeException unwrapped(CompletionException failure) {
+    return failure.getCause() instanceof TaskFailure task
+        ? failed(task)
+        : GfsConnection.unwrapped(failure);
+  }
+
+  /** A task has failed in this process. */
+  public static CommandFailure failed(TaskFailure task) {
+    return new CommandFailure(
+        ExitCode.FAILED, (task.getMessage() + "\n" + task.fault().trace()).stripTrailing(), task);
   }
 }

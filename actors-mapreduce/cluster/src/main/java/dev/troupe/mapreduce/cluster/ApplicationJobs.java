@@ -6,19 +6,12 @@ import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.api.Job;
-import dev.troupe.mapreduce.api.JobBuilder;
-import dev.troupe.mapreduce.api.JobSpec;
-import dev.troupe.mapreduce.task.JobClasses;
-import dev.troupe.mapreduce.task.TaskFailure;
-import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -32,23 +25,18 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
 
   CompletionStage<JobStatus> submit(
       Job job, List<String> inputs, String outputFolder, Map<String, String> parameters) {
-    String id = JobPreparation.newId(job.getClass().getName());
     return CompletableFuture.supplyAsync(
-            () ->
-                checked(
-                    JobBuilder.describe(job, inputs, outputFolder, parameters, Optional.empty())),
+            () -> submission().begin(job, inputs, outputFolder, parameters, spec -> spec),
             system.dispatchers().lookup(DispatcherSelector.blocking()))
-        .thenCompose(spec -> client.submit(id, spec));
+        .thenCompose(accepted -> accepted);
   }
 
-  private JobSpec checked(JobSpec spec) {
-    JobClasses classes = new JobClasses(spec, system.dynamicAccess().classLoader());
-    Inputs.check(spec);
-    try {
-      return JobPreparation.withBounds(spec, classes, new GfsJobFiles(gfs, system));
-    } catch (IOException | TaskFailure e) {
-      throw new CompletionException(e);
-    }
+  JobSubmission submission() {
+    return new JobSubmission(
+        new GfsJobFiles(gfs, system),
+        client,
+        JobLoader.of(system.dynamicAccess().classLoader()),
+        JobAttachments.NONE);
   }
 
   CompletionStage<List<String>> outputLines(JobStatus ended) {

@@ -6,8 +6,11 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobClasses;
 import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +18,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What a client does with a job before it submits it. */
@@ -46,17 +48,27 @@ public final class JobPreparation {
     if (!KeySample.isNeeded(spec)) {
       return spec;
     }
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-sample-")) {
+      Path sideFiles = Files.createDirectory(folder.path().resolve("side-files"));
+      for (var file : SideFiles.of(spec.parameters()).entrySet()) {
+        files.fetch(file.getValue(), sideFiles.resolve(file.getKey())).toCompletableFuture().join();
+      }
+      List<MapTask> samples = new ArrayList<>();
+      for (JobSpec input : MapperInputs.of(SideFiles.in(sideFiles, spec))) {
+        samples.addAll(
+            KeySample.samples(
+                input, wholeFiles(input, files), new Pieces(input, files), folder.path()));
+      }
+      return KeySample.withBounds(spec, samples, classes);
+    }
+  }
+
+  private static List<Split> wholeFiles(JobSpec spec, JobFiles files) {
     List<Split> splits = new ArrayList<>();
     for (InputFile file : files.inputs(spec.inputs()).toCompletableFuture().join()) {
       splits.add(new Split(file.path(), 0, file.length(), file.length()));
     }
-    Path folder = Files.createTempDirectory("troupe-sample-");
-    try {
-      List<MapTask> samples = KeySample.samples(spec, splits, new Pieces(spec, files), folder);
-      return KeySample.withBounds(spec, samples, classes);
-    } finally {
-      delete(folder);
-    }
+    return splits;
   }
 
   private record Pieces(JobSpec spec, JobFiles files) implements KeySample.Source {
@@ -69,14 +81,5 @@ public final class JobPreparation {
     public void copy(Split piece, byte[] head, Path to) {
       files.fetch(spec, piece, head, to, bytes -> {}).toCompletableFuture().join();
     }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> samples = Files.list(folder)) {
-      for (Path sample : samples.toList()) {
-        Files.delete(sample);
-      }
-    }
-    Files.delete(folder);
   }
 }

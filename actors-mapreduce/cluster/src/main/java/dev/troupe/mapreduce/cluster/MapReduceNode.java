@@ -12,6 +12,7 @@ import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.RequestRepeater;
 import dev.troupe.mapreduce.TaskLogs;
 import dev.troupe.mapreduce.WorkerStatus;
+import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ public final class MapReduceNode implements Extension {
   private final Supplier<MapReduceClient> client =
       new Once<>(() -> new MapReduceClient(requests.get()));
   private final Supplier<ApplicationJobs> jobs;
+  private final ApplicationChains chains = new ApplicationChains();
 
   private MapReduceNode(ActorSystem<?> system, Optional<WorkerSettings> work) {
     settings = MapReduceSettings.of(system.settings().config());
@@ -126,6 +128,18 @@ public final class MapReduceNode implements Extension {
   }
 
   /**
+   * Runs a chain of jobs on a thread of this member. Unlike a job it does not outlive the member.
+   * Cancelling the stage ends it.
+   *
+   * @return completes with the status of the step that has become the output, or that has failed
+   */
+  public CompletionStage<JobStatus> run(
+      Chain chain, List<String> inputs, String outputFolder, Map<String, String> parameters) {
+    return chains.run(
+        jobs.get().submission(), chain, List.copyOf(inputs), outputFolder, Map.copyOf(parameters));
+  }
+
+  /**
    * The lines of a job's text output, file after file. They have to fit into memory; stream a large
    * output with {@link dev.troupe.gfs.Gfs#read(String)}.
    *
@@ -160,10 +174,11 @@ public final class MapReduceNode implements Extension {
   }
 
   /**
-   * Ends this member's tasks, which then run elsewhere. The coordinated shutdown calls it; further
-   * calls do nothing.
+   * Ends this member's tasks, which then run elsewhere, and its chains. The coordinated shutdown
+   * calls it; further calls do nothing.
    */
   public void stop() {
+    chains.stop();
     worker.ifPresent(WorkerHost::stop);
   }
 }

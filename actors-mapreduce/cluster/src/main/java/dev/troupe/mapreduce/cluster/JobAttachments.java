@@ -1,0 +1,56 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.task.Libraries;
+import dev.troupe.mapreduce.task.SideFiles;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Local files that go into a folder of GFS before a job starts.
+ *
+ * @param jars the job's own, and then its libraries
+ * @param sideFiles by their names
+ */
+@InternalApi
+public record JobAttachments(List<Path> jars, Map<String, Path> sideFiles) {
+
+  public static final JobAttachments NONE = new JobAttachments(List.of(), Map.of());
+
+  Optional<String> jar(String folder) {
+    return jars.isEmpty() ? Optional.empty() : Optional.of(jar(folder, 0));
+  }
+
+  private static String jar(String folder, int number) {
+    return folder + (number == 0 ? "/job.jar" : "/library-" + number + ".jar");
+  }
+
+  private static String sideFile(String folder, String name) {
+    return folder + "/side-files/" + name;
+  }
+
+  /** These parameters, and those that tell the workers where the files are. */
+  Map<String, String> parameters(String folder, Map<String, String> given) {
+    Map<String, String> all = new TreeMap<>(given);
+    for (int i = 1; i < jars.size(); i++) {
+      all.put(Libraries.parameter(i), jar(folder, i));
+    }
+    sideFiles.keySet().forEach(name -> all.put(SideFiles.PREFIX + name, sideFile(folder, name)));
+    return all;
+  }
+
+  /** Blocks until all are there. */
+  void upload(JobFiles files, String folder) {
+    Map<String, Path> all = new LinkedHashMap<>();
+    for (int i = 0; i < jars.size(); i++) {
+      all.put(jar(folder, i), jars.get(i));
+    }
+    sideFiles.forEach((name, file) -> all.put(sideFile(folder, name), file));
+    all.forEach((path, file) -> files.save(file, path, bytes -> {}).toCompletableFuture().join());
+  }
+}

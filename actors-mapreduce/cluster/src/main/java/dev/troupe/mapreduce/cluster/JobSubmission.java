@@ -1,0 +1,163 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobPaths;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceClient;
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.ChainRun;
+import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.TaskFailure;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a job or a chain from its classes to the cluster. All methods block. What the cluster
+ * refuses, and a {@link TaskFailure} of the key sample, come as the cause of a {@link
+ * CompletionException}.
+ */
+@InternalApi
+public record JobSubmission(
+    JobFiles files, MapReduceClient client, JobLoader loader, JobAttachments attachments) {
+
+  private static final long CLEAN_UP_SECONDS = 10;
+
+  /** Waits for a job of a chain. */
+  public interface Watch {
+    JobStatus untilEnd(JobStatus begun) throws InterruptedException;
+  }
+
+  /**
+   * Begins a job. The stage completes when the registry has accepted it.
+   *
+   * @param adjust may change the job once it is described
+   */
+  public CompletionStage<JobStatus> begin(
+      Job job,
+      List<String> inputs,
+      String output,
+      Map<String, String> parameters,
+      UnaryOperator<JobSpec> adjust) {
+    String id = JobPreparation.newId(job.getClass().getName());
+    String folder = JobPaths.folder(id);
+    JobSpec spec = adjust.apply(describe(job, inputs, output, parameters, folder));
+    try {
+      attachments.upload(files, folder);
+      spec = withBounds(spec);
+    } catch (RuntimeException e) {
+      if (!attachments.equals(JobAttachments.NONE)) {
+        // The registry deletes only the folders of jobs that it has heard of.
+        cleanUp(files.delete(folder), "delete " + folder);
+      }
+      throw e;
+    }
+    return client.submit(id, spec);
+  }
+
+  private JobSpec describe(
+      Job job, List<String> inputs, String output, Map<String, String> parameters, String folder) {
+    return loader.describe(
+        job, inputs, output, attachments.parameters(folder, parameters), attachments.jar(folder));
+  }
+
+  private JobSpec withBounds(JobSpec spec) {
+    return loader.call(
+        spec.mapper(),
+        () -> {
+          try {
+            return JobPreparation.withBounds(spec, loader.classes(spec), files);
+          } catch (IOException | TaskFailure e) {
+            throw new CompletionException(e);
+          }
+        });
+  }
+
+  /**
+   * Runs a chain to its end. An interrupt ends the job that runs, and the chain.
+   *
+   * @return see {@link ChainRun#toEnd}
+   */
+  public JobStatus run(
+      Chain chain, List<String> inputs, String output, Map<String, String> parameters, Watch watch)
+      throws InterruptedException {
+    String target = output.replaceAll("(?<=.)/+$", "");
+    if (!target.startsWith("/")) {
+      throw new InvalidJobException("the output must be the path of a folder, not " + output);
+    } else if (await(files.exists(target))) {
+      throw new InvalidJobException("the output folder " + target + " exists already");
+    }
+    String name = chain.getClass().getName();
+    // Beside the output, where people find it if this process is killed; jobs skip such a name.
+    String folder =
+        target.substring(0, target.lastIndexOf('/')) + "/_temporary-" + JobPreparation.newId(name);
+    try {
+      attachments.upload(files, folder);
+      ChainRun run = new ChainRun(new OnCluster(folder, target, watch), inputs, folder, parameters);
+      return loader.call(name, () -> run.toEnd(chain, target));
+    } finally {
+      cleanUp(files.delete(folder), "delete " + folder);
+    }
+  }
+
+  private final class OnCluster implements ChainRun.Backend {
+    private final String folder;
+    private final String target;
+    private final Watch watch;
+
+    OnCluster(String folder, String target, Watch watch) {
+      this.folder = folder;
+      this.target = target;
+      this.watch = watch;
+    }
+
+    @Override
+    public JobStatus run(
+        Job job, List<String> inputs, String output, Map<String, String> parameters)
+        throws InterruptedException {
+      JobSpec spec = withBounds(describe(job, inputs, output, parameters, folder));
+      String id = JobPreparation.newId(job.getClass().getName());
+      JobStatus begun = await(client.submit(id, spec));
+      try {
+        return watch.untilEnd(begun);
+      } catch (InterruptedException | RuntimeException e) {
+        // Until it has ended, it may still put its output into the folder that is deleted next.
+        cleanUp(client.kill(id).thenCompose(dying -> client.whenEnded(id)), "end the job " + id);
+        throw e;
+      }
+    }
+
+    @Override
+    public void commit(String step) {
+      await(files.move(step, target, false));
+    }
+
+    @Override
+    public void delete(String step) {
+      await(files.delete(step));
+    }
+  }
+
+  private static <T> T await(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+
+  /** Its failure must not hide the result, or the failure that has led here. */
+  private static void cleanUp(CompletionStage<?> work, String what) {
+    try {
+      work.toCompletableFuture().copy().orTimeout(CLEAN_UP_SECONDS, TimeUnit.SECONDS).join();
+    } catch (CompletionException e) {
+      LoggerFactory.getLogger(JobSubmission.class)
+          .warn("could not {}: {}", what, String.valueOf(e.getCause()));
+    }
+  }
+}

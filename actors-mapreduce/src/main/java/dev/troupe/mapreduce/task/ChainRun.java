@@ -1,0 +1,142 @@
+package dev.troupe.mapreduce.task;
+
+import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.api.Steps;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Gives each job of a chain a folder, and at the end renames one of them to the output. */
+@InternalApi
+public final class ChainRun implements Steps {
+
+  /** Where the jobs run: on a cluster, or in this thread. Its methods block. */
+  public interface Backend {
+
+    /** Tells how the job has ended. */
+    JobStatus run(Job job, List<String> inputs, String output, Map<String, String> parameters)
+        throws InterruptedException;
+
+    /** Renames a step's folder to the chain's output. */
+    void commit(String folder) throws InterruptedException;
+
+    void delete(String folder) throws InterruptedException;
+  }
+
+  private static final class StepFailed extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private final transient JobStatus status;
+
+    StepFailed(JobStatus status) {
+      super(status.job() + " has failed: " + status.error());
+      this.status = status;
+    }
+  }
+
+  private final Backend backend;
+  private final List<String> inputs;
+  private final String folder;
+  private final Parameters parameters;
+  private final Map<String, JobStatus> kept = new HashMap<>();
+  private int count;
+  private long begunMillis;
+
+  /**
+   * One run of a chain.
+   *
+   * @param folder gets the steps' folders; the caller deletes it, however the chain ends
+   */
+  public ChainRun(
+      Backend backend, List<String> inputs, String folder, Map<String, String> parameters) {
+    this.backend = backend;
+    this.inputs = List.copyOf(inputs);
+    this.folder = folder;
+    this.parameters = new Parameters(parameters);
+  }
+
+  /**
+   * Runs the chain.
+   *
+   * @param output where {@link Backend#commit} puts the result
+   * @return the status of the step that has failed, or of the one that has become the output
+   */
+  public JobStatus toEnd(Chain chain, String output) throws InterruptedException {
+    Step result;
+    try {
+      result = chain.run(this);
+    } catch (StepFailed e) {
+      return ofChain(e.status, output);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidJobException(e.getMessage(), e);
+    }
+    JobStatus last = statusOf(result);
+    backend.commit(result.folder());
+    return ofChain(last, output);
+  }
+
+  private JobStatus statusOf(Step step) {
+    if (step == null || !kept.containsKey(step.folder())) {
+      throw new InvalidJobException("the chain names a step that it has not run, or has deleted");
+    }
+    return kept.get(step.folder());
+  }
+
+  private JobStatus ofChain(JobStatus step, String output) {
+    return new JobStatus(
+        step.job(),
+        step.name(),
+        output,
+        step.phase(),
+        step.maps(),
+        step.reduces(),
+        step.workers(),
+        step.failures(),
+        step.counters(),
+        step.error(),
+        begunMillis,
+        step.endedMillis());
+  }
+
+  @Override
+  public List<String> inputs() {
+    return inputs;
+  }
+
+  @Override
+  public Parameters parameters() {
+    return parameters;
+  }
+
+  @Override
+  public Step run(Job job, List<String> from, Map<String, String> own) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException("the chain is stopped");
+    }
+    Map<String, String> all = new TreeMap<>(parameters.asMap());
+    all.putAll(own);
+    String output = folder + "/step-" + ++count;
+    JobStatus ended = backend.run(job, List.copyOf(from), output, all);
+    if (begunMillis == 0) {
+      begunMillis = ended.acceptedMillis();
+    }
+    if (ended.phase() != JobPhase.DONE) {
+      throw new StepFailed(ended);
+    }
+    kept.put(output, ended);
+    return new Step(output, ended.counters());
+  }
+
+  @Override
+  public void delete(Step step) throws InterruptedException {
+    statusOf(step);
+    kept.remove(step.folder());
+    backend.delete(step.folder());
+  }
+}

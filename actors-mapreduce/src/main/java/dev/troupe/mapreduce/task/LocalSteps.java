@@ -1,0 +1,64 @@
+package dev.troupe.mapreduce.task;
+
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs the jobs of a chain in the calling thread.
+ *
+ * @param folder has the steps' folders
+ */
+record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
+    implements ChainRun.Backend {
+
+  /** Carries a failure through the chain's own code, which has no such exception. */
+  static final class Failed extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private Failed(TaskFailure failure) {
+      super(failure);
+    }
+
+    TaskFailure failure() {
+      return (TaskFailure) getCause();
+    }
+  }
+
+  @Override
+  public JobStatus run(
+      Job job, List<String> inputs, String output, Map<String, String> parameters) {
+    JobSpec spec = loader.describe(job, inputs, output, parameters, Optional.empty());
+    try {
+      return LocalRunner.toEnd(spec, loader.classLoader());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (TaskFailure e) {
+      throw new Failed(e);
+    }
+  }
+
+  @Override
+  public void commit(String step) {
+    try {
+      folder.moveOut(Path.of(step), target);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void delete(String step) {
+    try {
+      TemporaryFolder.delete(Path.of(step));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

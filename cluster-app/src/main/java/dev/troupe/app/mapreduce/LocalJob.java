@@ -1,0 +1,43 @@
+package dev.troupe.app.mapreduce;
+
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.LocalRunner;
+import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.TaskFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Runs a command's job or chain in its own thread, on local files. */
+@InternalApi
+public final class LocalJob {
+
+  private LocalJob() {}
+
+  /** Returns when the output is there. */
+  public static JobStatus run(
+      JobRequest request, JobLoader loader, Map<String, Path> sideFiles, Map<String, String> given)
+      throws IOException, InterruptedException {
+    Map<String, String> parameters = new TreeMap<>(given);
+    sideFiles.forEach((name, file) -> parameters.put(SideFiles.PREFIX + name, file.toString()));
+    Optional<Chain> chain = loader.chain(request.job());
+    try {
+      if (chain.isPresent()) {
+        return LocalRunner.toEnd(
+            chain.get(), request.inputs(), request.output(), parameters, loader);
+      }
+      // The jar's path only tells a message that a class is missing there.
+      Optional<String> jar = request.jars().stream().findFirst().map(Path::toString);
+      return LocalRunner.toEnd(
+          loader.describe(request.job(), request.inputs(), request.output(), parameters, jar),
+          loader.classLoader());
+    } catch (TaskFailure e) {
+      throw JobStart.failed(e);
+    }
+  }
+}
