@@ -1,7 +1,6 @@
 package dev.troupe.app.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.mapreduce.MapReduceConnection;
@@ -9,12 +8,9 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.mapreduce.JobFilesException;
 import dev.troupe.mapreduce.JobRefusedException;
-import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,34 +62,5 @@ abstract class MrBase implements Callable<Integer> {
 
   static String word(Enum<?> phase) {
     return phase.name().toLowerCase(Locale.ROOT);
-  }
-
-  static ObjectNode json(JobStatus job) {
-    ObjectNode json =
-        Json.MAPPER
-            .createObjectNode()
-            .put("job", job.job())
-            .put("name", job.name())
-            .put("output", job.outputFolder())
-            .put("phase", word(job.phase()));
-    json.set("map", json(job.maps()));
-    json.set("reduce", json(job.reduces()));
-    json.put("workers", job.workers())
-        .put("failures", job.failures())
-        .put("error", job.error().isEmpty() ? null : job.error())
-        .put("accepted", Instant.ofEpochMilli(job.acceptedMillis()).toString())
-        .put(
-            "ended",
-            job.endedMillis() == 0 ? null : Instant.ofEpochMilli(job.endedMillis()).toString());
-    return json.set("counters", Json.MAPPER.valueToTree(job.counters()));
-  }
-
-  private static ObjectNode json(TaskCount tasks) {
-    return Json.MAPPER
-        .createObjectNode()
-        .put("total", tasks.total())
-        .put("running", tasks.running())
-        .put("done", tasks.done())
-        .put("part", tasks.part());
   }
 }

@@ -2,9 +2,11 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobStart;
 import dev.troupe.app.mapreduce.JobWatch;
+import dev.troupe.app.mapreduce.JobsPanel;
 import dev.troupe.app.mapreduce.LocalJob;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.mapreduce.JobPhase;
@@ -150,6 +152,7 @@ final class MrJobCommands {
         throw new ParameterException(
             spec.commandLine(), "this command drives the chain's jobs, so it has no --background");
       }
+      sayPage(connection.page().map(JobsPanel::address));
       Thread command = Thread.currentThread();
       CountDownLatch cleanedUp = new CountDownLatch(1);
       Thread stop = new Thread(() -> stop(command, cleanedUp), "troupe-chain-stop");
@@ -181,8 +184,16 @@ final class MrJobCommands {
       }
     }
 
+    private void sayPage(Optional<String> address) {
+      if (!json && address.isPresent()) {
+        err().println("watch it at " + address.get());
+        err().flush();
+      }
+    }
+
     private int watch(MapReduceConnection connection, JobStatus begun)
         throws IOException, InterruptedException {
+      sayPage(connection.page().map(node -> JobsPanel.address(node, begun.job())));
       if (background) {
         return told(begun);
       }
@@ -221,7 +232,7 @@ final class MrJobCommands {
 
     private int told(JobStatus job) throws IOException {
       if (json) {
-        print(json(job));
+        print(JobJson.of(job));
       }
       if (job.phase() == JobPhase.FAILED) {
         throw new CommandFailure(

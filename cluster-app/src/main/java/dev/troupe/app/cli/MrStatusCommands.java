@@ -3,6 +3,7 @@ package dev.troupe.app.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobWatch;
 import dev.troupe.app.mapreduce.MapReduceConnection;
 import dev.troupe.app.ops.Json;
@@ -61,7 +62,7 @@ final class MrStatusCommands {
       List<JobStatus> jobs = GfsConnection.await(connection.jobs().list());
       if (json) {
         ArrayNode all = Json.MAPPER.createArrayNode();
-        jobs.forEach(job -> all.add(json(job)));
+        jobs.forEach(job -> all.add(JobJson.of(job)));
         print(Json.MAPPER.createObjectNode().set("jobs", all));
         return ExitCode.OK;
       }
@@ -92,7 +93,7 @@ final class MrStatusCommands {
     int speak(MapReduceConnection connection) throws IOException, InterruptedException {
       JobStatus status = ask(connection);
       if (json) {
-        print(json(status));
+        print(JobJson.of(status));
       } else {
         MrStatusCommands.print(out(), status);
       }

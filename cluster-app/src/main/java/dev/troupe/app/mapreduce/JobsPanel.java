@@ -49,9 +49,14 @@ public final class JobsPanel {
             "logs", query -> LogsJson.read(node.logs(), query)));
   }
 
-  /** Where a node's page shows a job. */
+  /** Where a node's page lists the jobs. */
+  public static String address(Place node) {
+    return node.page() + "#jobs";
+  }
+
+  /** Where it shows one. */
   public static String address(Place node, String job) {
-    return node.page() + "#jobs?job=" + job;
+    return address(node) + "?job=" + job;
   }
 
   static String job(Map<String, String> query) {
