@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
@@ -11,11 +12,18 @@ import java.util.SortedMap;
  *
  * @param part how much of its work is behind it, from 0 to 1
  * @param steps grows with everything that it does; as long as it stands still, so does the attempt
- * @param lengths of a map task that is ready: bytes of its output for each reduce task
+ * @param lengths of a map task that is ready: bytes of its output for each reduce task; none in the
+ *     current format
  * @param counters of a task that is ready
  * @param fault of one that has failed; null otherwise
- * @param missing of a reduce task: map tasks whose output it cannot get where it was told to
+ * @param missing of a reduce task: map tasks whose output it cannot get where it was told to. Of
+ *     one that has failed on damaged output: the attempt that had made it
+ * @param fetches whether it is a reduce task of the current format that lacks some input, and so
+ *     needs no slot yet
+ * @param known of one that fetches: the last version of {@link MapReduceMessage.OutputsAt} that it
+ *     has got
  */
+@Growing
 public record AttemptReport(
     AttemptId id,
     AttemptState state,
@@ -24,14 +32,29 @@ public record AttemptReport(
     long[] lengths,
     SortedMap<String, Long> counters,
     Fault fault,
-    List<MissingOutput> missing)
+    List<MissingOutput> missing,
+    boolean fetches,
+    long known)
     implements KryoMessage {
+
+  /** Of an attempt that does not fetch from nodes. */
+  public AttemptReport(
+      AttemptId id,
+      AttemptState state,
+      double part,
+      long steps,
+      long[] lengths,
+      SortedMap<String, Long> counters,
+      Fault fault,
+      List<MissingOutput> missing) {
+    this(id, state, part, steps, lengths, counters, fault, missing, false, 0);
+  }
 
   /**
    * Output of a map task that a reduce task needs and does not get.
    *
    * @param map number of the map task
-   * @param attempt whose output it has looked for
+   * @param attempt whose output it has looked for; -1 if any would do
    * @param gone whether the node has said that it is not there; else there was no answer
    */
   public record MissingOutput(int map, int attempt, boolean gone) implements KryoMessage {}

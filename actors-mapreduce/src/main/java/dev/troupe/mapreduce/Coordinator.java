@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.JobState.Committing;
 import dev.troupe.mapreduce.JobState.Ended;
 import dev.troupe.mapreduce.JobState.Mapping;
@@ -8,19 +7,19 @@ import dev.troupe.mapreduce.JobState.Reducing;
 import dev.troupe.mapreduce.JobState.Running;
 import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
-import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
-import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.ReportReader.Draft;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.MastersJournal;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -68,36 +67,46 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
     INSTANCE
   }
 
-  private record Placed(Map<String, List<FileChunk>> chunks) implements Command {}
+  /** Comes after the reports that wait in the mailbox, so that all of them share one write. */
+  private enum ReadReports implements Command {
+    INSTANCE
+  }
 
-  /** What a reduce task has written has its place among the job's output, or not. */
-  private record PartMoved(AttemptId attempt, SortedMap<String, Long> counters, Throwable failure)
-      implements Command {}
+  private record Placed(Locality locality) implements Command {}
+
+  /** What a task has written has its place among the job's output, or not. */
+  private record PartMoved(Draft draft, Throwable failure) implements Command {}
 
   private record OutputMoved(Throwable failure) implements Command {}
 
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
-  private static final int SNAPSHOT_EVERY = 1_000;
+  private static final int LEAST_EVENTS_BETWEEN_SNAPSHOTS = 1_000;
+
+  /** A snapshot grows with the job, so a large job must not take more of them. */
+  private static final int SNAPSHOTS_OF_A_LARGE_JOB = 8;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final CoordinatorSetup setup;
-  private final Scheduler scheduler;
 
-  /** Whether this run is journalled; its number keeps its attempts apart from earlier ones. */
-  private boolean begun;
+  /** Null until this run is journalled; its number keeps its attempts apart from earlier ones. */
+  private Scheduler scheduler;
 
+  private boolean willRead;
   private boolean moving;
 
   private Coordinator(
       ActorContext<Command> context, TimerScheduler<Command> timers, CoordinatorSetup setup) {
-    super(
-        PersistenceId.ofUniqueId("mapreduce-coordinator-" + setup.number()),
-        JobRegistry.AFTER_FAILED_WRITE);
+    super(persistenceId(setup), JobRegistry.AFTER_FAILED_WRITE);
     this.context = context;
     this.timers = timers;
     this.setup = setup;
-    this.scheduler = new Scheduler(setup);
+  }
+
+  /** A coordinator of fd3f04f6 that takes over must not meet events that it would misread. */
+  private static PersistenceId persistenceId(CoordinatorSetup setup) {
+    String format = setup.isCurrent() ? "-format-" + setup.format() : "";
+    return PersistenceId.ofUniqueId("mapreduce-coordinator-" + setup.number() + format);
   }
 
   static Behavior<Command> create(CoordinatorSetup setup) {
@@ -116,8 +125,13 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
   }
 
   @Override
+  public Optional<Integer> stashCapacity() {
+    return Optional.of(JobRegistry.STASH_CAPACITY);
+  }
+
+  @Override
   public JobState emptyState() {
-    return JobState.of(new CoordinatorState(), setup);
+    return JobState.of(new CoordinatorState(setup.isCurrent()), setup);
   }
 
   @Override
@@ -131,7 +145,8 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
         .onSignal(
             RecoveryCompleted.class,
             (state, signal) -> {
-              begun = false;
+              scheduler = null;
+              willRead = false;
               moving = false;
               // Here, as a restart after a failure of the journal ends all timers.
               timers.startTimerWithFixedDelay(Check.INSTANCE, setup.settings().checkInterval());
@@ -142,7 +157,9 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
 
   @Override
   public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 1).withDeleteEventsOnSnapshot();
+    int events =
+        Math.max(LEAST_EVENTS_BETWEEN_SNAPSHOTS, setup.splits().size() / SNAPSHOTS_OF_A_LARGE_JOB);
+    return RetentionCriteria.snapshotEvery(events, 1).withDeleteEventsOnSnapshot();
   }
 
   @Override
@@ -155,7 +172,7 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
 
       @Override
       public JobState fromJournal(Object from) {
-        return JobState.of(CoordinatorState.of((CoordinatorSnapshot) from), setup);
+        return JobState.of(CoordinatorState.ofSnapshot(from), setup);
       }
     };
   }
@@ -165,7 +182,10 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
     // The first handler that matches takes the command.
     CommandHandlerBuilder<Command, OfCoordinator, JobState> handlers = newCommandHandlerBuilder();
     handlers.forAnyState().onCommand(Begin.class, (state, begin) -> onBegin(state));
-    handlers.forState(state -> !begun).onAnyCommand(this::ignore);
+    handlers
+        .forState(state -> scheduler == null)
+        .onCommand(Seen.class, () -> Effect().stash())
+        .onAnyCommand(this::ignore);
 
     handlers.forStateType(Mapping.class).onCommand(Kill.class, this::onKill);
     handlers.forStateType(Reducing.class).onCommand(Kill.class, this::onKill);
@@ -177,6 +197,7 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
         .forStateType(Running.class)
         .onCommand(Placed.class, this::onPlaced)
         .onCommand(Seen.class, this::onSeen)
+        .onCommand(ReadReports.class, this::onReadReports)
         .onCommand(NodeLost.class, this::onNodeLost)
         .onCommand(Check.class, this::onCheck)
         .onCommand(PartMoved.class, this::onPartMoved);
@@ -213,19 +234,21 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
     return journal(before, List.of(new CoordinatorBegan(setup.job())))
         .thenRun(
             state -> {
-              begun = true;
-              scheduler.begin();
+              scheduler = new Scheduler(setup, state.progress);
               Collection<String> paths =
                   new TreeSet<>(setup.splits().stream().map(Split::path).toList());
               context.pipeToSelf(
                   setup.files().chunks(paths),
-                  (chunks, failure) -> new Placed(failure == null ? chunks : Map.of()));
+                  (chunks, failure) ->
+                      new Placed(
+                          failure == null ? Locality.of(setup.splits(), chunks) : Locality.NONE));
               goOn(state);
-            });
+            })
+        .thenUnstashAll();
   }
 
   private Effect<OfCoordinator, JobState> onPlaced(Running state, Placed placed) {
-    scheduler.placed(placed.chunks());
+    scheduler.placed(placed.locality());
     goOn(state);
     return Effect().none();
   }
@@ -233,105 +256,106 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
   /** After anything has changed: gives out tasks, or brings the job to its end. */
   private void goOn(JobState state) {
     if (state instanceof Mapping) {
-      scheduler.giveOut(state.progress, true);
+      scheduler.giveOutWhileMapping();
     } else if (state instanceof Reducing) {
-      scheduler.giveOut(state.progress, false);
+      scheduler.giveOutWhileReducing();
     } else if (state instanceof Committing && !moving) {
       moving = true;
-      context.pipeToSelf(
-          setup.files().move(JobPaths.output(setup.job()), setup.spec().outputFolder(), false),
-          (done, failure) -> new OutputMoved(failure));
+      context.pipeToSelf(moveOutput(), (done, failure) -> new OutputMoved(failure));
     }
   }
 
   // ---- workers
 
   private Effect<OfCoordinator, JobState> onSeen(Running state, Seen seen) {
-    ReportReader reader = new ReportReader(setup, state.progress, scheduler);
-    reader.read(seen.report());
-    return persist(
-        state,
-        reader.events(),
-        () -> {
+    scheduler.take(seen.report());
+    readSoon();
+    return Effect().none();
+  }
+
+  private void readSoon() {
+    if (!willRead && scheduler.hasUnread()) {
+      willRead = true;
+      context.getSelf().tell(ReadReports.INSTANCE);
+    }
+  }
+
+  private Effect<OfCoordinator, JobState> onReadReports(Running state, ReadReports read) {
+    willRead = false;
+    ReportReader reader = reader(state);
+    reader.readReports();
+    readSoon();
+    if (!reader.events().isEmpty()) {
+      goOn(state); // an order promises nothing, so a free slot need not wait for the write
+    }
+    return carryOut(state, reader);
+  }
+
+  private ReportReader reader(Running state) {
+    return new ReportReader(setup, state.progress, scheduler);
+  }
+
+  private Effect<OfCoordinator, JobState> carryOut(Running before, ReportReader reader) {
+    List<OfCoordinator> events = reader.events();
+    EffectBuilder<OfCoordinator, JobState> write =
+        events.isEmpty() ? Effect().none() : journal(before, events);
+    return write.thenRun(
+        state -> {
           reader.answer();
           reader.written().forEach(this::movePart);
+          if (state instanceof Ended) {
+            over(state);
+          }
+          goOn(state);
         });
   }
 
-  private Effect<OfCoordinator, JobState> persist(
-      Running before, List<OfCoordinator> events, Runnable then) {
-    if (events.isEmpty()) {
-      then.run();
-      goOn(before);
-      return Effect().none();
-    }
-    return journal(before, events)
-        .thenRun(
-            state -> {
-              then.run();
-              if (state instanceof Ended) {
-                over(state);
-              }
-              goOn(state);
-            });
-  }
-
   private Effect<OfCoordinator, JobState> onNodeLost(Running state, NodeLost lost) {
-    if (scheduler.isQuiet(lost.node())) {
-      scheduler.nodeLost(lost.node());
-      goOn(state);
-    }
+    scheduler.suspect(lost.node());
+    goOn(state);
     return Effect().none();
   }
 
   private Effect<OfCoordinator, JobState> onCheck(Running state, Check check) {
-    setup.registry().tell(scheduler.status(state));
-    scheduler.silentNodes().forEach(scheduler::nodeLost);
-    return lose(state, scheduler.nodesGivenUp());
-  }
-
-  /** What workers have done that do not come back is to be done again (§3.3). */
-  private Effect<OfCoordinator, JobState> lose(Running state, List<String> nodes) {
-    List<Integer> maps =
-        state.progress.maps().values().stream()
-            .filter(done -> nodes.contains(done.worker().node()))
-            .map(MapFinished::map)
-            .toList();
-    return persist(state, maps.isEmpty() ? List.of() : List.of(new MapsLost(maps)), () -> {});
+    setup.registry().tell(scheduler.status(state.phase));
+    ReportReader reader = reader(state);
+    reader.givenUp(scheduler.checkWorkers());
+    scheduler.checkAttempts(state instanceof Mapping ? TaskId.Kind.MAP : TaskId.Kind.REDUCE);
+    return carryOut(state, reader);
   }
 
   // ---- output
 
   /** The first attempt whose file gets the task's name is the task's (§3.3). */
-  private void movePart(AttemptReport ready) {
-    AttemptId attempt = ready.id();
+  private void movePart(Draft draft) {
+    AttemptId attempt = draft.attempt().id();
     if (scheduler.beginsMove(attempt.task())) {
+      String part = JobPaths.part(setup.job(), setup.spec(), attempt.task());
       context.pipeToSelf(
-          setup
-              .files()
-              .move(
-                  JobPaths.draft(attempt),
-                  JobPaths.part(setup.job(), attempt.task().number()),
-                  true),
-          (done, failure) -> new PartMoved(attempt, ready.counters(), failure));
+          setup.files().move(JobPaths.draft(attempt), part, true),
+          (done, failure) -> new PartMoved(draft, failure));
     }
   }
 
   private Effect<OfCoordinator, JobState> onPartMoved(Running state, PartMoved moved) {
-    scheduler.endsMove(moved.attempt().task());
+    AttemptId attempt = moved.draft().attempt().id();
+    scheduler.endsMove(attempt.task());
     if (moved.failure() != null) {
       if (JobFilesException.isLasting(moved.failure())) {
-        scheduler.partLost(moved.attempt());
+        scheduler.failed(attempt, AttemptOutcome.FAILED, "what it has written is not there");
       }
       return Effect().none(); // else again with the worker's next report
     }
-    int reduce = moved.attempt().task().number();
-    return journal(state, List.of(new ReduceFinished(reduce, moved.counters())))
-        .thenRun(
-            after -> {
-              scheduler.finished(moved.attempt());
-              goOn(after);
-            });
+    ReportReader reader = reader(state);
+    reader.moved(moved.draft());
+    return carryOut(state, reader);
+  }
+
+  private CompletionStage<Done> moveOutput() {
+    String folder = setup.spec().outputFolder();
+    return setup.spec().isMapOnly() && setup.splits().isEmpty()
+        ? setup.files().makeFolder(folder)
+        : setup.files().move(JobPaths.output(setup.job(), setup.spec()), folder, false);
   }
 
   private Effect<OfCoordinator, JobState> onOutputMoved(Committing state, OutputMoved moved) {
@@ -354,12 +378,12 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
   }
 
   private Effect<OfCoordinator, JobState> repeatResult(Ended state, Check check) {
-    setup.registry().tell(scheduler.status(state));
+    setup.registry().tell(scheduler.status(state.phase));
     return Effect().none();
   }
 
   private void over(JobState state) {
     scheduler.stopAll();
-    setup.registry().tell(scheduler.status(state));
+    setup.registry().tell(scheduler.status(state.phase));
   }
 }

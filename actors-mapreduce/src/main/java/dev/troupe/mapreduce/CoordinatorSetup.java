@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -13,6 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param number of the coordinator; it names its journal, which its next job uses again
  * @param job the job's id
  * @param splits one for each map task
+ * @param format of its journal and orders: {@link JobFormat#CURRENT}, or 0 for that of fd3f04f6
  * @param acceptedMillis time of day at which the job was accepted
  * @param registry is told regularly how the job stands, the last time again and again
  * @param attempts is told of each attempt that begins or ends
@@ -22,10 +24,16 @@ record CoordinatorSetup(
     String job,
     JobSpec spec,
     List<Split> splits,
+    int format,
     long acceptedMillis,
     MapReduceSettings settings,
     NodeClock clock,
     Network network,
     JobFiles files,
     ActorRef<JobStatus> registry,
-    AttemptListener attempts) {}
+    AttemptListener attempts) {
+
+  boolean isCurrent() {
+    return format == JobFormat.CURRENT;
+  }
+}

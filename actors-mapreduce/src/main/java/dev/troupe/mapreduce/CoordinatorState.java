@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.mapreduce.JobSnapshot.MapsOn;
 import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
 import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
@@ -8,6 +10,12 @@ import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.net.Address;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,8 +25,26 @@ import java.util.TreeMap;
 /**
  * What a coordinator has of its job after a crash: the tasks that are done, and where their output
  * is (§3.2). It changes by events alone.
+ *
+ * <p>In the current format it keeps under 100 bytes for a task: no lengths, and counters only as
+ * sums. In that of fd3f04f6 it keeps the events whole, as that release's snapshots have them.
  */
 final class CoordinatorState {
+
+  /** The status with all counters must fit into one message. */
+  private static final int MOST_LETTERS_OF_COUNTERS = 200_000;
+
+  static final String LEFT_OUT = "counts left out, as the job has too many counters";
+
+  private static final long[] NO_LENGTHS = {};
+  private static final SortedMap<String, Long> NO_COUNTERS = Collections.emptySortedMap();
+
+  private final boolean current;
+  private final SortedMap<String, Long> sums = new TreeMap<>();
+  private int letters;
+
+  /** Each event comes with its own copy of an address. */
+  private final Map<Address, Address> workers = new HashMap<>();
 
   private String job = "";
   private int lives;
@@ -32,6 +58,10 @@ final class CoordinatorState {
   private int failures;
   private JobFinished end;
 
+  CoordinatorState(boolean current) {
+    this.current = current;
+  }
+
   /**
    * The state after an event: this one, or a new one for a new job. So the state before the first
    * job stays empty, as a restart after a failed write needs it.
@@ -39,18 +69,17 @@ final class CoordinatorState {
   CoordinatorState apply(OfCoordinator event) {
     if (event instanceof CoordinatorBegan began) {
       if (!began.job().equals(job)) {
-        CoordinatorState next = new CoordinatorState();
+        CoordinatorState next = new CoordinatorState(current);
         next.job = began.job();
         return next;
       }
       lives++;
     } else if (event instanceof MapFinished finished) {
-      maps.put(finished.map(), finished);
-      lost.remove(finished.map());
+      finish(finished);
     } else if (event instanceof MapsLost gone) {
       gone.maps().forEach(this::lose);
     } else if (event instanceof ReduceFinished finished) {
-      reduces.put(finished.reduce(), finished);
+      finish(finished);
     } else if (event instanceof AttemptFailed failed) {
       failures++;
       troubles.put(failed.task(), trouble(failed.task()).and(failed));
@@ -58,6 +87,45 @@ final class CoordinatorState {
       end = finished;
     }
     return this;
+  }
+
+  /** A map task that runs again is counted once. */
+  private void finish(MapFinished done) {
+    lose(done.map());
+    MapFinished before = lost.remove(done.map());
+    if (before == null) {
+      count(done.counters());
+    } else if (!current) {
+      before.counters().forEach((name, amount) -> sums.merge(name, -amount, Long::sum));
+      count(done.counters());
+    }
+    maps.put(done.map(), current ? bare(done.map(), done.attempt(), done.worker()) : done);
+  }
+
+  private MapFinished bare(int map, int attempt, Address worker) {
+    Address same = workers.computeIfAbsent(worker, first -> first);
+    return new MapFinished(map, attempt, same, NO_LENGTHS, NO_COUNTERS);
+  }
+
+  private void finish(ReduceFinished done) {
+    ReduceFinished kept = current ? new ReduceFinished(done.reduce(), NO_COUNTERS) : done;
+    if (reduces.putIfAbsent(done.reduce(), kept) == null) {
+      count(done.counters());
+    }
+  }
+
+  private void count(Map<String, Long> counters) {
+    counters.forEach(
+        (name, amount) -> {
+          if (sums.containsKey(name)) {
+            sums.merge(name, amount, Long::sum);
+          } else if (current && letters >= MOST_LETTERS_OF_COUNTERS) {
+            sums.merge(LEFT_OUT, 1L, Long::sum);
+          } else {
+            sums.put(name, amount);
+            letters += name.length() + Long.BYTES;
+          }
+        });
   }
 
   private void lose(int map) {
@@ -109,37 +177,85 @@ final class CoordinatorState {
    * reduce tasks have it already, they do not run again.
    */
   SortedMap<String, Long> counters() {
-    SortedMap<String, Long> sums = new TreeMap<>();
-    maps.values().forEach(done -> done.counters().forEach((k, v) -> sums.merge(k, v, Long::sum)));
-    lost.values().forEach(done -> done.counters().forEach((k, v) -> sums.merge(k, v, Long::sum)));
-    reduces
-        .values()
-        .forEach(done -> done.counters().forEach((k, v) -> sums.merge(k, v, Long::sum)));
-    return sums;
+    return new TreeMap<>(sums);
   }
 
-  CoordinatorSnapshot toSnapshot() {
-    return new CoordinatorSnapshot(
-        job,
-        lives,
-        List.copyOf(maps.values()),
-        List.copyOf(lost.values()),
-        List.copyOf(reduces.values()),
-        List.copyOf(troubles.values()),
-        failures,
-        end);
+  // ---- snapshots
+
+  KryoMessage toSnapshot() {
+    return current
+        ? new JobSnapshot(
+            job,
+            lives,
+            byWorker(maps.values()),
+            byWorker(lost.values()),
+            List.copyOf(reduces.keySet()),
+            counters(),
+            List.copyOf(troubles.values()),
+            failures,
+            end)
+        : new CoordinatorSnapshot(
+            job,
+            lives,
+            List.copyOf(maps.values()),
+            List.copyOf(lost.values()),
+            List.copyOf(reduces.values()),
+            List.copyOf(troubles.values()),
+            failures,
+            end);
   }
 
-  static CoordinatorState of(CoordinatorSnapshot snapshot) {
-    CoordinatorState state = new CoordinatorState();
-    state.job = snapshot.job();
-    state.lives = snapshot.lives();
-    snapshot.maps().forEach(done -> state.maps.put(done.map(), done));
-    snapshot.lost().forEach(done -> state.lost.put(done.map(), done));
-    snapshot.reduces().forEach(done -> state.reduces.put(done.reduce(), done));
-    snapshot.troubles().forEach(trouble -> state.troubles.put(trouble.task(), trouble));
-    state.failures = snapshot.failures();
-    state.end = snapshot.end();
+  private static List<MapsOn> byWorker(Collection<MapFinished> all) {
+    Map<Address, List<MapFinished>> groups = new LinkedHashMap<>();
+    all.forEach(
+        done -> groups.computeIfAbsent(done.worker(), first -> new ArrayList<>()).add(done));
+    return groups.entrySet().stream()
+        .map(
+            group ->
+                new MapsOn(
+                    group.getKey(),
+                    group.getValue().stream().mapToInt(MapFinished::map).toArray(),
+                    group.getValue().stream().mapToInt(MapFinished::attempt).toArray()))
+        .toList();
+  }
+
+  static CoordinatorState ofSnapshot(Object snapshot) {
+    return snapshot instanceof JobSnapshot saved ? of(saved) : of((CoordinatorSnapshot) snapshot);
+  }
+
+  private static CoordinatorState of(JobSnapshot saved) {
+    CoordinatorState state = new CoordinatorState(true);
+    state.restore(saved.job(), saved.lives(), saved.troubles(), saved.failures(), saved.end());
+    saved.maps().forEach(there -> state.restore(there, state.maps));
+    saved.lost().forEach(there -> state.restore(there, state.lost));
+    saved.reduces().forEach(reduce -> state.finish(new ReduceFinished(reduce, NO_COUNTERS)));
+    state.sums.putAll(saved.counters());
+    state.letters = state.sums.keySet().stream().mapToInt(name -> name.length() + Long.BYTES).sum();
     return state;
+  }
+
+  private static CoordinatorState of(CoordinatorSnapshot saved) {
+    CoordinatorState state = new CoordinatorState(false);
+    state.restore(saved.job(), saved.lives(), saved.troubles(), saved.failures(), saved.end());
+    saved.maps().forEach(state::finish);
+    saved.lost().forEach(state::finish);
+    saved.lost().forEach(done -> state.lose(done.map()));
+    saved.reduces().forEach(state::finish);
+    return state;
+  }
+
+  private void restore(MapsOn there, Map<Integer, MapFinished> into) {
+    for (int i = 0; i < there.maps().length; i++) {
+      into.put(there.maps()[i], bare(there.maps()[i], there.attempts()[i], there.worker()));
+    }
+  }
+
+  private void restore(
+      String job, int lives, List<TaskTrouble> troubles, int failures, JobFinished end) {
+    this.job = job;
+    this.lives = lives;
+    troubles.forEach(trouble -> this.troubles.put(trouble.task(), trouble));
+    this.failures = failures;
+    this.end = end;
   }
 }

@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -69,6 +70,11 @@ public final class JobRegistry
     INSTANCE
   }
 
+  /** The end of a large job may make room for several. */
+  private enum StartNext implements Command {
+    INSTANCE
+  }
+
   /** Looks for what jobs have left behind. */
   private enum TidyUp implements Command {
     INSTANCE
@@ -83,6 +89,9 @@ public final class JobRegistry
   static final BackoffSupervisorStrategy AFTER_FAILED_WRITE =
       SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.0);
 
+  /** Thousands of workers go on reporting while a write waits for a new leader of the journal. */
+  static final int STASH_CAPACITY = 100_000;
+
   private static final int SNAPSHOT_EVERY = 100;
 
   private final ActorContext<Command> context;
@@ -94,6 +103,7 @@ public final class JobRegistry
   private final ActorRef<JobStatus> standings;
   private final Map<Integer, ActorRef<Coordinator.Command>> coordinators = new TreeMap<>();
   private final JobStatuses standing = new JobStatuses();
+  private final KnownWorkers workers;
   private final Set<String> planning = new TreeSet<>();
   private List<String> resumed = List.of();
   private ActorRef<AttemptHistory.Command> history;
@@ -113,6 +123,7 @@ public final class JobRegistry
     this.network = network;
     this.files = files;
     this.watch = watch;
+    this.workers = new KnownWorkers(clock, settings.workerTimeout());
     this.standings = context.messageAdapter(JobStatus.class, Standing::new);
     network.register(
         MapReduceActors.REGISTRY,
@@ -143,6 +154,11 @@ public final class JobRegistry
   @Override
   public String snapshotPluginId() {
     return MastersJournal.of(context.getSystem()).snapshotPluginId();
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return Optional.of(STASH_CAPACITY);
   }
 
   @Override
@@ -207,6 +223,7 @@ public final class JobRegistry
         .onCommand(Planned.class, this::onPlanned)
         .onCommand(Standing.class, (state, now) -> onStanding(state, now.status()))
         .onCommand(CoordinatorStopped.class, this::onCoordinatorStopped)
+        .onCommand(StartNext.class, (state, next) -> startNext(state))
         .onCommand(TidyUp.class, tidyUp -> onTidyUp())
         .onCommand(Found.class, this::onFound)
         .onAnyCommand(() -> Effect().none());
@@ -216,7 +233,12 @@ public final class JobRegistry
     if (message instanceof WorkerReport report) {
       network.send(
           report.worker(),
-          new ReportSeen(report.life(), report.number(), List.copyOf(state.jobs().keySet())));
+          new ReportSeen(
+              report.life(),
+              report.number(),
+              List.copyOf(state.jobs().keySet()),
+              JobFormat.CURRENT));
+      workers.take(report);
       Coordinator.Seen seen = new Coordinator.Seen(report);
       coordinators.values().forEach(coordinator -> coordinator.tell(seen));
       watch.accept(new RegistryStatus(state.jobs().size() - waiting(state), waiting(state)));
@@ -248,7 +270,12 @@ public final class JobRegistry
       refuse(submit, true, "too many jobs wait already");
     } else if (planning.add(job)) {
       context.pipeToSelf(
-          JobPlan.of(job, submit.spec(), files, settings.limits()),
+          JobPlan.of(
+              job,
+              submit.spec(),
+              files,
+              settings.limits(),
+              new InputPlan.Workers(workers.slots(), workers.anyIsOld())),
           (plan, failure) -> new Planned(submit, plan, failure));
     }
   }
@@ -277,22 +304,38 @@ public final class JobRegistry
       refuse(submit, false, "another job writes to " + output);
       files.delete(JobPaths.folder(submit.job()));
     } else {
-      return Effect()
-          .persist(
-              start(
-                  state,
-                  new JobAccepted(
-                      submit.job(),
-                      planned.plan().spec(),
-                      planned.plan().splits(),
-                      clock.wallMillis())))
-          .thenRun(
-              after -> {
-                spawnMissing(after);
-                answer(after, submit, submit.job());
-              });
+      return accept(state, submit, planned.plan());
     }
     return Effect().none();
+  }
+
+  private Effect<OfRegistry, RegistryState> accept(
+      RegistryState state, Submit submit, JobPlan plan) {
+    JobAccepted accepted =
+        AcceptedJobs.of(
+            submit.job(), plan.spec(), plan.splits(), clock.wallMillis(), workers.allAreCurrent());
+    long bytes = AcceptedJobs.bytes(accepted);
+    if (bytes > AcceptedJobs.MOST_BYTES) {
+      refuse(
+          submit,
+          false,
+          "the list of the job's splits is too long to store: take fewer files, or shorter paths");
+      files.delete(JobPaths.folder(submit.job()));
+      return Effect().none();
+    }
+    long others =
+        state.jobs().values().stream().mapToLong(job -> AcceptedJobs.bytes(job.accepted())).sum();
+    if (others + bytes > AcceptedJobs.MOST_BYTES_OF_ALL) {
+      refuse(submit, true, "too many large jobs wait already");
+      return Effect().none();
+    }
+    return Effect()
+        .persist(start(state, accepted))
+        .thenRun(
+            after -> {
+              spawnMissing(after);
+              answer(after, submit, submit.job());
+            });
   }
 
   /** The new job, and its start if there is a coordinator for it. */
@@ -300,7 +343,7 @@ public final class JobRegistry
     List<OfRegistry> events = new ArrayList<>(List.of(accepted));
     if (waiting(state) == 0) {
       state
-          .freeCoordinator(settings.limits().jobsAtOnce())
+          .freeCoordinator(settings.limits().jobsAtOnce(), accepted)
           .ifPresent(number -> events.add(new JobStarted(accepted.job(), number)));
     }
     return events;
@@ -338,7 +381,8 @@ public final class JobRegistry
                     job.coordinator(),
                     accepted.job(),
                     accepted.spec(),
-                    accepted.splits(),
+                    AcceptedJobs.splits(accepted),
+                    accepted.format(),
                     accepted.millis(),
                     settings,
                     clock,
@@ -348,6 +392,10 @@ public final class JobRegistry
                     AttemptHistory.listener(history, clock))),
             "coordinator-" + job.coordinator() + "-" + spawned++);
     context.watchWith(coordinator, new CoordinatorStopped(job.coordinator(), coordinator));
+    // The job need not wait for the workers' next reports.
+    workers
+        .heardWithin(settings.heartbeatInterval().multipliedBy(2))
+        .forEach(report -> coordinator.tell(new Coordinator.Seen(report)));
     return coordinator;
   }
 
@@ -389,14 +437,25 @@ public final class JobRegistry
   }
 
   private Effect<OfRegistry, RegistryState> startNext(RegistryState state) {
-    var number = state.freeCoordinator(settings.limits().jobsAtOnce());
-    var next = state.jobs().values().stream().filter(RegisteredJob::waits).findFirst();
-    if (number.isEmpty() || next.isEmpty()) {
+    Optional<JobAccepted> next =
+        state.jobs().values().stream()
+            .filter(RegisteredJob::waits)
+            .findFirst()
+            .map(RegisteredJob::accepted);
+    if (next.isEmpty()) {
+      return Effect().none();
+    }
+    var number = state.freeCoordinator(settings.limits().jobsAtOnce(), next.get());
+    if (number.isEmpty()) {
       return Effect().none();
     }
     return Effect()
-        .persist(new JobStarted(next.get().accepted().job(), number.getAsInt()))
-        .thenRun(this::spawnMissing);
+        .persist(new JobStarted(next.get().job(), number.getAsInt()))
+        .thenRun(
+            after -> {
+              spawnMissing(after);
+              context.getSelf().tell(StartNext.INSTANCE);
+            });
   }
 
   /** What jobs that have ended left behind in the file system goes. */
@@ -450,6 +509,7 @@ public final class JobRegistry
                 coordinators.get(job.coordinator()).tell(Coordinator.Kill.INSTANCE);
               }
               context.getSelf().tell(TidyUp.INSTANCE);
+              context.getSelf().tell(StartNext.INSTANCE);
               answer(after, kill, kill.job());
             });
   }

@@ -29,6 +29,9 @@ abstract sealed class JobState {
       return progress.end().error().isEmpty() ? new Done(progress) : new Failed(progress);
     }
     boolean mapped = progress.maps().size() >= setup.splits().size();
+    if (setup.spec().isMapOnly()) {
+      return mapped ? new Committing(progress, JobPhase.MAPPING) : new Mapping(progress);
+    }
     if (progress.reduces().size() == setup.spec().reducers()) {
       return new Committing(progress, mapped ? JobPhase.REDUCING : JobPhase.MAPPING);
     }
@@ -49,7 +52,7 @@ abstract sealed class JobState {
     }
   }
 
-  /** Some map task has no output yet, or has lost it. Reduce tasks that have begun go on. */
+  /** Some map task has no output yet, or has lost it. Reduce tasks fetch what is there. */
   static final class Mapping extends Running {
     private Mapping(CoordinatorState progress) {
       super(progress, JobPhase.MAPPING);
@@ -63,7 +66,7 @@ abstract sealed class JobState {
     }
   }
 
-  /** All reduce tasks are done, and the coordinator renames their folder to the job's output. */
+  /** All parts are written, and the coordinator renames their folder to the job's output. */
   static final class Committing extends Running {
     private Committing(CoordinatorState progress, JobPhase phase) {
       super(progress, phase);

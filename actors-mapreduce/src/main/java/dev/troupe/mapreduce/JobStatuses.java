@@ -42,7 +42,7 @@ final class JobStatuses {
         accepted.spec().name(),
         accepted.spec().outputFolder(),
         phase,
-        new TaskCount(accepted.splits().size(), 0, 0, 0),
+        new TaskCount(AcceptedJobs.mapTasks(accepted), 0, 0, 0),
         new TaskCount(accepted.spec().reducers(), 0, 0, 0),
         0,
         0,

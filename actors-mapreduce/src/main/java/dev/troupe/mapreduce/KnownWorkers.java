@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -39,16 +40,30 @@ final class KnownWorkers {
   }
 
   /** By the names of their nodes. */
-  List<WorkerReport> reports() {
-    forgetSilent();
+  List<WorkerReport> heardWithin(Duration time) {
+    long now = clock.monotonicNanos();
     return heard.values().stream()
+        .filter(worker -> now - worker.nanos() < time.toNanos())
         .map(Heard::report)
         .sorted(Comparator.comparing(report -> report.worker().node()))
         .toList();
   }
 
+  List<WorkerReport> reports() {
+    return heardWithin(timeout);
+  }
+
   /** How many tasks they can run at once. */
   int slots() {
     return reports().stream().mapToInt(WorkerReport::slots).sum();
+  }
+
+  boolean anyIsOld() {
+    return reports().stream().anyMatch(report -> report.format() < JobFormat.CURRENT);
+  }
+
+  /** False as long as none has reported. */
+  boolean allAreCurrent() {
+    return !reports().isEmpty() && !anyIsOld();
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Fault;
@@ -21,10 +22,20 @@ public sealed interface MapReduceEvent extends KryoMessage {
   /**
    * A job is to be run.
    *
-   * @param splits one for each map task (§3.1, step 1)
+   * @param splits one for each map task (§3.1, step 1), unless they are packed
+   * @param format of its coordinator's journal and orders; 0 for that of fd3f04f6
+   * @param packed the splits, if they are many or the job needs the current format; else null
    */
-  record JobAccepted(String job, JobSpec spec, List<Split> splits, long millis)
-      implements OfRegistry {}
+  @Growing
+  record JobAccepted(
+      String job, JobSpec spec, List<Split> splits, long millis, int format, byte[] packed)
+      implements OfRegistry {
+
+    /** In the format of fd3f04f6. */
+    public JobAccepted(String job, JobSpec spec, List<Split> splits, long millis) {
+      this(job, spec, splits, millis, 0, null);
+    }
+  }
 
   /** The job has a coordinator, by its number. */
   record JobStarted(String job, int coordinator) implements OfRegistry {}
@@ -44,7 +55,7 @@ public sealed interface MapReduceEvent extends KryoMessage {
   /**
    * An attempt's output is the map task's.
    *
-   * @param lengths bytes for each reduce task
+   * @param lengths bytes for each reduce task; none in the current format
    */
   record MapFinished(
       int map, int attempt, Address worker, long[] lengths, SortedMap<String, Long> counters)

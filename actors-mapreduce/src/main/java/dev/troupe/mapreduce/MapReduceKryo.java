@@ -81,6 +81,14 @@ public final class MapReduceKryo implements KryoModule {
     table.add(439, MapReduceMessage.LogList.class);
     table.add(440, MapReduceMessage.ReadLog.class);
     table.add(441, MapReduceMessage.LogPiece.class);
+    table.add(443, MapReduceMessage.OutputsAt.class);
+    table.add(444, MapReduceMessage.OutputNode.class);
+    table.add(445, MapReduceMessage.FetchOutputs.class);
+    table.add(446, MapReduceMessage.OutputCursor.class);
+    table.add(447, MapReduceMessage.OutputBatch.class);
+    table.add(448, MapReduceMessage.OutputPart.class);
+    table.add(449, JobSnapshot.class);
+    table.add(450, JobSnapshot.MapsOn.class);
     // 453 to 459: the history of attempts.
     table.add(453, AttemptOutcome.class);
     table.add(454, TimedAttempt.class);

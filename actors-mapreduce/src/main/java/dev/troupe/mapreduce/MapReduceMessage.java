@@ -1,14 +1,17 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the participants say to each other. Messages may be lost, late or doubled. Clients repeat
@@ -97,11 +100,48 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param number counted by the worker
    * @param rack where its machine stands
    * @param slots how many attempts it runs at once
-   * @param attempts all that run, or that no coordinator has settled yet
+   * @param attempts all that run, or that no coordinator has settled yet, of jobs in the format of
+   *     fd3f04f6
+   * @param format the newest that it knows: {@link JobFormat#CURRENT}, or 0 from fd3f04f6
+   * @param current the same of jobs in the current format. They stand apart, where a coordinator of
+   *     fd3f04f6 does not see them
+   * @param busy how many slots are taken, also by attempts that are being stopped
+   * @param declined orders since its last report for which it had no room
    */
+  @Growing
   record WorkerReport(
-      Address worker, long life, long number, String rack, int slots, List<AttemptReport> attempts)
-      implements ToRegistry {}
+      Address worker,
+      long life,
+      long number,
+      String rack,
+      int slots,
+      List<AttemptReport> attempts,
+      int format,
+      List<AttemptReport> current,
+      int busy,
+      List<AttemptId> declined)
+      implements ToRegistry {
+
+    /** As fd3f04f6 sends it. */
+    public WorkerReport(
+        Address worker,
+        long life,
+        long number,
+        String rack,
+        int slots,
+        List<AttemptReport> attempts) {
+      this(worker, life, number, rack, slots, attempts, 0, List.of(), 0, List.of());
+    }
+
+    List<AttemptReport> attemptsOf(boolean currentFormat) {
+      return currentFormat ? current : attempts;
+    }
+
+    int freeSlots() {
+      long running = attempts.stream().filter(all -> all.state() == AttemptState.RUNNING).count();
+      return slots - Math.max(busy, (int) running);
+    }
+  }
 
   /**
    * The registry has seen a report.
@@ -110,8 +150,16 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param number of the report
    * @param jobs that have not ended. What a worker has of other jobs, since before it made the
    *     report, is garbage
+   * @param format the newest that the registry knows
    */
-  record ReportSeen(long life, long number, List<String> jobs) implements ToWorker {}
+  @Growing
+  record ReportSeen(long life, long number, List<String> jobs, int format) implements ToWorker {
+
+    /** As fd3f04f6 sends it. */
+    public ReportSeen(long life, long number, List<String> jobs) {
+      this(life, number, jobs, 0);
+    }
+  }
 
   /** What a coordinator wants of a worker. */
   sealed interface Order extends ToWorker {
@@ -119,19 +167,74 @@ public sealed interface MapReduceMessage extends KryoMessage {
     AttemptId attempt();
   }
 
-  /** Runs a map task; one that runs already goes on. */
-  record RunMap(AttemptId attempt, JobSpec spec, Split split, List<Long> skip) implements Order {}
+  /**
+   * Runs a map task; one that runs already goes on.
+   *
+   * @param format of the job
+   */
+  @Growing
+  record RunMap(AttemptId attempt, JobSpec spec, Split split, List<Long> skip, int format)
+      implements Order {
+
+    /** In the format of fd3f04f6. */
+    public RunMap(AttemptId attempt, JobSpec spec, Split split, List<Long> skip) {
+      this(attempt, spec, split, skip, 0);
+    }
+  }
 
   /**
    * Runs a reduce task; one that runs already goes on.
    *
    * @param outputs its partition of all map tasks' output, in the order of their numbers, without
-   *     those that are empty
+   *     those that are empty. None in the current format, in which {@link OutputsAt} follows
+   * @param format of the job
+   * @param maps how many map tasks the job has
    */
-  record RunReduce(AttemptId attempt, JobSpec spec, List<MapOutput> outputs, List<Long> skip)
+  @Growing
+  record RunReduce(
+      AttemptId attempt,
+      JobSpec spec,
+      List<MapOutput> outputs,
+      List<Long> skip,
+      int format,
+      int maps)
+      implements Order {
+
+    /** In the format of fd3f04f6. */
+    public RunReduce(AttemptId attempt, JobSpec spec, List<MapOutput> outputs, List<Long> skip) {
+      this(attempt, spec, outputs, skip, 0, 0);
+    }
+  }
+
+  /**
+   * Tells a reduce task which nodes have new map output.
+   *
+   * @param after the version that it must know for these to be all that has changed
+   * @param version what it knows with these
+   * @param all whether all map tasks were done at that version
+   * @param damaged output that nodes may still offer, and that it must not take
+   */
+  @InternalApi
+  record OutputsAt(
+      AttemptId attempt,
+      long after,
+      long version,
+      List<OutputNode> nodes,
+      boolean all,
+      List<AttemptReport.MissingOutput> damaged)
       implements Order {}
 
-  /** Output of map tasks that is elsewhere now, for a reduce task that misses it. */
+  /**
+   * A node with map output of a job.
+   *
+   * @param outputs is asked with {@link FetchOutputs}
+   * @param version at which it has last changed
+   * @param maps how many tasks' output it has; with 0 it need not be asked any more
+   */
+  @InternalApi
+  record OutputNode(Address outputs, long version, int maps) implements KryoMessage {}
+
+  /** In the format of fd3f04f6: output that is elsewhere now, for a reduce task that misses it. */
   record OutputsMoved(AttemptId attempt, List<MapOutput> outputs) implements Order {}
 
   /**
@@ -144,7 +247,70 @@ public sealed interface MapReduceMessage extends KryoMessage {
   // ---- Reduce tasks and the nodes that have their input (§3.1, step 5) ----
 
   /**
-   * Reads a piece of a map task's output. Answer: {@link OutputPiece} or {@link NoOutput}.
+   * Reads a reduce task's partition of all map output that a node has of its job, from a cursor on.
+   * Answer: {@link OutputBatch}.
+   *
+   * @param request counted by the reduce task for this node
+   * @param most how many bytes at most; 0 asks only where they are
+   */
+  @InternalApi
+  record FetchOutputs(Address replyTo, long request, AttemptId reduce, OutputCursor from, int most)
+      implements ToOutputs {}
+
+  /**
+   * A place in a node's list of a job's map output.
+   *
+   * @param life of the worker whose list it is; any other begins with the first place
+   * @param index in the list
+   * @param offset in that output's partition
+   */
+  @InternalApi
+  record OutputCursor(long life, int index, long offset) implements KryoMessage {
+    static final OutputCursor FIRST = new OutputCursor(0, 0, 0);
+  }
+
+  /**
+   * What stands there.
+   *
+   * @param node the one that answers
+   * @param bytes of the parts, one after the other
+   * @param sum their CRC-32C
+   * @param more whether the list goes on at the next cursor
+   * @param unsettled whether the node has output on which its coordinator's word has not come yet
+   */
+  @InternalApi
+  record OutputBatch(
+      String node,
+      long request,
+      List<OutputPart> parts,
+      byte[] bytes,
+      int sum,
+      OutputCursor next,
+      boolean more,
+      boolean unsettled)
+      implements ToReducer, Bulk {
+
+    @Override
+    public boolean carriesData() {
+      return bytes.length > 0;
+    }
+  }
+
+  /**
+   * What a batch has of one map task's partition; an empty partition has a part, too.
+   *
+   * @param start of the partition in the node's file
+   * @param length of the whole partition
+   * @param offset of the batch's bytes in the partition
+   * @param bytes how many they are
+   */
+  @InternalApi
+  record OutputPart(int map, int attempt, long start, long length, long offset, int bytes)
+      implements KryoMessage {}
+
+  /**
+   * In the format of fd3f04f6: reads a piece of one map task's output. Answer: {@link OutputPiece}
+   * or {@link NoOutput}.
    *
    * @param map the attempt whose output it is
    * @param partition number of the reduce task

@@ -3,33 +3,26 @@ package dev.troupe.mapreduce;
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.MapReduceSettings.Patience;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 
 /** What a coordinator decides (§3). Pure: all that a rule needs is handed in. */
 final class MapReduceRules {
 
-  /**
-   * A task for which a worker is looked for.
-   *
-   * @param near nodes that hold its input
-   * @param avoid nodes that do not get it
-   */
-  record Waiting(TaskId task, Set<String> near, Set<String> avoid) {}
-
   /** A worker that can run so many attempts more. */
   record Free(Address worker, String rack, int slots) {}
 
-  /** A task and the worker that runs it. */
-  record Assignment(TaskId task, Address worker) {}
+  /** A task, by its number, and the worker that runs it. */
+  record Assignment(int task, Address worker) {}
 
   /** How near a worker is to a task's input (§3.4). */
   private enum Nearness {
@@ -44,23 +37,29 @@ final class MapReduceRules {
    * Who runs what: as many tasks as possible on nodes that hold their input, then on the same rack,
    * then anywhere (§3.4). Workers take turns, so that none gets all.
    *
-   * @param waiting in the order in which they are to run
-   * @param racks of nodes by name
+   * @param waiting loses the tasks that are given out
+   * @param racks of nodes by name; null for one that has no worker
+   * @param avoid for each task, the nodes that do not get it
    */
   static List<Assignment> assign(
-      List<Waiting> waiting, List<Free> workers, Map<String, String> racks) {
-    List<Waiting> left = new ArrayList<>(waiting);
-    Map<String, Integer> slots = new TreeMap<>();
-    workers.forEach(worker -> slots.put(worker.worker().node(), worker.slots()));
+      WaitingTasks waiting,
+      List<Free> workers,
+      UnaryOperator<String> racks,
+      IntFunction<Set<String>> avoid) {
+    int[] slots = workers.stream().mapToInt(Free::slots).toArray();
     List<Assignment> assigned = new ArrayList<>();
     for (Nearness wanted : Nearness.values()) {
       boolean more = true;
-      while (more && !left.isEmpty()) {
+      while (more) {
         more = false;
-        for (Free worker : workers) {
-          String node = worker.worker().node();
-          if (slots.get(node) > 0 && takeFirst(left, worker, wanted, racks, assigned)) {
-            slots.merge(node, -1, Integer::sum);
+        for (int i = 0; i < slots.length && waiting.size() > 0; i++) {
+          Free worker = workers.get(i);
+          OptionalInt task =
+              slots[i] > 0 ? first(waiting, wanted, worker, racks, avoid) : OptionalInt.empty();
+          if (task.isPresent()) {
+            waiting.remove(task.getAsInt());
+            assigned.add(new Assignment(task.getAsInt(), worker.worker()));
+            slots[i]--;
             more = true;
           }
         }
@@ -69,38 +68,36 @@ final class MapReduceRules {
     return assigned;
   }
 
-  private static boolean takeFirst(
-      List<Waiting> left,
-      Free worker,
+  private static OptionalInt first(
+      WaitingTasks waiting,
       Nearness wanted,
-      Map<String, String> racks,
-      List<Assignment> assigned) {
-    for (Iterator<Waiting> tasks = left.iterator(); tasks.hasNext(); ) {
-      Waiting task = tasks.next();
-      if (!task.avoid().contains(worker.worker().node()) && isSo(wanted, task, worker, racks)) {
-        tasks.remove();
-        assigned.add(new Assignment(task.task(), worker.worker()));
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isSo(
-      Nearness wanted, Waiting task, Free worker, Map<String, String> racks) {
+      Free worker,
+      UnaryOperator<String> racks,
+      IntFunction<Set<String>> avoid) {
+    String node = worker.worker().node();
+    IntPredicate allowed = task -> !avoid.apply(task).contains(node);
     return switch (wanted) {
-      case NODE -> task.near().contains(worker.worker().node());
-      case RACK -> task.near().stream().anyMatch(node -> worker.rack().equals(racks.get(node)));
-      case ANYWHERE -> true;
+      case NODE -> waiting.firstOn(node, allowed);
+      case RACK -> waiting.firstOnAny(other -> worker.rack().equals(racks.apply(other)), allowed);
+      case ANYWHERE -> waiting.first(allowed);
     };
   }
 
-  /** The nodes that hold the larger part of a split; none if nobody knows. */
-  static Set<String> near(Split split, List<FileChunk> chunks) {
-    return chunks.stream()
+  /**
+   * The nodes that hold the larger part of a split; none if nobody knows.
+   *
+   * @param chunks of its file, in their order
+   */
+  static List<String> near(Split split, List<FileChunk> chunks) {
+    FileChunk start = new FileChunk(0, split.start(), 0, List.of());
+    int found =
+        Collections.binarySearch(chunks, start, Comparator.comparingLong(FileChunk::offset));
+    int first = found >= 0 ? found : Math.max(0, -found - 2);
+    return chunks.subList(first, chunks.size()).stream()
+        .takeWhile(chunk -> chunk.offset() < split.end())
         .max(Comparator.comparingLong(chunk -> common(split, chunk)))
-        .map(chunk -> (Set<String>) new TreeSet<>(chunk.nodes()))
-        .orElse(Set.of());
+        .map(FileChunk::nodes)
+        .orElse(List.of());
   }
 
   private static long common(Split split, FileChunk chunk) {
@@ -129,7 +126,7 @@ final class MapReduceRules {
   }
 
   /** The middle one of the sorted values; 0 if there is none. */
-  static long median(List<Long> values) {
+  static long median(Collection<Long> values) {
     List<Long> sorted = values.stream().sorted().toList();
     return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
   }

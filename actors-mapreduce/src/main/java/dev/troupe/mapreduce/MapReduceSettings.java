@@ -66,7 +66,7 @@ public record MapReduceSettings(
             count(config, "jobs-at-once", 1, 64),
             count(config, "waiting-jobs", 1, 100_000),
             count(config, "history", 1, 10_000),
-            count(config, "map-tasks", 1, 20_000),
+            count(config, "map-tasks", 1, 200_000),
             count(config, "reduce-tasks", 1, 10_000)),
         new Shuffle(
             bytes(config, "shuffle.piece", 1 << 10, 1 << 20),

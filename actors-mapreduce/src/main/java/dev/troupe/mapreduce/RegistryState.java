@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
 /** All jobs that run or wait, in the order in which they came, and the last that have ended. */
 final class RegistryState {
 
+  /** Of all running jobs together: their coordinators keep some 300 bytes for each. */
+  private static final int MOST_MAP_TASKS_AT_ONCE = 300_000;
+
   private final int history;
   private final Map<String, RegisteredJob> jobs = new LinkedHashMap<>();
   private final ArrayDeque<JobStatus> ended = new ArrayDeque<>();
@@ -86,8 +89,16 @@ final class RegistryState {
     return ended.stream().filter(status -> status.job().equals(job)).findFirst();
   }
 
-  /** The lowest number of a coordinator that no job has. */
-  OptionalInt freeCoordinator(int most) {
+  /** The lowest number of a coordinator that no job has, if there is memory for this job too. */
+  OptionalInt freeCoordinator(int most, JobAccepted next) {
+    int running =
+        jobs.values().stream()
+            .filter(job -> !job.waits())
+            .mapToInt(job -> AcceptedJobs.mapTasks(job.accepted()))
+            .sum();
+    if (running + AcceptedJobs.mapTasks(next) > MOST_MAP_TASKS_AT_ONCE) {
+      return OptionalInt.empty();
+    }
     return IntStream.range(0, most)
         .filter(number -> jobs.values().stream().noneMatch(job -> job.coordinator() == number))
         .findFirst();

@@ -1,12 +1,11 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.mapreduce.AttemptReport.MissingOutput;
 import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
 import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
 import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
 import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
-import dev.troupe.mapreduce.MapReduceMessage.OutputsMoved;
+import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
@@ -14,45 +13,60 @@ import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What follows from one report of a worker: events to be journalled, and what is done when they
- * are. An attempt is told that it is settled only after that, so nothing is promised too early.
+ * What follows from what a coordinator has heard: events to be journalled in one write, and what is
+ * done when they are. An attempt is told that it is settled only after that, so nothing is promised
+ * too early.
  */
 final class ReportReader {
 
   /** Counter of map tasks that ran on a node with their input (§3.4). */
   static final String LOCAL = "map tasks beside their data";
 
+  /** A write takes no further report when its events are about so large. */
+  private static final int FULL_BYTES = 256 << 10;
+
+  /** An attempt whose part of the job's output is written, and waits for its place. */
+  record Draft(AttemptReport attempt, Address worker) {}
+
   private final CoordinatorSetup setup;
   private final CoordinatorState state;
   private final Scheduler scheduler;
+  private final OutputDirectory outputs;
   private final List<OfCoordinator> events = new ArrayList<>();
   private final TreeSet<TaskId> settled = new TreeSet<>();
-  private final TreeSet<Integer> lost = new TreeSet<>();
-  private final List<AttemptReport> written = new ArrayList<>();
+  private final SortedMap<Integer, MapFinished> lost = new TreeMap<>();
+  private final List<Draft> written = new ArrayList<>();
   private final List<Runnable> answers = new ArrayList<>();
+  private long bytes;
 
   ReportReader(CoordinatorSetup setup, CoordinatorState state, Scheduler scheduler) {
     this.setup = setup;
     this.state = state;
     this.scheduler = scheduler;
+    this.outputs = scheduler.outputs();
   }
 
-  void read(WorkerReport report) {
-    if (!scheduler.take(report)) {
-      return;
-    }
-    for (AttemptReport attempt : report.attempts()) {
-      if (attempt.id().job().equals(setup.job())) {
-        read(attempt, report);
+  /** Reads the reports that have come, as many as one write has room for. */
+  void readReports() {
+    while (scheduler.hasUnread() && bytes < FULL_BYTES) {
+      WorkerReport report = scheduler.nextUnread();
+      for (AttemptReport attempt : report.attemptsOf(setup.isCurrent())) {
+        if (attempt.id().job().equals(setup.job())) {
+          read(attempt, report);
+        }
       }
-    }
-    if (!lost.isEmpty()) {
-      events.add(new MapsLost(List.copyOf(lost)));
+      // A coordinator of the other release has had the job in between.
+      for (AttemptReport attempt : report.attemptsOf(!setup.isCurrent())) {
+        if (attempt.id().job().equals(setup.job())) {
+          scheduler.settle(report.worker(), attempt.id(), false);
+        }
+      }
     }
   }
 
@@ -66,65 +80,78 @@ final class ReportReader {
     } else {
       scheduler.seen(attempt, report);
       switch (attempt.state()) {
-        case RUNNING -> readMissing(attempt, worker);
+        case RUNNING -> running(attempt, worker);
         case READY -> ready(attempt, worker);
-        case FAILED -> failed(attempt, worker);
+        case FAILED -> failed(attempt);
       }
     }
   }
 
   private boolean isTheTasks(AttemptId id) {
     MapFinished done = state.maps().get(id.task().number());
-    return id.task().kind() == TaskId.Kind.REDUCE
-        || (done != null && done.attempt() == id.attempt());
+    return writesAPart(id) || (done != null && done.attempt() == id.attempt());
   }
 
-  private void ready(AttemptReport attempt, Address worker) {
-    AttemptId id = attempt.id();
-    if (id.task().kind() == TaskId.Kind.REDUCE) {
-      written.add(attempt);
-      return;
-    }
-    settled.add(id.task());
-    int map = id.task().number();
-    SortedMap<String, Long> counters = new TreeMap<>(attempt.counters());
-    counters.put(LOCAL, scheduler.isNear(map, worker.node()) ? 1L : 0L);
-    events.add(new MapFinished(map, id.attempt(), worker, attempt.lengths(), counters));
-    answers.add(() -> scheduler.finished(id));
+  private boolean writesAPart(AttemptId id) {
+    return id.task().kind() == TaskId.Kind.REDUCE || setup.spec().isMapOnly();
   }
 
   /** Output that a reduce task cannot get is elsewhere by now, or has to be made again (§3.3). */
-  private void readMissing(AttemptReport attempt, Address worker) {
-    int reduce = attempt.id().task().number();
-    List<MapOutput> moved = new ArrayList<>();
-    for (MissingOutput missing : attempt.missing()) {
-      MapFinished done = state.maps().get(missing.map());
-      if (done == null) {
-        continue; // is being made
-      }
-      if (done.attempt() == missing.attempt()) {
-        lost.add(missing.map());
-      } else {
-        moved.add(Scheduler.output(done, reduce));
-      }
-    }
-    if (!moved.isEmpty()) {
-      answers.add(() -> setup.network().send(worker, new OutputsMoved(attempt.id(), moved)));
+  private void running(AttemptReport attempt, Address worker) {
+    if (attempt.id().task().kind() == TaskId.Kind.REDUCE) {
+      lose(outputs.missedBy(attempt));
+      answers.add(() -> outputs.answer(worker, attempt));
     }
   }
 
-  private void failed(AttemptReport attempt, Address worker) {
+  private void ready(AttemptReport attempt, Address worker) {
+    if (writesAPart(attempt.id())) {
+      written.add(new Draft(attempt, worker));
+    } else {
+      MapFinished done = mapFinished(attempt, worker);
+      finished(attempt, done);
+      answers.add(() -> outputs.add(done));
+    }
+  }
+
+  /** The draft has its place among the job's output. */
+  void moved(Draft draft) {
+    AttemptReport attempt = draft.attempt();
+    TaskId task = attempt.id().task();
+    finished(
+        attempt,
+        task.kind() == TaskId.Kind.MAP
+            ? mapFinished(attempt, draft.worker())
+            : new ReduceFinished(task.number(), attempt.counters()));
+  }
+
+  private MapFinished mapFinished(AttemptReport attempt, Address worker) {
+    int map = attempt.id().task().number();
+    SortedMap<String, Long> counters = new TreeMap<>(attempt.counters());
+    counters.put(LOCAL, scheduler.isNear(map, worker.node()) ? 1L : 0L);
+    return new MapFinished(map, attempt.id().attempt(), worker, attempt.lengths(), counters);
+  }
+
+  private void finished(AttemptReport attempt, OfCoordinator event) {
+    settled.add(attempt.id().task());
+    events.add(event);
+    bytes += 100L + Long.BYTES * (long) attempt.lengths().length;
+    attempt.counters().keySet().forEach(name -> bytes += name.length() + Long.BYTES);
+    answers.add(() -> scheduler.finished(attempt.id()));
+  }
+
+  private void failed(AttemptReport attempt) {
     AttemptId id = attempt.id();
     Fault fault = attempt.fault();
-    answers.add(() -> scheduler.failed(id, worker));
-    if (fault.kind() == Fault.Kind.STOPPED) {
-      return; // not by its own fault
+    if (fault.kind() == Fault.Kind.STOPPED) { // not by its own fault
+      answers.add(() -> scheduler.failed(id, AttemptOutcome.STOPPED, ""));
+      return;
     }
+    answers.add(() -> scheduler.failed(id, AttemptOutcome.FAILED, fault.text()));
     AttemptFailed failure = new AttemptFailed(id.task(), id.attempt(), fault);
     events.add(failure);
-    if (fault.kind() == Fault.Kind.DAMAGED_SEGMENT && state.maps().containsKey(fault.map())) {
-      lost.add(fault.map());
-    }
+    bytes += 100L + fault.text().length() + fault.trace().length();
+    lose(outputs.damagedFor(attempt));
     int failures = state.trouble(id.task()).and(failure).count(setup.spec().skipBadRecords());
     if (fault.kind().isLasting() || failures >= setup.spec().attempts()) {
       events.add(new JobFinished(error(id, failures, fault), setup.clock().wallMillis()));
@@ -137,18 +164,39 @@ final class ReportReader {
     return id.task() + " has failed" + times + ": " + fault.text() + trace;
   }
 
-  /** What is to be journalled before {@link #answer}. */
-  List<OfCoordinator> events() {
-    return events;
+  /** What workers have done that do not come back is to be done again (§3.3). */
+  void givenUp(Set<String> nodes) {
+    lose(outputs.on(nodes));
+    if (!lost.isEmpty()) {
+      answers.add(outputs::announce);
+    }
   }
 
-  /** Reduce attempts whose output is written, and waits for its place. */
-  List<AttemptReport> written() {
+  private void lose(List<MapFinished> maps) {
+    maps.forEach(done -> lost.put(done.map(), done));
+  }
+
+  /** What is to be journalled before {@link #answer}. */
+  List<OfCoordinator> events() {
+    List<OfCoordinator> all = new ArrayList<>(events);
+    if (!lost.isEmpty()) {
+      all.add(new MapsLost(List.copyOf(lost.keySet())));
+    }
+    return all;
+  }
+
+  List<Draft> written() {
     return written;
   }
 
-  /** Tells the worker what has become of its attempts. */
+  /** Tells the scheduler and the workers what has become of tasks and attempts. */
   void answer() {
+    for (MapFinished done : lost.values()) {
+      AttemptId id = new AttemptId(setup.job(), TaskId.map(done.map()), done.attempt());
+      outputs.remove(done);
+      scheduler.update(id.task());
+      setup.attempts().changed(id, done.worker().node(), AttemptOutcome.OUTPUT_LOST, "");
+    }
     answers.forEach(Runnable::run);
   }
 }

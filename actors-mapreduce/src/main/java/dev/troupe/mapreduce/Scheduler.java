@@ -1,32 +1,32 @@
 package dev.troupe.mapreduce;
 
-import dev.troupe.gfs.FileChunk;
-import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceMessage.Settle;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceRules.Assignment;
-import dev.troupe.mapreduce.MapReduceRules.Waiting;
+import dev.troupe.mapreduce.MapReduceRules.Free;
 import dev.troupe.mapreduce.TaskTable.Attempt;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.TaskId.Kind;
+import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 
 /**
  * Gives a coordinator's tasks to workers (§3.1, step 2). What it knows is gone with the
- * coordinator's crash, and comes back with the workers' reports.
+ * coordinator's crash, and comes back with the workers' reports. A report costs it no more for a
+ * large job than for a small one.
  */
 final class Scheduler {
 
@@ -34,114 +34,193 @@ final class Scheduler {
   static final int NUMBERS_OF_A_LIFE = 10_000;
 
   private final CoordinatorSetup setup;
+  private final CoordinatorState state;
+  private final OutputDirectory outputs;
   private final WorkerTable workers = new WorkerTable();
-  private final TaskTable tasks = new TaskTable();
+  private final TaskTable tasks;
+
+  /** Empty until the file system has told where the input is. */
+  private final Map<Kind, WaitingTasks> waiting = new EnumMap<>(Kind.class);
+
+  /** Nodes that may have room for a task of the kind; all others are full. */
+  private final Map<Kind, Set<String>> mayBeFree = new EnumMap<>(Kind.class);
+
+  /** Tasks that wait for a second attempt beside their first (§3.6). */
+  private final Set<TaskId> slow = new TreeSet<>();
+
   private final Set<TaskId> moving = new TreeSet<>();
+  private Locality locality = Locality.NONE;
 
-  /** Nodes that were lost, since when. Output on their disks may come back with them. */
-  private final Map<String, Long> lost = new TreeMap<>();
-
-  /** Nodes that hold each split; null until the file system has told. */
-  private List<Set<String>> near;
-
-  Scheduler(CoordinatorSetup setup) {
+  Scheduler(CoordinatorSetup setup, CoordinatorState state) {
     this.setup = setup;
+    this.state = state;
+    this.outputs = new OutputDirectory(setup, state);
+    this.tasks = new TaskTable(total(Kind.MAP), total(Kind.REDUCE));
+    for (Kind kind : Kind.values()) {
+      mayBeFree.put(kind, new TreeSet<>());
+    }
+    // A node that has failed with the last coordinator never reports to this one.
+    long due = now() + setup.settings().workerTimeout().toNanos();
+    outputs.nodes().forEach(node -> workers.lose(node, due));
   }
 
-  /** The coordinator has just begun, or begun again. */
-  void begin() {
-    workers.forgetAll();
-    tasks.forgetAll();
-    moving.clear();
-    lost.clear();
-    near = null;
+  OutputDirectory outputs() {
+    return outputs;
   }
 
-  void placed(Map<String, List<FileChunk>> chunks) {
-    near =
-        setup.splits().stream()
-            .map(split -> MapReduceRules.near(split, chunks.getOrDefault(split.path(), List.of())))
-            .toList();
+  void placed(Locality known) {
+    locality = known;
+    waiting.put(Kind.MAP, new WaitingTasks(known));
+    waiting.put(Kind.REDUCE, new WaitingTasks(Locality.NONE));
+    for (Kind kind : Kind.values()) {
+      for (int number = 0; number < total(kind); number++) {
+        update(new TaskId(kind, number));
+      }
+    }
   }
 
   boolean isNear(int map, String node) {
-    return near != null && near.get(map).contains(node);
+    return locality.nodes(map).contains(node);
+  }
+
+  private int total(Kind kind) {
+    return kind == Kind.MAP ? setup.splits().size() : setup.spec().reducers();
   }
 
   private long now() {
     return setup.clock().monotonicNanos();
   }
 
+  /** After the task, or one of its attempts, has changed. */
+  void update(TaskId task) {
+    WaitingTasks ofItsKind = waiting.get(task.kind());
+    if (ofItsKind == null) {
+      return;
+    }
+    if (!state.isDone(task) && (tasks.of(task).isEmpty() || slow.contains(task))) {
+      ofItsKind.add(task.number());
+    } else {
+      ofItsKind.remove(task.number());
+    }
+  }
+
   // ---- workers
 
-  /** Takes what a worker tells of itself; false if that is old. */
-  boolean take(WorkerReport report) {
+  /** Takes what a worker tells of itself. Its attempts are read later, with those of others. */
+  void take(WorkerReport report) {
+    boolean tooOld =
+        report.format() < JobFormat.CURRENT
+            && (setup.isCurrent() || JobFormat.needsCurrent(setup.spec()));
     long now = now();
-    if (!workers.take(report, now)) {
-      return false;
+    if (tooOld || !workers.take(report, now)) {
+      return;
     }
-    lost.remove(report.worker().node());
     Set<AttemptId> told = new HashSet<>();
-    report.attempts().forEach(attempt -> told.add(attempt.id()));
-    Duration patience = setup.settings().heartbeatInterval().multipliedBy(2);
-    tasks.end(
-        attempt ->
-            attempt.worker.node().equals(report.worker().node())
-                && (attempt.life != report.life()
-                    || (!told.contains(attempt.id)
-                        && (attempt.isSeen() || now - attempt.sinceNanos() > patience.toNanos()))));
-    return true;
+    report.attemptsOf(setup.isCurrent()).forEach(attempt -> told.add(attempt.id()));
+    for (Attempt attempt : tasks.on(report.worker().node())) {
+      boolean overdue = attempt.isSeen() || now - attempt.sinceNanos() > twoReports().toNanos();
+      if (attempt.life != report.life() || (overdue && !told.contains(attempt.id))) {
+        end(attempt, AttemptOutcome.LOST, "");
+      } else if (report.declined().contains(attempt.id) && !told.contains(attempt.id)) {
+        end(attempt, AttemptOutcome.STOPPED, "");
+      }
+    }
   }
 
+  private Duration twoReports() {
+    return setup.settings().heartbeatInterval().multipliedBy(2);
+  }
+
+  boolean hasUnread() {
+    return workers.hasUnread();
+  }
+
+  /** Its worker gets tasks only from now on: the report may name the ones that seem idle. */
+  WorkerReport nextUnread() {
+    WorkerReport report = workers.nextUnread();
+    mayBeFree.values().forEach(nodes -> nodes.add(report.worker().node()));
+    return report;
+  }
+
+  /** Takes what a worker tells; an attempt that was not known is from now on. */
   void seen(AttemptReport attempt, WorkerReport report) {
-    tasks.seen(attempt, report.worker(), report.life(), now());
+    Attempt known = tasks.find(attempt.id());
+    (known == null ? begin(attempt.id(), report) : known).take(attempt, now());
   }
 
-  List<String> silentNodes() {
-    return workers.silent(now(), setup.settings().workerTimeout());
-  }
-
-  /** Whether its worker has missed a report; a hint that the node has failed is true then. */
-  boolean isQuiet(String node) {
-    return workers
-        .silent(now(), setup.settings().heartbeatInterval().multipliedBy(2))
-        .contains(node);
+  /** The cluster's hint that a node has failed is true if its worker has missed a report. */
+  void suspect(String node) {
+    if (workers.isSilent(node, now(), twoReports())) {
+      nodeLost(node);
+    }
   }
 
   /** What its worker did is to be done elsewhere (§3.3). */
-  void nodeLost(String node) {
-    workers.forget(node);
-    tasks.end(attempt -> attempt.worker.node().equals(node));
-    lost.putIfAbsent(node, now());
+  private void nodeLost(String node) {
+    workers.lose(node, now());
+    tasks.on(node).forEach(attempt -> end(attempt, AttemptOutcome.LOST, ""));
   }
 
-  /** Lost nodes that have not come back in time; each is named once. */
-  List<String> nodesGivenUp() {
-    long latest = now() - setup.settings().returnTimeout().toNanos();
-    List<String> nodes =
-        lost.entrySet().stream()
-            .filter(node -> node.getValue() <= latest)
-            .map(Map.Entry::getKey)
-            .toList();
-    nodes.forEach(lost::remove);
-    return nodes;
+  /** Finds silent workers, and tells which nodes have not come back in time; each of them once. */
+  Set<String> checkWorkers() {
+    workers.silent(now(), setup.settings().workerTimeout()).forEach(this::nodeLost);
+    return workers.giveUp(now(), setup.settings().returnTimeout());
   }
 
-  // ---- attempts that end
-
-  void finished(AttemptId attempt) {
-    tasks.of(attempt.task()).stream()
-        .filter(other -> !other.id.equals(attempt))
-        .forEach(other -> settle(other.worker, other.id, false));
-    tasks.of(attempt.task()).stream()
-        .filter(same -> same.id.equals(attempt))
-        .forEach(same -> settle(same.worker, attempt, true));
-    tasks.finished(attempt, now());
+  /** Finds the tasks of this phase that need a second attempt (§3.6). */
+  void checkAttempts(Kind phase) {
+    List<TaskId> before = List.copyOf(slow);
+    slow.clear();
+    before.forEach(this::update);
+    long now = now();
+    if (phase == Kind.MAP) {
+      // A reduce task that waits for map tasks is not slow.
+      tasks.all().stream().filter(Attempt::fetches).forEach(attempt -> attempt.restartClock(now));
+    }
+    if (waiting.containsKey(phase)) {
+      boolean nearEnd = waiting.get(phase).size() == 0;
+      slow.addAll(tasks.slow(phase, setup.settings().patience(), nearEnd, now));
+      slow.forEach(this::update);
+    }
   }
 
-  void failed(AttemptId attempt, Address worker) {
-    tasks.failed(attempt, worker.node());
-    settle(worker, attempt, false);
+  // ---- attempts that begin and end
+
+  private Attempt begin(AttemptId id, WorkerReport worker) {
+    Attempt attempt = tasks.begin(id, worker.worker(), worker.life(), now());
+    slow.remove(id.task());
+    update(id.task());
+    setup.attempts().changed(id, worker.worker().node(), AttemptOutcome.RUNNING, "");
+    return attempt;
+  }
+
+  private void end(Attempt attempt, AttemptOutcome outcome, String why) {
+    tasks.end(attempt);
+    update(attempt.id.task());
+    setup.attempts().changed(attempt.id, attempt.worker.node(), outcome, why);
+  }
+
+  /** Its output is the task's, and that is journalled. */
+  void finished(AttemptId id) {
+    for (Attempt attempt : tasks.of(id.task())) {
+      boolean won = attempt.id.equals(id);
+      if (won) {
+        tasks.finished(attempt, now());
+      }
+      settle(attempt.worker, attempt.id, won);
+      end(attempt, won ? AttemptOutcome.DONE : AttemptOutcome.STOPPED, "");
+    }
+    update(id.task());
+  }
+
+  /** The attempt has no output; the next one avoids its node. */
+  void failed(AttemptId id, AttemptOutcome outcome, String why) {
+    Attempt attempt = tasks.find(id);
+    if (attempt != null) {
+      tasks.failed(id.task(), attempt.worker.node());
+      settle(attempt.worker, id, false);
+      end(attempt, outcome, why);
+    }
   }
 
   void settle(Address worker, AttemptId attempt, boolean committed) {
@@ -150,146 +229,141 @@ final class Scheduler {
 
   /** The job is over: nobody needs to go on. */
   void stopAll() {
-    tasks.all().forEach(attempt -> settle(attempt.worker, attempt.id, false));
-    tasks.forgetAll();
+    for (Attempt attempt : tasks.all()) {
+      settle(attempt.worker, attempt.id, false);
+      end(attempt, AttemptOutcome.STOPPED, "");
+    }
   }
 
-  /** Whether a reduce task's output may be moved to its place now: one at a time. */
-  boolean beginsMove(TaskId reduce) {
-    return moving.add(reduce);
+  /** Whether a task's part of the output may be moved to its place now: one at a time. */
+  boolean beginsMove(TaskId task) {
+    return moving.add(task);
   }
 
-  void endsMove(TaskId reduce) {
-    moving.remove(reduce);
-  }
-
-  /** What the attempt has written is not there: it has written in vain. */
-  void partLost(AttemptId attempt) {
-    tasks.of(attempt.task()).stream()
-        .filter(same -> same.id.equals(attempt))
-        .map(same -> same.worker)
-        .toList()
-        .forEach(worker -> failed(attempt, worker));
+  void endsMove(TaskId task) {
+    moving.remove(task);
   }
 
   // ---- giving out
 
-  /**
-   * Gives idle tasks, and those that need a second attempt, to workers that are free.
-   *
-   * @param mapping whether it gives out map tasks, or reduce tasks
-   */
-  void giveOut(CoordinatorState state, boolean mapping) {
-    if (near == null) {
-      return;
-    }
-    List<TaskId> idle = idle(state, mapping);
-    Set<String> nodes = workers.nodes();
-    List<Waiting> waiting = new ArrayList<>();
-    idle.forEach(task -> waiting.add(new Waiting(task, near(task), tasks.avoid(task, nodes))));
-    for (TaskId slow : tasks.slow(setup.settings().patience(), idle.isEmpty(), now())) {
-      if (!state.isDone(slow) && mapping == (slow.kind() == TaskId.Kind.MAP)) {
-        waiting.add(new Waiting(slow, near(slow), tasks.nodesOf(slow)));
-      }
-    }
-    if (waiting.isEmpty()) {
-      return;
-    }
-    List<Assignment> assigned =
-        MapReduceRules.assign(waiting, workers.free(tasks::ordered), workers.racks());
-    assigned.forEach(assignment -> run(state, assignment));
-    if (mapping && assigned.isEmpty() && !idle.isEmpty()) {
+  /** Gives map tasks to free slots. Reduce tasks that need none begin to fetch meanwhile. */
+  void giveOutWhileMapping() {
+    boolean gaveMaps = giveOut(Kind.MAP);
+    if (outputs.isWorthFetching()) {
+      giveOut(Kind.REDUCE);
+    } else if (!setup.isCurrent() && !gaveMaps) {
       makeWay();
     }
+    outputs.tellNews(tasks);
   }
 
-  private List<TaskId> idle(CoordinatorState state, boolean mapping) {
-    int count = mapping ? setup.splits().size() : setup.spec().reducers();
-    IntFunction<TaskId> id = mapping ? TaskId::map : TaskId::reduce;
-    return IntStream.range(0, count)
-        .mapToObj(id)
-        .filter(task -> !state.isDone(task) && tasks.of(task).isEmpty())
-        .toList();
+  void giveOutWhileReducing() {
+    giveOut(Kind.REDUCE);
+    outputs.tellNews(tasks);
   }
 
-  private Set<String> near(TaskId task) {
-    return task.kind() == TaskId.Kind.MAP ? near.get(task.number()) : Set.of();
+  private boolean giveOut(Kind kind) {
+    if (!waits(kind)) {
+      return false;
+    }
+    List<Free> free = new ArrayList<>();
+    for (String node : List.copyOf(mayBeFree.get(kind))) {
+      WorkerReport worker = workers.report(node);
+      int room = worker == null ? 0 : room(worker, kind);
+      if (room > 0) {
+        free.add(new Free(worker.worker(), worker.rack(), room));
+      } else {
+        mayBeFree.get(kind).remove(node);
+      }
+    }
+    List<Assignment> assigned =
+        MapReduceRules.assign(
+            waiting.get(kind),
+            free,
+            workers::rack,
+            number -> tasks.avoid(new TaskId(kind, number), workers.nodes()));
+    assigned.forEach(assignment -> run(new TaskId(kind, assignment.task()), assignment.worker()));
+    return !assigned.isEmpty();
   }
 
-  private void run(CoordinatorState state, Assignment assignment) {
-    TaskId task = assignment.task();
+  private boolean waits(Kind kind) {
+    return waiting.containsKey(kind) && waiting.get(kind).size() > 0;
+  }
+
+  /** How many more tasks of the kind the worker takes; {@link Worker} counts in the same way. */
+  private int room(WorkerReport worker, Kind kind) {
+    List<Attempt> there = tasks.on(worker.worker().node());
+    if (setup.isCurrent() && kind == Kind.REDUCE) {
+      return worker.slots()
+          - (int) there.stream().filter(all -> all.is(kind) && all.runs()).count();
+    }
+    long ordered =
+        there.stream().filter(all -> !all.isSeen() && (all.is(kind) || !setup.isCurrent())).count();
+    return worker.freeSlots() - (int) ordered;
+  }
+
+  private void run(TaskId task, Address worker) {
     AttemptId id =
         new AttemptId(setup.job(), task, state.lives() * NUMBERS_OF_A_LIFE + tasks.nextTry(task));
-    Address worker = assignment.worker();
-    tasks.begin(id, worker, workers.life(worker.node()), now());
+    begin(id, workers.report(worker.node()));
     List<Long> skip = state.trouble(task).skip(setup.spec().skipBadRecords());
     setup
         .network()
         .send(
             worker,
-            task.kind() == TaskId.Kind.MAP
-                ? new RunMap(id, setup.spec(), setup.splits().get(task.number()), skip)
-                : new RunReduce(id, setup.spec(), outputs(state, task.number()), skip));
-  }
-
-  /** Where the input of a reduce task is, in the order of the map tasks. */
-  private static List<MapOutput> outputs(CoordinatorState state, int reduce) {
-    return state.maps().values().stream()
-        .filter(done -> done.lengths()[reduce] > 0)
-        .map(done -> output(done, reduce))
-        .toList();
-  }
-
-  static MapOutput output(MapFinished done, int reduce) {
-    return new MapOutput(
-        done.map(),
-        done.attempt(),
-        done.worker().of(MapReduceActors.OUTPUTS),
-        done.lengths()[reduce]);
+            task.kind() == Kind.MAP
+                ? new RunMap(
+                    id, setup.spec(), setup.splits().get(task.number()), skip, setup.format())
+                : new RunReduce(
+                    id,
+                    setup.spec(),
+                    outputs.of(task.number()),
+                    skip,
+                    setup.format(),
+                    total(Kind.MAP)));
   }
 
   /**
-   * Reduce tasks that wait for lost map output must not hold the very slots in which it would be
-   * made again: the one that has least behind it gives way.
+   * In the format of fd3f04f6 a reduce task holds a slot while it fetches. Those that wait for lost
+   * map output must not hold the very slots in which it would be made again: the one that has least
+   * behind it gives way.
    */
   private void makeWay() {
-    if (tasks.all().stream().anyMatch(attempt -> attempt.id.task().kind() == TaskId.Kind.MAP)) {
-      return;
+    List<Attempt> all = waits(Kind.MAP) ? tasks.all() : List.of();
+    if (all.stream().noneMatch(attempt -> attempt.is(Kind.MAP))) {
+      all.stream()
+          .filter(Attempt::misses)
+          .min(Comparator.comparingDouble(Attempt::part))
+          .ifPresent(
+              attempt -> {
+                settle(attempt.worker, attempt.id, false);
+                end(attempt, AttemptOutcome.STOPPED, "");
+              });
     }
-    tasks.all().stream()
-        .filter(Attempt::misses)
-        .min(Comparator.comparingDouble(Attempt::part))
-        .ifPresent(
-            attempt -> {
-              settle(attempt.worker, attempt.id, false);
-              tasks.end(other -> other.id.equals(attempt.id));
-            });
   }
 
   // ---- what people see
 
-  JobStatus status(JobState job) {
-    CoordinatorState state = job.progress;
-    int splits = setup.splits().size();
-    JobPhase phase = job.phase;
+  JobStatus status(JobPhase phase) {
     // Output that is lost when nobody needs it any more is no map task that is not done.
-    int mapped = phase == JobPhase.DONE ? splits : state.maps().size();
+    int mapped = phase == JobPhase.DONE ? total(Kind.MAP) : state.maps().size();
     return new JobStatus(
         setup.job(),
         setup.spec().name(),
         setup.spec().outputFolder(),
         phase,
-        count(TaskId.Kind.MAP, splits, mapped),
-        count(TaskId.Kind.REDUCE, setup.spec().reducers(), state.reduces().size()),
+        count(Kind.MAP, mapped),
+        count(Kind.REDUCE, state.reduces().size()),
         workers.nodes().size(),
         state.failures(),
-        state.counters(),
+        InputNotes.counters(setup.spec(), state.counters()),
         state.end() == null ? "" : state.end().error(),
         setup.acceptedMillis(),
         state.end() == null ? 0 : state.end().millis());
   }
 
-  private TaskCount count(TaskId.Kind kind, int total, int done) {
+  private TaskCount count(Kind kind, int done) {
+    int total = total(kind);
     double parts = tasks.parts(kind);
     return new TaskCount(
         total, tasks.running(kind), done, total == 0 ? 1 : Math.min(1, (done + parts) / total));

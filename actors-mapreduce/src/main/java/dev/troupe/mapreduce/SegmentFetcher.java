@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -31,9 +30,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Brings the input of one reduce task from the mappers' nodes to the local disk (§3.1, step 5):
- * into one file, piece by piece, from all nodes in turn. A piece is asked for when another one has
- * been written, so memory is bounded, and the disk sets the pace.
+ * Does the work of {@link OutputFetcher} for a job in the format of fd3f04f6, whose coordinator
+ * names each map task's output: it asks for each of them, piece by piece.
  */
 final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
 
@@ -50,21 +48,6 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
   private enum Look implements Command {
     INSTANCE
   }
-
-  /** What the attempt hears. */
-  sealed interface Told {}
-
-  /** So many bytes have come. */
-  record Progress(long bytes) implements Told {}
-
-  /** The outputs that cannot be got now; each time that they change. */
-  record Missing(List<MissingOutput> outputs) implements Told {}
-
-  /** All is here, in the order of the map tasks. */
-  record Complete(List<Segment> segments) implements Told {}
-
-  /** The local disk has failed. */
-  record Broken(Throwable failure) implements Told {}
 
   /** The output of one map task: where it comes from, and where it goes in the file. */
   private static final class Source {
@@ -99,11 +82,12 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
   private final LocalDisk disk;
   private final Path path;
   private final FileChannel file;
-  private final ActorRef<Told> owner;
+  private final ActorRef<FetchNews> owner;
   private final Address self;
   private final SortedMap<Integer, Source> sources = new TreeMap<>();
   private final ArrayDeque<Source> turns = new ArrayDeque<>();
   private final Map<Piece, Long> asked = new LinkedHashMap<>();
+  private final long total;
   private int writing;
   private boolean complete;
   private long end;
@@ -116,7 +100,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
       WorkerSetup setup,
       Path path,
       FileChannel file,
-      ActorRef<Told> owner) {
+      ActorRef<FetchNews> owner) {
     super(context);
     this.reduce = reduce;
     this.setup = setup;
@@ -125,6 +109,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
     this.path = path;
     this.file = file;
     this.owner = owner;
+    this.total = Math.max(1, outputs.stream().mapToLong(MapOutput::length).sum());
     this.self =
         setup
             .network()
@@ -150,7 +135,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
       WorkerSetup setup,
       Path path,
       FileChannel file,
-      ActorRef<Told> owner) {
+      ActorRef<FetchNews> owner) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(
@@ -203,7 +188,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
         && writing == 0
         && sources.values().stream().allMatch(all -> all.written == all.output.length())) {
       complete = true;
-      owner.tell(new Complete(segments()));
+      owner.tell(new FetchNews.Complete(segments(), new int[0]));
     }
   }
 
@@ -255,9 +240,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
       return;
     }
     source.answeredNanos = setup.clock().monotonicNanos();
-    CRC32C sum = new CRC32C();
-    sum.update(came.bytes());
-    if ((int) sum.getValue() != came.sum()
+    if (MapOutputs.sum(came.bytes()) != came.sum()
         || came.bytes().length != length(source, came.offset())) {
       return; // is asked for again
     }
@@ -280,7 +263,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
   private Behavior<Command> onWritten(Written written) {
     writing--;
     if (written.failure() != null) {
-      owner.tell(new Broken(written.failure()));
+      owner.tell(new FetchNews.Broken(written.failure()));
       return Behaviors.stopped();
     }
     Source source = sources.get(written.piece().map());
@@ -288,7 +271,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
       int length = length(source, written.piece().offset());
       source.written += length;
       bytes += length;
-      owner.tell(new Progress(bytes));
+      owner.tell(new FetchNews.Progress((double) bytes / total));
     }
     goOn();
     return this;
@@ -339,7 +322,7 @@ final class SegmentFetcher extends AbstractBehavior<SegmentFetcher.Command> {
         missing.add(new MissingOutput(source.output.map(), source.output.attempt(), source.gone));
       }
     }
-    owner.tell(new Missing(missing));
+    owner.tell(new FetchNews.Missing(missing, 0));
   }
 
   private Behavior<Command> onMoved(Moved moved) {

@@ -2,17 +2,20 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.AttemptReport.MissingOutput;
 import dev.troupe.mapreduce.MapReduceMessage.Order;
+import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
 import dev.troupe.mapreduce.MapReduceMessage.OutputsMoved;
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceMessage.Settle;
-import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.ReduceTask.Segment;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -32,11 +35,16 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   /** What its coordinator wants of it. */
   record Told(Order order) implements Command {}
 
+  /** A reduce task that has fetched its input may run. */
+  enum SlotFree implements Command {
+    INSTANCE
+  }
+
   private record Progress(double part) implements Command {}
 
   private record Opened(Path folder, Path path, FileChannel file) implements Command {}
 
-  private record Fetching(SegmentFetcher.Told told) implements Command {}
+  private record Fetching(FetchNews news) implements Command {}
 
   private record Ended(AttemptWork.Result result, Throwable failure) implements Command {}
 
@@ -48,10 +56,24 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   private final WorkerSetup setup;
   private final AttemptWork work;
   private final ActorRef<AttemptReport> worker;
-  private ActorRef<SegmentFetcher.Command> fetcher;
+
+  // Of a reduce task, one of them while it fetches.
+  private ActorRef<OutputFetcher.Command> outputFetcher;
+  private ActorRef<SegmentFetcher.Command> segmentFetcher;
+
+  /** What the coordinator has said before the fetcher was there. */
+  private OutputsAt early;
+
+  /** What was fetched, from when it is whole until the task has a slot. */
+  private List<Segment> input;
+
+  /** As {@link FetchNews.Complete#attempts}. */
+  private int[] mapAttempts = {};
+
+  private boolean fetches;
+  private long known;
   private Path folder;
   private AttemptReport report;
-  private long fetchedBytes;
   private boolean ended;
   private boolean abandoned;
 
@@ -70,7 +92,8 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     this.work =
         new AttemptWork(
             order.attempt(), setup, folder, jars, part -> self.tell(new Progress(part)));
-    this.report = running(order.attempt());
+    this.report = running(order);
+    this.fetches = report.fetches();
     if (order instanceof RunMap map) {
       context.pipeToSelf(work.map(map), Ended::new);
     } else {
@@ -94,9 +117,25 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   }
 
   /** Of an attempt that has just begun. */
-  static AttemptReport running(AttemptId id) {
+  static AttemptReport running(Order order) {
+    boolean fetches = order instanceof RunReduce && isCurrent(order);
     return new AttemptReport(
-        id, AttemptState.RUNNING, 0, 0, new long[0], new TreeMap<>(), null, List.of());
+        order.attempt(),
+        AttemptState.RUNNING,
+        0,
+        0,
+        new long[0],
+        new TreeMap<>(),
+        null,
+        List.of(),
+        fetches,
+        0);
+  }
+
+  /** Whether it begins an attempt of a job in the current format. */
+  static boolean isCurrent(Order order) {
+    int format = order instanceof RunMap map ? map.format() : ((RunReduce) order).format();
+    return format == JobFormat.CURRENT;
   }
 
   @Override
@@ -104,7 +143,8 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     return newReceiveBuilder()
         .onMessage(Told.class, told -> onOrder(told.order()))
         .onMessage(Opened.class, this::onOpened)
-        .onMessage(Fetching.class, fetching -> onFetching(fetching.told()))
+        .onMessage(Fetching.class, fetching -> onFetching(fetching.news()))
+        .onMessageEquals(SlotFree.INSTANCE, this::reduce)
         .onMessage(Progress.class, progress -> onProgress(progress.part()))
         .onMessage(Ended.class, this::onEnded)
         .onMessageEquals(CleanedUp.INSTANCE, Behaviors::stopped)
@@ -113,7 +153,7 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
 
   // ---- running: a reduce task's input
 
-  private java.util.concurrent.CompletionStage<Opened> open(Path own) {
+  private CompletionStage<Opened> open(Path own) {
     Path path = own.resolve("segments");
     return new LocalDisk(setup.io())
         .get(
@@ -130,17 +170,25 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
 
   private Behavior<Command> onOpened(Opened opened) {
     folder = opened.folder();
-    fetcher =
-        getContext()
-            .spawn(
-                SegmentFetcher.create(
-                    order.attempt(),
-                    ((RunReduce) order).outputs(),
-                    setup,
-                    opened.path(),
-                    opened.file(),
-                    getContext().messageAdapter(SegmentFetcher.Told.class, Fetching::new)),
-                "fetcher");
+    RunReduce reduce = (RunReduce) order;
+    ActorRef<FetchNews> news = getContext().messageAdapter(FetchNews.class, Fetching::new);
+    if (isCurrent(order)) {
+      outputFetcher =
+          getContext()
+              .spawn(
+                  OutputFetcher.create(reduce, setup, opened.path(), opened.file(), news),
+                  "fetcher");
+      if (early != null) {
+        outputFetcher.tell(new OutputFetcher.Announced(early));
+      }
+    } else {
+      segmentFetcher =
+          getContext()
+              .spawn(
+                  SegmentFetcher.create(
+                      order.attempt(), reduce.outputs(), setup, opened.path(), opened.file(), news),
+                  "fetcher");
+    }
     if (abandoned) {
       stopFetching();
       return onEnded(new Ended(null, null));
@@ -148,27 +196,50 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
     return this;
   }
 
-  private void stopFetching() {
-    getContext().stop(fetcher);
-    fetcher = null;
+  private boolean hasFetcher() {
+    return outputFetcher != null || segmentFetcher != null;
   }
 
-  private Behavior<Command> onFetching(SegmentFetcher.Told told) {
-    if (fetcher == null) {
+  private void stopFetching() {
+    getContext().getChildren().forEach(getContext()::stop);
+    outputFetcher = null;
+    segmentFetcher = null;
+  }
+
+  private Behavior<Command> onFetching(FetchNews news) {
+    if (!hasFetcher()) {
       return this;
     }
-    RunReduce reduce = (RunReduce) order;
-    if (told instanceof SegmentFetcher.Progress progress) {
-      fetchedBytes = reduce.outputs().stream().mapToLong(MapOutput::length).sum();
-      return onProgress(0.5 * Math.min(1, (double) progress.bytes() / Math.max(1, fetchedBytes)));
-    } else if (told instanceof SegmentFetcher.Missing missing) {
+    if (news instanceof FetchNews.Progress progress) {
+      return onProgress(0.5 * Math.min(1, progress.part()));
+    } else if (news instanceof FetchNews.Missing missing) {
+      known = missing.known();
       tell(AttemptState.RUNNING, report.part(), missing.outputs(), null, null);
-    } else if (told instanceof SegmentFetcher.Complete complete) {
-      stopFetching();
-      getContext().pipeToSelf(work.reduce(reduce, folder, complete.segments()), Ended::new);
-    } else if (told instanceof SegmentFetcher.Broken broken) {
+    } else if (news instanceof FetchNews.Complete complete) {
+      return onFetched(complete);
+    } else if (news instanceof FetchNews.Broken broken) {
       stopFetching();
       return onEnded(new Ended(null, broken.failure()));
+    }
+    return this;
+  }
+
+  private Behavior<Command> onFetched(FetchNews.Complete complete) {
+    stopFetching();
+    input = complete.segments();
+    mapAttempts = complete.attempts();
+    if (!fetches) {
+      return reduce(); // in the format of fd3f04f6 it has had a slot all along
+    }
+    fetches = false;
+    tell(AttemptState.RUNNING, 0.5, List.of(), null, null);
+    return this;
+  }
+
+  private Behavior<Command> reduce() {
+    if (input != null) {
+      getContext().pipeToSelf(work.reduce((RunReduce) order, folder, input), Ended::new);
+      input = null;
     }
     return this;
   }
@@ -184,15 +255,24 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
 
   private Behavior<Command> onEnded(Ended end) {
     ended = true;
+    fetches = false;
     if (abandoned) {
       return cleanUp();
     }
     if (end.failure() == null) {
       tell(AttemptState.READY, 1, List.of(), end.result(), null);
     } else {
-      tell(AttemptState.FAILED, 1, List.of(), null, AttemptWork.fault(end.failure()));
+      Fault fault = AttemptWork.fault(end.failure());
+      tell(AttemptState.FAILED, 1, damaged(fault), null, fault);
     }
     return this;
+  }
+
+  /** The coordinator does not know which attempt's output was fetched. */
+  private List<MissingOutput> damaged(Fault fault) {
+    return fault.map() >= 0 && fault.map() < mapAttempts.length
+        ? List.of(new MissingOutput(fault.map(), mapAttempts[fault.map()], true))
+        : List.of();
   }
 
   private void tell(
@@ -207,10 +287,12 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
             state,
             part,
             report.steps() + 1,
-            result == null ? new long[0] : result.lengths(),
+            result == null || isCurrent(order) ? new long[0] : result.lengths(),
             result == null ? new TreeMap<>() : result.counters(),
             fault,
-            missing);
+            missing,
+            fetches,
+            known);
     if (!abandoned) {
       worker.tell(report);
     }
@@ -219,8 +301,12 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   // ---- committed, abandoned
 
   private Behavior<Command> onOrder(Order told) {
-    if (told instanceof OutputsMoved moved && fetcher != null) {
-      fetcher.tell(new SegmentFetcher.Moved(moved.outputs()));
+    if (told instanceof OutputsAt news && outputFetcher != null) {
+      outputFetcher.tell(new OutputFetcher.Announced(news));
+    } else if (told instanceof OutputsAt news && folder == null) {
+      early = news;
+    } else if (told instanceof OutputsMoved moved && segmentFetcher != null) {
+      segmentFetcher.tell(new SegmentFetcher.Moved(moved.outputs()));
     } else if (told instanceof Settle settle && !abandoned) {
       return settle.committed() && ended ? commit() : abandon();
     }
@@ -235,8 +321,9 @@ final class TaskAttempt extends AbstractBehavior<TaskAttempt.Command> {
   private Behavior<Command> abandon() {
     abandoned = true;
     work.stop();
-    if (fetcher != null) {
+    if (hasFetcher() || input != null) {
       stopFetching();
+      input = null;
       ended = true;
     }
     return ended ? cleanUp() : this; // else when the work has ended

@@ -4,16 +4,16 @@ import dev.troupe.mapreduce.MapReduceSettings.Patience;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Which attempts of a job run where: what a coordinator forgets when it crashes, and learns again
@@ -24,12 +24,15 @@ final class TaskTable {
   /** How many attempts of one task go on at once. */
   private static final int MOST_AT_ONCE = 2;
 
+  /** Of how many tasks, the latest, the median is taken. */
+  private static final int DURATIONS = 1_000;
+
   /** An attempt that was given to a worker. */
   static final class Attempt {
     final AttemptId id;
     final Address worker;
     final long life;
-    private final long sinceNanos;
+    private long sinceNanos;
     private long movedNanos;
     private AttemptReport last;
 
@@ -46,6 +49,14 @@ final class TaskTable {
       return last != null;
     }
 
+    boolean is(TaskId.Kind kind) {
+      return id.task().kind() == kind;
+    }
+
+    boolean runs() {
+      return last == null || last.state() == AttemptState.RUNNING;
+    }
+
     long sinceNanos() {
       return sinceNanos;
     }
@@ -58,91 +69,97 @@ final class TaskTable {
       return last != null && !last.missing().isEmpty();
     }
 
-    private void take(AttemptReport report, long now) {
+    boolean fetches() {
+      return last != null && last.fetches();
+    }
+
+    /** As {@link AttemptReport#known}. */
+    long known() {
+      return last.known();
+    }
+
+    void take(AttemptReport report, long now) {
       if (last == null || last.steps() != report.steps()) {
         movedNanos = now;
       }
       last = report;
     }
+
+    /** The time so far does not count when it is compared with others. */
+    void restartClock(long now) {
+      sinceNanos = now;
+      movedNanos = now;
+    }
   }
 
   private final SortedMap<TaskId, List<Attempt>> running = new TreeMap<>();
+  private final Map<String, List<Attempt>> byNode = new HashMap<>();
   private final SortedMap<TaskId, Set<String>> failedOn = new TreeMap<>();
-  private final Map<TaskId.Kind, List<Long>> durations = new EnumMap<>(TaskId.Kind.class);
-  private final SortedMap<TaskId, Integer> tried = new TreeMap<>();
+  private final Map<TaskId.Kind, ArrayDeque<Long>> durations = new EnumMap<>(TaskId.Kind.class);
+  private final Map<TaskId.Kind, int[]> tried = new EnumMap<>(TaskId.Kind.class);
 
-  void forgetAll() {
-    running.clear();
-    failedOn.clear();
-    durations.clear();
-    tried.clear();
+  TaskTable(int maps, int reduces) {
+    tried.put(TaskId.Kind.MAP, new int[maps]);
+    tried.put(TaskId.Kind.REDUCE, new int[reduces]);
   }
 
   /** How many attempts of the task this life of the coordinator has begun; counts one more. */
   int nextTry(TaskId task) {
-    return tried.merge(task, 1, Integer::sum) - 1;
+    return tried.get(task.kind())[task.number()]++;
   }
 
   Attempt begin(AttemptId id, Address worker, long life, long now) {
     Attempt attempt = new Attempt(id, worker, life, now);
     running.computeIfAbsent(id.task(), task -> new ArrayList<>()).add(attempt);
+    byNode.computeIfAbsent(worker.node(), node -> new ArrayList<>()).add(attempt);
     return attempt;
   }
 
-  /** Takes what a worker tells; an attempt that was not known is from now on. */
-  void seen(AttemptReport report, Address worker, long life, long now) {
-    Attempt known = find(report.id());
-    (known == null ? begin(report.id(), worker, life, now) : known).take(report, now);
-  }
-
-  private Attempt find(AttemptId id) {
+  /** Null if it does not run. */
+  Attempt find(AttemptId id) {
     return of(id.task()).stream().filter(attempt -> attempt.id.equals(id)).findFirst().orElse(null);
   }
 
   /** What runs of a task. */
   List<Attempt> of(TaskId task) {
-    return running.getOrDefault(task, List.of());
+    return List.copyOf(running.getOrDefault(task, List.of()));
   }
 
-  Collection<Attempt> all() {
+  /** What runs on a node. */
+  List<Attempt> on(String node) {
+    return List.copyOf(byNode.getOrDefault(node, List.of()));
+  }
+
+  List<Attempt> all() {
     return running.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Forgets attempts that have ended, or are lost. */
-  void end(Predicate<Attempt> which) {
-    running.values().forEach(attempts -> attempts.removeIf(which));
-    running.values().removeIf(List::isEmpty);
+  /** Forgets an attempt that has ended, or is lost. */
+  void end(Attempt attempt) {
+    remove(running, attempt.id.task(), attempt);
+    remove(byNode, attempt.worker.node(), attempt);
   }
 
-  void failed(AttemptId id, String node) {
-    failedOn.computeIfAbsent(id.task(), task -> new TreeSet<>()).add(node);
-    end(attempt -> attempt.id.equals(id));
-  }
-
-  /** The task is done: what it has taken is what its like are measured by. */
-  void finished(AttemptId id, long now) {
-    Attempt attempt = find(id);
-    if (attempt != null) {
-      durations
-          .computeIfAbsent(id.task().kind(), kind -> new ArrayList<>())
-          .add(now - attempt.sinceNanos);
+  private static <K> void remove(Map<K, List<Attempt>> index, K key, Attempt attempt) {
+    List<Attempt> attempts = index.get(key);
+    attempts.remove(attempt);
+    if (attempts.isEmpty()) {
+      index.remove(key);
     }
-    running.remove(id.task());
   }
 
-  /** How many attempts a node was given of which it has not told yet. */
-  int ordered(String node) {
-    return (int)
-        all().stream()
-            .filter(attempt -> !attempt.isSeen() && attempt.worker.node().equals(node))
-            .count();
+  void failed(TaskId task, String node) {
+    failedOn.computeIfAbsent(task, first -> new TreeSet<>()).add(node);
   }
 
-  /** Nodes on which the task runs. */
-  Set<String> nodesOf(TaskId task) {
-    Set<String> nodes = new TreeSet<>();
-    of(task).forEach(attempt -> nodes.add(attempt.worker.node()));
-    return nodes;
+  /** Its task is done: what it has taken is what its like are measured by. */
+  void finished(Attempt attempt, long now) {
+    ArrayDeque<Long> taken =
+        durations.computeIfAbsent(attempt.id.task().kind(), kind -> new ArrayDeque<>());
+    taken.add(now - attempt.sinceNanos);
+    if (taken.size() > DURATIONS) {
+      taken.remove();
+    }
   }
 
   /** How many tasks of a kind run. */
@@ -158,10 +175,15 @@ final class TaskTable {
         .sum();
   }
 
-  /** Nodes on which the task has failed; none if no other node could run it. */
+  /**
+   * Nodes that do not get the task: those on which it runs, else those on which it has failed,
+   * unless no other node could run it.
+   */
   Set<String> avoid(TaskId task, Set<String> nodes) {
+    Set<String> busy = new TreeSet<>();
+    of(task).forEach(attempt -> busy.add(attempt.worker.node()));
     Set<String> failed = failedOn.getOrDefault(task, Set.of());
-    return failed.containsAll(nodes) ? Set.of() : failed;
+    return !busy.isEmpty() || failed.containsAll(nodes) ? busy : failed;
   }
 
   /**
@@ -169,13 +191,13 @@ final class TaskTable {
    *
    * @param nearEnd whether no other task waits for a worker
    */
-  List<TaskId> slow(Patience patience, boolean nearEnd, long now) {
-    Map<TaskId.Kind, Long> medians = new EnumMap<>(TaskId.Kind.class);
-    durations.forEach((kind, taken) -> medians.put(kind, MapReduceRules.median(taken)));
+  List<TaskId> slow(TaskId.Kind kind, Patience patience, boolean nearEnd, long now) {
+    long median = MapReduceRules.median(durations.getOrDefault(kind, new ArrayDeque<>()));
     List<TaskId> slow = new ArrayList<>();
     running.forEach(
         (task, attempts) -> {
-          if (attempts.size() < MOST_AT_ONCE
+          if (task.kind() == kind
+              && attempts.size() < MOST_AT_ONCE
               && attempts.stream()
                   .allMatch(
                       attempt ->
@@ -183,7 +205,7 @@ final class TaskTable {
                               patience,
                               now - attempt.sinceNanos,
                               now - attempt.movedNanos,
-                              medians.getOrDefault(task.kind(), 0L),
+                              median,
                               nearEnd))) {
             slow.add(task);
           }

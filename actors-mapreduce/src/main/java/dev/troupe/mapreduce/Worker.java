@@ -8,11 +8,14 @@ import dev.troupe.mapreduce.MapReduceMessage.Settle;
 import dev.troupe.mapreduce.MapReduceMessage.ToWorker;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -21,9 +24,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * The worker of a node (§3.1). Each of its slots is idle, or runs a {@link TaskAttempt}. It tells
- * regularly, and whenever an attempt ends, how all of them stand; whoever coordinates can begin
- * anew with that.
+ * The worker of a node (§3.1). Each of its slots is idle, or runs a {@link TaskAttempt}. A reduce
+ * task takes a slot only when it has its input, so it never waits in the slot that a map task
+ * needs. The worker tells regularly, and whenever an attempt ends, how all of them stand; whoever
+ * coordinates can begin anew with that.
  */
 public final class Worker extends AbstractBehavior<Worker.Command> {
 
@@ -32,7 +36,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private record FromNetwork(ToWorker message) implements Command {}
 
-  private record Restarted(List<String> jobs, Throwable failure) implements Command {}
+  private record Restarted(Found found, Throwable failure) implements Command {}
+
+  /** What earlier lives have left on the disk. */
+  private record Found(List<String> jobs, List<AttemptId> outputs) {}
 
   private record Stands(AttemptReport report) implements Command {}
 
@@ -45,14 +52,34 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   /** An attempt that this worker has. */
   private static final class Running {
     final ActorRef<TaskAttempt.Command> attempt;
+    final boolean current;
     AttemptReport report;
+    boolean hasSlot;
 
     /** Settled: it only cleans up. */
     boolean settled;
 
-    Running(ActorRef<TaskAttempt.Command> attempt, AttemptReport report) {
+    Running(ActorRef<TaskAttempt.Command> attempt, Order order) {
       this.attempt = attempt;
-      this.report = report;
+      this.current = TaskAttempt.isCurrent(order);
+      this.report = TaskAttempt.running(order);
+      this.hasSlot = !report.fetches();
+    }
+
+    boolean runs() {
+      return report.state() == AttemptState.RUNNING;
+    }
+
+    boolean usesSlot() {
+      return runs() && hasSlot;
+    }
+
+    boolean waitsForSlot() {
+      return runs() && !hasSlot && !report.fetches() && !settled;
+    }
+
+    boolean is(TaskId.Kind kind) {
+      return report.id().task().kind() == kind;
     }
   }
 
@@ -63,6 +90,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final Address self;
   private final long life;
   private final ActorRef<AttemptReport> reports;
+  private final ActorRef<MapOutputs.Command> outputs;
   private final SortedMap<String, Running> attempts = new TreeMap<>();
 
   /** Jobs of which something is here, with the number of the last report before they came. */
@@ -72,7 +100,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private long begun;
   private long failed;
 
-  private Worker(ActorContext<Command> context, WorkerSetup setup, List<String> jobs) {
+  private Worker(ActorContext<Command> context, WorkerSetup setup, Found found) {
     super(context);
     this.setup = setup;
     this.folder = new WorkerFolder(setup.folder());
@@ -87,8 +115,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
                 MapReduceActors.WORKER,
                 ToWorker.class,
                 context.messageAdapter(ToWorker.class, FromNetwork::new));
-    jobs.forEach(job -> this.jobs.put(job, 0L));
-    context.spawn(MapOutputs.create(setup, folder), "outputs");
+    found.jobs().forEach(job -> jobs.put(job, 0L));
+    this.outputs = context.spawn(MapOutputs.create(setup, life, found.outputs()), "outputs");
     tellAll();
   }
 
@@ -104,7 +132,14 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   /** Until the disk is in order, the worker is not there. */
   private static Behavior<Command> restart(ActorContext<Command> context, WorkerSetup setup) {
     WorkerFolder folder = new WorkerFolder(setup.folder());
-    context.pipeToSelf(new LocalDisk(setup.io()).get(folder::restart), Restarted::new);
+    context.pipeToSelf(
+        new LocalDisk(setup.io())
+            .get(
+                () -> {
+                  List<String> jobs = folder.restart();
+                  return new Found(jobs, folder.outputs(jobs));
+                }),
+        Restarted::new);
     return Behaviors.receive(Command.class)
         .onMessage(Restarted.class, restarted -> begin(context, setup, restarted))
         .onAnyMessage(early -> Behaviors.same())
@@ -117,7 +152,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       throw new IllegalStateException(
           "the worker cannot use its folder " + setup.folder(), restarted.failure());
     }
-    return new Worker(context, setup, restarted.jobs());
+    return new Worker(context, setup, restarted.found());
   }
 
   @Override
@@ -143,24 +178,51 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   private void onOrder(Order order) {
     Running known = attempts.get(order.attempt().toString());
-    if (known != null) {
-      if (order instanceof Settle) {
-        known.settled = true;
-      }
+    if (known != null && order instanceof Settle settle) {
+      settle(known, settle.committed());
+    } else if (known != null) {
       known.attempt.tell(new TaskAttempt.Told(order));
     } else if (order instanceof RunMap || order instanceof RunReduce) {
-      if (running() < setup.slots()) {
+      // At once, so that the coordinator knows what has become of its order.
+      if (hasRoomFor(order)) {
         begin(order);
+        tellAll();
+      } else {
+        tell(List.of(order.attempt()));
       }
-      tellAll(); // at once, so that the coordinator knows what has become of its order
     }
   }
 
-  private int running() {
-    return (int)
-        attempts.values().stream()
-            .filter(running -> running.report.state() == AttemptState.RUNNING)
-            .count();
+  private void settle(Running running, boolean committed) {
+    Settle settle = new Settle(running.report.id(), committed);
+    running.settled = true;
+    outputs.tell(new MapOutputs.Settled(settle.attempt(), committed));
+    running.attempt.tell(new TaskAttempt.Told(settle));
+  }
+
+  /**
+   * Each job may have as many reduce tasks here as there are slots, so none waits for another's.
+   */
+  private boolean hasRoomFor(Order order) {
+    if (order instanceof RunMap || !TaskAttempt.isCurrent(order)) {
+      return busy() < setup.slots();
+    }
+    String job = order.attempt().job();
+    return count(
+            all ->
+                all.is(TaskId.Kind.REDUCE)
+                    && all.runs()
+                    && !all.settled
+                    && all.report.id().job().equals(job))
+        < setup.slots();
+  }
+
+  private int busy() {
+    return count(all -> all.usesSlot() || all.waitsForSlot());
+  }
+
+  private int count(Predicate<Running> which) {
+    return (int) attempts.values().stream().filter(which).count();
   }
 
   private void begin(Order order) {
@@ -168,42 +230,84 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     ActorRef<TaskAttempt.Command> attempt =
         getContext().spawn(TaskAttempt.create(order, setup, folder, jars, reports), id.toString());
     getContext().watchWith(attempt, new Gone(id.toString()));
-    attempts.put(id.toString(), new Running(attempt, TaskAttempt.running(id)));
+    attempts.put(id.toString(), new Running(attempt, order));
     jobs.putIfAbsent(id.job(), number);
     begun++;
   }
 
   private Behavior<Command> onStands(AttemptReport report) {
     Running running = attempts.get(report.id().toString());
-    if (running != null) {
-      running.report = report;
-      failed += report.state() == AttemptState.FAILED ? 1 : 0;
-      if (report.state() != AttemptState.RUNNING || !report.missing().isEmpty()) {
-        tellAll();
-      }
+    if (running == null) {
+      return this;
     }
-    return this;
+    AttemptReport before = running.report;
+    running.report = report;
+    failed += report.state() == AttemptState.FAILED ? 1 : 0;
+    if (report.state() == AttemptState.READY && running.is(TaskId.Kind.MAP) && !running.settled) {
+      outputs.tell(new MapOutputs.Ready(report.id()));
+    }
+    boolean news =
+        !running.runs()
+            || report.fetches() != before.fetches()
+            || report.known() != before.known()
+            || !report.missing().equals(before.missing());
+    return news ? fillSlots() : this;
   }
 
   private Behavior<Command> onGone(String attempt) {
-    attempts.remove(attempt);
-    return this;
+    Running gone = attempts.remove(attempt);
+    if (!gone.settled) {
+      outputs.tell(new MapOutputs.Settled(gone.report.id(), false));
+    }
+    return gone.runs() ? fillSlots() : this;
+  }
+
+  /** Reduce tasks that have their input come first; coordinators hear of what is left. */
+  private Behavior<Command> fillSlots() {
+    for (Running running : attempts.values()) {
+      if (running.waitsForSlot() && count(Running::usesSlot) < setup.slots()) {
+        running.hasSlot = true;
+        running.attempt.tell(TaskAttempt.SlotFree.INSTANCE);
+      }
+    }
+    return tellAll();
   }
 
   private Behavior<Command> tellAll() {
-    setup.watch().accept(new WorkerStatus(setup.slots(), running(), jobs.size(), begun, failed));
+    tell(List.of());
+    return this;
+  }
+
+  private void tell(List<AttemptId> declined) {
+    setup
+        .watch()
+        .accept(
+            new WorkerStatus(setup.slots(), count(Running::usesSlot), jobs.size(), begun, failed));
     Address registry = setup.registry().get();
     if (registry != null) {
-      List<AttemptReport> all =
-          attempts.values().stream()
-              .filter(running -> !running.settled)
-              .map(running -> running.report)
-              .toList();
       setup
           .network()
-          .send(registry, new WorkerReport(self, life, ++number, setup.rack(), setup.slots(), all));
+          .send(
+              registry,
+              new WorkerReport(
+                  self,
+                  life,
+                  ++number,
+                  setup.rack(),
+                  setup.slots(),
+                  unsettled(false),
+                  JobFormat.CURRENT,
+                  unsettled(true),
+                  busy(),
+                  declined));
     }
-    return this;
+  }
+
+  private List<AttemptReport> unsettled(boolean current) {
+    return attempts.values().stream()
+        .filter(running -> !running.settled && running.current == current)
+        .map(running -> running.report)
+        .toList();
   }
 
   // ---- jobs that have ended
@@ -211,6 +315,12 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private void onSeen(ReportSeen seen) {
     if (seen.life() != life) {
       return; // an answer to the worker before this one, whose reports had numbers of their own
+    }
+    if (seen.format() < JobFormat.CURRENT) {
+      // A coordinator of fd3f04f6 has taken over. It does not see these, and runs their tasks anew.
+      attempts.values().stream()
+          .filter(running -> running.current && !running.settled)
+          .forEach(running -> settle(running, false));
     }
     for (Map.Entry<String, Long> job : List.copyOf(jobs.entrySet())) {
       if (job.getValue() < seen.number() && !seen.jobs().contains(job.getKey())) {
@@ -226,12 +336,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     if (left.isEmpty()) {
       jobs.remove(job);
       jars.forget(job);
+      outputs.tell(new MapOutputs.JobEnded(job));
       setup.runner().endJob(job);
       disk.run(() -> folder.dropJob(job));
     }
-    for (Running running : left) {
-      running.settled = true;
-      running.attempt.tell(new TaskAttempt.Told(new Settle(running.report.id(), false)));
-    }
+    left.forEach(running -> settle(running, false));
   }
 }

@@ -2,17 +2,19 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.MapResult;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import dev.troupe.mapreduce.task.TaskId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * What a worker has on its disk: for each job a folder with its running attempts and with the
@@ -25,6 +27,10 @@ final class WorkerFolder {
   private static final String OUTPUTS = "outputs";
   private static final String OUTPUT = "output";
   private static final String LENGTHS = "lengths";
+  private static final Pattern MAP_ATTEMPT = Pattern.compile("map-(\\d{1,9})-(\\d{1,9})");
+
+  /** A range of a file. */
+  record Partition(Path file, long start, long length) {}
 
   private final Path root;
 
@@ -67,44 +73,97 @@ final class WorkerFolder {
     Files.createDirectories(ready);
     Files.createDirectories(kept.getParent());
     Files.move(result.output(), ready.resolve(OUTPUT));
-    try (DataOutputStream out =
-        new DataOutputStream(Files.newOutputStream(ready.resolve(LENGTHS)))) {
-      out.writeInt(result.lengths().size());
-      for (long length : result.lengths()) {
-        out.writeLong(length);
-      }
-    }
+    Files.write(ready.resolve(LENGTHS), lengths(result.lengths()));
     Files.move(ready, kept, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /**
-   * A piece of one partition of a map task's output; shorter only at the partition's end.
-   *
-   * @throws NoSuchFileException if this worker does not have it
+   * Their number, each of them, and a checksum: nobody else knows that a partition is not empty.
    */
-  byte[] read(AttemptId attempt, int partition, long offset, int most) throws IOException {
-    Path folder = kept(attempt);
-    long begin = 0;
-    long length;
-    try (DataInputStream in = new DataInputStream(Files.newInputStream(folder.resolve(LENGTHS)))) {
-      int partitions = in.readInt();
-      if (partition < 0 || partition >= partitions) {
-        throw new IOException("there is no partition " + partition + " of " + partitions);
-      }
-      for (int i = 0; i < partition; i++) {
-        begin += in.readLong();
-      }
-      length = in.readLong();
+  private static byte[] lengths(List<Long> lengths) {
+    ByteBuffer bytes = ByteBuffer.allocate(2 * Integer.BYTES + lengths.size() * Long.BYTES);
+    bytes.putInt(lengths.size());
+    lengths.forEach(bytes::putLong);
+    return bytes.putInt(sum(bytes.array(), bytes.position())).array();
+  }
+
+  private static int sum(byte[] bytes, int length) {
+    CRC32C sum = new CRC32C();
+    sum.update(bytes, 0, length);
+    return (int) sum.getValue();
+  }
+
+  /** The file with a map task's output. Does not block. */
+  Path output(AttemptId attempt) {
+    return kept(attempt).resolve(OUTPUT);
+  }
+
+  /**
+   * Where one partition of a map task's output is.
+   *
+   * @throws IOException if this worker does not have it, or not whole
+   */
+  Partition partition(AttemptId attempt, int partition) throws IOException {
+    ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(kept(attempt).resolve(LENGTHS)));
+    int partitions = bytes.limit() < Integer.BYTES ? 0 : bytes.getInt();
+    long end = Integer.BYTES + (long) partitions * Long.BYTES;
+    boolean sound =
+        bytes.limit() == end // as fd3f04f6 wrote it
+            || (bytes.limit() == end + Integer.BYTES
+                && bytes.getInt((int) end) == sum(bytes.array(), (int) end));
+    if (partition < 0 || partition >= partitions || !sound) {
+      throw new IOException("the output of " + attempt + " has no partition " + partition);
     }
-    ByteBuffer bytes = ByteBuffer.allocate((int) Math.max(0, Math.min(most, length - offset)));
-    try (FileChannel file = FileChannel.open(folder.resolve(OUTPUT))) {
-      while (bytes.hasRemaining()) {
-        if (file.read(bytes, begin + offset + bytes.position()) < 0) {
-          throw new IOException("the output of " + attempt + " is cut off");
+    long start = 0;
+    for (int i = 0; i < partition; i++) {
+      start += bytes.getLong();
+    }
+    Partition found = new Partition(output(attempt), start, bytes.getLong());
+    if (Files.size(found.file()) < start + found.length()) {
+      throw new IOException("the output of " + attempt + " is cut off");
+    }
+    return found;
+  }
+
+  /**
+   * Reads from this offset in the partition until it ends or the buffer is full; tells how much.
+   */
+  int read(Partition partition, long offset, ByteBuffer into) throws IOException {
+    int count = (int) Math.max(0, Math.min(into.remaining(), partition.length() - offset));
+    ByteBuffer bytes = into.slice(into.position(), count);
+    if (count > 0) {
+      try (FileChannel file = FileChannel.open(partition.file())) {
+        while (bytes.hasRemaining()) {
+          if (file.read(bytes, partition.start() + offset + bytes.position()) < 0) {
+            throw new IOException(partition.file() + " is cut off");
+          }
         }
       }
     }
-    return bytes.array();
+    into.position(into.position() + count);
+    return count;
+  }
+
+  /** The map attempts of these jobs whose output is here. */
+  List<AttemptId> outputs(List<String> jobs) throws IOException {
+    List<AttemptId> found = new ArrayList<>();
+    for (String job : jobs) {
+      Path outputs = job(job).resolve(OUTPUTS);
+      for (String name : Files.isDirectory(outputs) ? names(outputs) : List.<String>of()) {
+        Matcher map = MAP_ATTEMPT.matcher(name);
+        if (map.matches()) {
+          TaskId task = TaskId.map(Integer.parseInt(map.group(1)));
+          found.add(new AttemptId(job, task, Integer.parseInt(map.group(2))));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static List<String> names(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.map(file -> file.getFileName().toString()).sorted().toList();
+    }
   }
 
   /** What is left of an attempt that has ended; the output that was kept of it stays. */
@@ -125,10 +184,7 @@ final class WorkerFolder {
   /** After a start: no attempt runs. Tells the jobs of which something is there. */
   List<String> restart() throws IOException {
     Files.createDirectories(root);
-    List<String> jobs;
-    try (Stream<Path> folders = Files.list(root)) {
-      jobs = folders.map(folder -> folder.getFileName().toString()).sorted().toList();
-    }
+    List<String> jobs = names(root);
     for (String job : jobs) {
       delete(job(job).resolve(RUNNING));
     }

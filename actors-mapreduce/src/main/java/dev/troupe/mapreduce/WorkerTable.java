@@ -1,89 +1,98 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
-import dev.troupe.net.Address;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.ToIntFunction;
+import java.util.TreeSet;
 
-/** The workers that a coordinator has heard of lately (§3.3). */
+/** The workers that a coordinator has heard of lately, and those that it has lost (§3.3). */
 final class WorkerTable {
 
-  /** One worker, as its last report says. */
-  private record Known(WorkerReport report, long seenNanos) {
+  private record Known(WorkerReport report, long seenNanos) {}
 
-    int running() {
-      return (int)
-          report.attempts().stream()
-              .filter(attempt -> attempt.state() == AttemptState.RUNNING)
-              .count();
-    }
-  }
+  /** The longest silent first. */
+  private final Map<String, Known> known = new LinkedHashMap<>();
 
-  private final SortedMap<String, Known> known = new TreeMap<>();
+  /** Nodes whose last report is still to be read, the longest waiting first. */
+  private final Set<String> unread = new LinkedHashSet<>();
+
+  /** Nodes that were lost, since when. Output on their disks may come back with them. */
+  private final Map<String, Long> lost = new HashMap<>();
 
   /** Takes a report; false if it is older than one that was taken before. */
   boolean take(WorkerReport report, long now) {
-    Known before = known.get(report.worker().node());
+    String node = report.worker().node();
+    Known before = known.get(node);
     if (before != null
         && before.report().life() == report.life()
         && before.report().number() >= report.number()) {
       return false;
     }
-    known.put(report.worker().node(), new Known(report, now));
+    known.remove(node);
+    known.put(node, new Known(report, now));
+    unread.add(node);
+    lost.remove(node);
     return true;
   }
 
-  /** Those that were silent for too long. */
-  List<String> silent(long now, Duration timeout) {
-    return known.entrySet().stream()
-        .filter(worker -> now - worker.getValue().seenNanos() >= timeout.toNanos())
-        .map(Map.Entry::getKey)
-        .toList();
+  boolean hasUnread() {
+    return !unread.isEmpty();
   }
 
-  void forget(String node) {
-    known.remove(node);
+  /** A report says all that the worker's earlier ones did, so only the last one is read. */
+  WorkerReport nextUnread() {
+    String node = unread.iterator().next();
+    unread.remove(node);
+    return report(node);
   }
 
-  void forgetAll() {
-    known.clear();
+  /** The node's last one; null if it has no worker. */
+  WorkerReport report(String node) {
+    Known worker = known.get(node);
+    return worker == null ? null : worker.report();
   }
 
   Set<String> nodes() {
     return known.keySet();
   }
 
-  /** Which life of the worker has told last. */
-  long life(String node) {
-    return known.get(node).report().life();
+  /** Null if the node has no worker. */
+  String rack(String node) {
+    WorkerReport report = report(node);
+    return report == null ? null : report.rack();
   }
 
-  SortedMap<String, String> racks() {
-    SortedMap<String, String> racks = new TreeMap<>();
-    known.forEach((node, worker) -> racks.put(node, worker.report().rack()));
-    return racks;
+  boolean isSilent(String node, long now, Duration timeout) {
+    Known worker = known.get(node);
+    return worker != null && now - worker.seenNanos() >= timeout.toNanos();
   }
 
-  /**
-   * Those that can run more.
-   *
-   * @param ordered how many attempts a node was given since its last report
-   */
-  List<MapReduceRules.Free> free(ToIntFunction<String> ordered) {
-    List<MapReduceRules.Free> free = new ArrayList<>();
-    for (Known worker : known.values()) {
-      Address address = worker.report().worker();
-      int slots = worker.report().slots() - worker.running() - ordered.applyAsInt(address.node());
-      if (slots > 0) {
-        free.add(new MapReduceRules.Free(address, worker.report().rack(), slots));
-      }
-    }
-    return free;
+  /** Those that were silent for too long. */
+  List<String> silent(long now, Duration timeout) {
+    return known.keySet().stream().takeWhile(node -> isSilent(node, now, timeout)).toList();
+  }
+
+  void lose(String node, long since) {
+    known.remove(node);
+    unread.remove(node);
+    lost.putIfAbsent(node, since);
+  }
+
+  /** Lost nodes that have not come back in time; each is named once. */
+  Set<String> giveUp(long now, Duration timeout) {
+    Set<String> nodes = new TreeSet<>();
+    lost.forEach(
+        (node, since) -> {
+          if (now - since >= timeout.toNanos()) {
+            nodes.add(node);
+          }
+        });
+    lost.keySet().removeAll(nodes);
+    return nodes;
   }
 }

@@ -3,17 +3,16 @@ package dev.troupe.mapreduce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.FileChunk;
-import dev.troupe.mapreduce.MapReduceRules.Assignment;
 import dev.troupe.mapreduce.MapReduceRules.Free;
-import dev.troupe.mapreduce.MapReduceRules.Waiting;
 import dev.troupe.mapreduce.MapReduceSettings.Patience;
 import dev.troupe.mapreduce.task.Split;
-import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MapReduceRulesTest {
@@ -23,52 +22,68 @@ class MapReduceRulesTest {
       new Patience(Duration.ofSeconds(10), 10, 3, Duration.ofSeconds(3));
   private static final Map<String, String> RACKS = Map.of("a", "left", "b", "left", "c", "right");
 
-  private static Waiting map(int number, String... near) {
-    return new Waiting(TaskId.map(number), Set.of(near), Set.of());
+  /** Tasks that all wait, each with the nodes that hold its input. */
+  private static WaitingTasks waiting(String... nodes) {
+    WaitingTasks waiting =
+        new WaitingTasks(
+            new Locality(
+                Stream.of(nodes)
+                    .map(node -> node.isEmpty() ? List.<String>of() : List.of(node))
+                    .toList()));
+    IntStream.range(0, nodes.length).forEach(waiting::add);
+    return waiting;
   }
 
   private static Free free(String node, int slots) {
     return new Free(new Address(node, "", 0, "worker"), RACKS.get(node), slots);
   }
 
-  private static List<String> assign(List<Waiting> waiting, Free... workers) {
-    return MapReduceRules.assign(waiting, List.of(workers), RACKS).stream()
-        .map(MapReduceRulesTest::text)
-        .toList();
+  private static List<String> assign(WaitingTasks waiting, Free... workers) {
+    return assign(waiting, Set.of(), workers);
   }
 
-  private static String text(Assignment assignment) {
-    return assignment.task().number() + "@" + assignment.worker().node();
+  private static List<String> assign(WaitingTasks waiting, Set<String> avoid, Free... workers) {
+    return MapReduceRules.assign(waiting, List.of(workers), RACKS::get, task -> avoid).stream()
+        .map(assignment -> assignment.task() + "@" + assignment.worker().node())
+        .toList();
   }
 
   @Test
   void aTaskGoesToANodeThatHoldsItsInput_3_4() {
-    assertThat(assign(List.of(map(0, "c"), map(1, "a")), free("a", 1), free("c", 1)))
-        .containsExactly("1@a", "0@c");
+    assertThat(assign(waiting("c", "a"), free("a", 1), free("c", 1))).containsExactly("1@a", "0@c");
   }
 
   @Test
   void elseToTheSameRack_3_4() {
-    assertThat(assign(List.of(map(0, "a")), free("c", 1), free("b", 1))).containsExactly("0@b");
+    assertThat(assign(waiting("a"), free("c", 1), free("b", 1))).containsExactly("0@b");
   }
 
   @Test
   void elseAnywhere_3_4() {
-    assertThat(assign(List.of(map(0, "a")), free("c", 1))).containsExactly("0@c");
-    assertThat(assign(List.of(map(0)), free("c", 1))).containsExactly("0@c");
+    assertThat(assign(waiting("a"), free("c", 1))).containsExactly("0@c");
+    assertThat(assign(waiting(""), free("c", 1))).containsExactly("0@c");
+  }
+
+  @Test
+  void aTaskThatWaitsAgainIsStillFoundBesideItsInput() {
+    WaitingTasks waiting = waiting("c", "a", "a");
+    assertThat(assign(waiting, free("a", 3))).containsExactly("1@a", "2@a", "0@a");
+    waiting.add(0);
+    waiting.add(1);
+    assertThat(assign(waiting, free("a", 1))).containsExactly("1@a");
   }
 
   @Test
   void workersTakeTurnsAndGetNoMoreThanTheyHaveSlots() {
-    List<Waiting> waiting = List.of(map(0), map(1), map(2), map(3));
-    assertThat(assign(waiting, free("a", 2), free("b", 1))).containsExactly("0@a", "1@b", "2@a");
+    assertThat(assign(waiting("", "", "", ""), free("a", 2), free("b", 1)))
+        .containsExactly("0@a", "1@b", "2@a");
   }
 
   @Test
   void aTaskAvoidsNodesEvenIfTheyHoldItsInput() {
-    Waiting failed = new Waiting(TaskId.map(0), Set.of("a"), Set.of("a"));
-    assertThat(assign(List.of(failed), free("a", 1))).isEmpty();
-    assertThat(assign(List.of(failed), free("a", 1), free("c", 1))).containsExactly("0@c");
+    assertThat(assign(waiting("a"), Set.of("a"), free("a", 1))).isEmpty();
+    assertThat(assign(waiting("a"), Set.of("a"), free("a", 1), free("c", 1)))
+        .containsExactly("0@c");
   }
 
   @Test
