@@ -89,6 +89,14 @@ final class JobJudge {
         .forEach(
             (path, bytes) ->
                 there.put(path.substring(output.length() + 1), new String(bytes, UTF_8)));
+    if (job.spec().isMapOnly()) {
+      mustBe(
+          job,
+          output,
+          String.join("", job.expected().parts().values()),
+          String.join("", there.values()));
+      return;
+    }
     if (!there.keySet().equals(job.expected().parts().keySet())) {
       sim.found(
           Rule.PUBLISHED_ONCE,

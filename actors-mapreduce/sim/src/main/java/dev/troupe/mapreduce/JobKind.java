@@ -22,7 +22,9 @@ enum JobKind {
   /** Must fail, with the trace of its mapper. */
   FAILS(1, 1),
   /** Its owner ends it, if it has not ended before. */
-  KILLED(1, 0);
+  KILLED(1, 0),
+  /** Its map tasks write the output. */
+  MAP_ONLY(2, 0);
 
   final int files;
   final int deadlyLines;
@@ -41,7 +43,7 @@ enum JobKind {
       case WORD_COUNT, KILLED -> new WordCount();
       case INDEX -> new InvertedIndex();
       case SORT -> new Sort();
-      case PLACES, SKIPS, FAILS -> new Places();
+      case PLACES, SKIPS, FAILS, MAP_ONLY -> new Places();
     };
   }
 
@@ -53,6 +55,7 @@ enum JobKind {
               RangePartitioner.parameter(List.of("c".getBytes(UTF_8), "f".getBytes(UTF_8))));
       case SKIPS -> Map.of("job.skip-bad-records", "true");
       case FAILS -> Map.of("job.attempts", "3");
+      case MAP_ONLY -> Map.of("job.reducers", "0");
       default -> Map.of();
     };
   }

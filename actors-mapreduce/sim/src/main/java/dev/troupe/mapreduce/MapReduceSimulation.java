@@ -3,6 +3,8 @@ package dev.troupe.mapreduce;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.Nemesis;
+import dev.troupe.testkit.sim.NemesisPlan;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Cancellable;
@@ -22,12 +25,14 @@ import org.apache.pekko.actor.Cancellable;
  */
 public final class MapReduceSimulation implements Simulation<CountedReport> {
 
-  /** Nodes with a worker; the first one coordinates, too. */
+  /** Nodes with a worker, unless {@link #withNodes} says otherwise; the first coordinates, too. */
   public static final int WORKERS = 4;
 
   /** Virtual time in which things go wrong. */
   public static final Duration FAULTS = Duration.ofSeconds(10);
 
+  private static final int LEAST_WORKERS = 2;
+  private static final int MOST_WORKERS = 100;
   private static final List<JobKind> KINDS = List.of(JobKind.values());
   private static final List<String> OWNERS = List.of("owner1", "owner2");
   private static final Duration JOB_EVERY = Duration.ofMillis(1_300);
@@ -35,6 +40,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
   private static final Duration LAST_JOB = Duration.ofMinutes(2);
   private static final Duration CLEAN_UP = Duration.ofSeconds(30);
 
+  private final int workers;
   private final String replay;
   private final Consumer<String> trace;
 
@@ -43,17 +49,31 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
    *     dev.troupe.testkit.sim.SimSettings#withReplayHint} takes it
    */
   public MapReduceSimulation(String replay) {
-    this(replay, null);
+    this(WORKERS, replay, null);
   }
 
-  private MapReduceSimulation(String replay, Consumer<String> trace) {
+  private MapReduceSimulation(int workers, String replay, Consumer<String> trace) {
+    this.workers = workers;
     this.replay = replay;
     this.trace = trace;
   }
 
   @Override
   public MapReduceSimulation tracedTo(Consumer<String> listener) {
-    return new MapReduceSimulation(replay, listener);
+    return new MapReduceSimulation(workers, replay, listener);
+  }
+
+  /**
+   * The same with so many workers. Jobs grow with them, and so does the number of faults.
+   *
+   * @throws IllegalArgumentException if they are too few or too many
+   */
+  public MapReduceSimulation withNodes(int nodes) {
+    if (nodes < LEAST_WORKERS || nodes > MOST_WORKERS) {
+      throw new IllegalArgumentException(
+          "must be %s to %s, not %s".formatted(LEAST_WORKERS, MOST_WORKERS, nodes));
+    }
+    return new MapReduceSimulation(nodes, replay, trace);
   }
 
   /** One run. */
@@ -64,12 +84,16 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     final Owners owners;
     final WorkerDamage damage;
 
+    /** How many times as large as the usual run it is. */
+    final double scale;
+
     Run(MapReduceWorld world) {
       this.world = world;
       this.sim = world.sim;
       this.judge = new JobJudge(world.store, sim);
       this.owners = new Owners(sim, judge);
       this.damage = new WorkerDamage(world);
+      this.scale = (double) world.workers().size() / WORKERS;
     }
   }
 
@@ -83,12 +107,15 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
             System.getProperty("java.io.tmpdir"),
             String.format(
                 Locale.ROOT, "troupe-sim-mapreduce-%010d-%d", ProcessHandle.current().pid(), seed));
-    try (MapReduceWorld world = new MapReduceWorld(seed, WORKERS, OWNERS, disks, replay)) {
+    try (MapReduceWorld world = new MapReduceWorld(seed, workers, OWNERS, disks, replay)) {
       world.withDurations(MapReduceSimulation::duration);
       if (trace != null) {
         world.sim.traceTo(trace);
       }
       Run run = new Run(world);
+      if (seed % 3 == 0) {
+        upgradeLate(run);
+      }
       trouble(run);
       quiet(run);
       return report(run);
@@ -101,18 +128,39 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     return Duration.ofMillis(random.nextLong(1, longest));
   }
 
+  /** In one run of three the last worker is one of fd3f04f6 for most of the time. */
+  private static void upgradeLate(Run run) {
+    String last = run.world.workers().get(run.world.workers().size() - 1);
+    run.world.makeOld(last);
+    run.sim.schedule(FAULTS.multipliedBy(3).dividedBy(4), () -> run.world.upgrade(last));
+  }
+
+  /** The usual faults are those of the usual number of nodes; these strike as often at the rest. */
+  private static Optional<Nemesis> furtherFaults(Run run) {
+    int workers = run.world.workers().size();
+    if (workers <= WORKERS) {
+      return Optional.empty();
+    }
+    Duration every = Duration.ofMillis(400).multipliedBy(WORKERS).dividedBy(workers - WORKERS);
+    return Optional.of(
+        run.sim.nemesis(
+            NemesisPlan.all().every(every, Duration.ofMillis(1_500)).atMostDown(workers / 2)));
+  }
+
   private static void trouble(Run run) {
     Sim sim = run.sim;
     sim.every(LOOK_EVERY, run.owners::look);
     UsualFaults faults = UsualFaults.begin(sim);
+    Optional<Nemesis> further = furtherFaults(run);
     TwoPaths paths = TwoPaths.begin(sim);
     List<Cancellable> events =
         List.of(
             sim.events("jobs", JOB_EVERY, () -> submit(run)),
-            sim.events("disks", Duration.ofMillis(700), run.damage::strike));
+            sim.events("disks", Duration.ofMillis((long) (700 / run.scale)), run.damage::strike));
     sim.runFor(FAULTS);
     events.forEach(Cancellable::cancel);
     faults.stop();
+    further.ifPresent(Nemesis::stop);
     paths.stop();
     run.world.trouble.heal();
   }
@@ -122,9 +170,10 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     RandomGenerator random = run.sim.random();
     int number = (int) (run.sim.now().toMillis() / JOB_EVERY.toMillis());
     String id = "job" + number;
-    JobKind kind = KINDS.get(number % KINDS.size());
+    JobKind kind = KINDS.get(Math.floorMod(number + run.sim.seed(), KINDS.size()));
     run.sim.trace("JOB " + id + " " + kind);
-    PlannedJob job = PlannedJob.draw(id, kind, run.world.store, run.world.scratch(id), random);
+    PlannedJob job =
+        PlannedJob.draw(id, kind, run.scale, run.world.store, run.world.scratch(id), random);
     run.judge.expect(job);
     int first = random.nextInt(OWNERS.size());
     boolean twice = random.nextInt(3) == 0;
@@ -164,6 +213,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
             .plus(run.damage.exercised())
             .with("submissions repeated", run.owners.submissions() - run.judge.jobs().size())
             .with("jobs that failed as they must", run.judge.ended(JobKind.FAILS, JobPhase.FAILED))
+            .with("map-only jobs done", run.judge.ended(JobKind.MAP_ONLY, JobPhase.DONE))
             .with("jobs killed", run.judge.ended(JobKind.KILLED, JobPhase.FAILED));
     return CountedReport.of(
         run.sim, run.judge.jobs().size(), (int) done, group -> group.equals("jobs"), exercised);

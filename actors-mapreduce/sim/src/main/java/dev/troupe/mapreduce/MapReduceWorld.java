@@ -20,9 +20,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -41,12 +44,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class MapReduceWorld implements AutoCloseable {
 
   static final String DISK_DISPATCHER = "simulated-worker-disk";
+  static final int CHUNK = 900;
 
   private static final String REGISTRY_NODE = "n1";
-  private static final int CHUNK = 900;
 
-  /** Times are short and pieces small, so that a run of some seconds has much of everything. */
-  private static final String SETTINGS =
+  private static final String DISK =
       """
       simulated-worker-disk {
         type = Dispatcher
@@ -54,6 +56,11 @@ final class MapReduceWorld implements AutoCloseable {
         simulated-delay-min = 50 us
         simulated-delay-max = 400 us
       }
+      """;
+
+  /** Times are short and pieces small, so that a run of some seconds has much of everything. */
+  static final String SHORT_TIMES =
+      """
       troupe.mapreduce {
         slots = 2
         heartbeat-interval = 150 ms
@@ -80,19 +87,29 @@ final class MapReduceWorld implements AutoCloseable {
 
   private final List<String> workers;
   private final Path disks;
-  private Function<RandomGenerator, Duration> durations =
-      random -> Duration.ofMillis(random.nextLong(1, 400));
+  private final Set<String> old = new TreeSet<>();
+  private BiFunction<String, RandomGenerator, Duration> durations =
+      (node, random) -> Duration.ofMillis(random.nextLong(1, 400));
 
   /**
    * @param disks where the workers' disks are; emptied with this
    */
   MapReduceWorld(long seed, int workers, List<String> owners, Path disks, String replay) {
+    this(seed, workers, owners, disks, replay, SHORT_TIMES);
+  }
+
+  /**
+   * @param settings of all nodes, in place of the short times
+   */
+  MapReduceWorld(
+      long seed, int workers, List<String> owners, Path disks, String replay, String settings) {
     this.disks = disks;
     this.workers = IntStream.rangeClosed(1, workers).mapToObj(i -> "n" + i).toList();
     this.store = new FileStore(this.workers, CHUNK);
     this.sim =
-        Sim.seeded(seed, SimSettings.defaults().withNodeConfig(SETTINGS).withReplayHint(replay));
-    this.watch = new MessageWatch(node -> sim.node(node).isUp());
+        Sim.seeded(
+            seed, SimSettings.defaults().withNodeConfig(DISK + settings).withReplayHint(replay));
+    this.watch = new MessageWatch(sim, old::contains);
     this.workers.forEach(node -> sim.node(node, this::worker));
     owners.forEach(owner -> sim.node(owner, this::owner));
   }
@@ -101,8 +118,24 @@ final class MapReduceWorld implements AutoCloseable {
    * @param drawn how long a task takes
    */
   MapReduceWorld withDurations(Function<RandomGenerator, Duration> drawn) {
+    return withDurationsByNode((node, random) -> drawn.apply(random));
+  }
+
+  MapReduceWorld withDurationsByNode(BiFunction<String, RandomGenerator, Duration> drawn) {
     durations = drawn;
     return this;
+  }
+
+  /** Before the run begins: the node's worker is one of fd3f04f6, until it is upgraded. */
+  void makeOld(String node) {
+    old.add(node);
+  }
+
+  void upgrade(String node) {
+    sim.trace("UPGRADE " + node);
+    sim.node(node).crash();
+    old.remove(node);
+    sim.node(node).restart();
   }
 
   List<String> workers() {
@@ -127,18 +160,24 @@ final class MapReduceWorld implements AutoCloseable {
           Executor io = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISK_DISPATCHER));
           MapReduceSettings settings = MapReduceSettings.of(system.settings().config());
           SimulatedNetwork clock = new SimulatedNetwork(world);
-          Network network = watch.over(clock);
+          Network network =
+              old.contains(world.nodeName()) ? new OldWorker(watch.over(clock)) : watch.over(clock);
           WorkerDisk disk = new WorkerDisk(world.files());
           JobFiles files =
               new SimulatedJobFiles(sim, store, trouble, world.random(), node, io, disk);
           SlowRunner runner =
               new SlowRunner(
                   new InProcessRunner(io, new EngineSettings(8 << 10, 3, false)),
-                  () -> durations.apply(world.random()),
+                  () -> durations.apply(world.nodeName(), world.random()),
                   (delay, action) ->
                       system.scheduler().scheduleOnce(delay, action, system.executionContext()),
                   () -> broken(disk),
-                  ran::add);
+                  ran::add,
+                  running -> {
+                    if (running > settings.slots()) {
+                      sim.found(Rule.SLOTS, world.nodeName() + " runs " + running);
+                    }
+                  });
           // Watched: what fails ends its node, and the run.
           context.watch(
               context.spawn(

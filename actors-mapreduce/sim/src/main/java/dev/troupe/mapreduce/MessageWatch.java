@@ -1,8 +1,10 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.kryo.KryoMessage;
-import dev.troupe.mapreduce.MapReduceMessage.NoOutput;
+import dev.troupe.mapreduce.MapReduceMessage.FetchOutputs;
 import dev.troupe.mapreduce.MapReduceMessage.Order;
+import dev.troupe.mapreduce.MapReduceMessage.OutputBatch;
+import dev.troupe.mapreduce.MapReduceMessage.OutputsAt;
 import dev.troupe.mapreduce.MapReduceMessage.ReadOutput;
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
@@ -12,21 +14,27 @@ import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.net.Network;
 import dev.troupe.net.sim.WatchedNetwork;
 import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.Sim;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Sees all that is sent, and counts by it what the participants had to do. */
+/** Sees all that is sent, checks it, and counts by it what the participants had to do. */
 final class MessageWatch {
 
-  private final Predicate<String> isUp;
+  private final Sim sim;
+  private final Predicate<String> isOld;
+  private final Set<List<Object>> fetched = new HashSet<>();
   private final Map<String, Set<AttemptId>> runsOn = new HashMap<>();
   private final Map<String, Set<AttemptId>> begun = new HashMap<>();
   private final Set<String> committed = new HashSet<>();
   private final Map<String, Integer> lives = new HashMap<>();
   private final Set<ReadOutput> read = new HashSet<>();
+  private final Map<String, Long> workerLives = new HashMap<>();
   private long attempts;
   private long again;
   private long doneAgain;
@@ -34,34 +42,71 @@ final class MessageWatch {
   private long recovered;
   private long readAgain;
   private long missing;
+  private long oldFormat;
+  private long early;
+  private long inPlace;
+  private long declined;
 
   /**
-   * @param isUp whether a node runs
+   * @param isOld whether a node runs the release fd3f04f6
    */
-  MessageWatch(Predicate<String> isUp) {
-    this.isUp = isUp;
+  MessageWatch(Sim sim, Predicate<String> isOld) {
+    this.sim = sim;
+    this.isOld = isOld;
   }
 
   /** A node's network, seen from here. */
   Network over(Network network) {
-    return new WatchedNetwork(network, (to, message) -> sent(message));
+    return new WatchedNetwork(
+        network,
+        (to, message) -> {
+          check(to.node(), message);
+          sent(to.node(), message);
+        });
   }
 
-  private void sent(KryoMessage message) {
+  private void check(String to, KryoMessage message) {
+    if (isOld.test(to) && !OldWorker.understands(message)) {
+      sim.found(Rule.OLD_WORKERS, to + " is sent " + message);
+    }
+    boolean lengths =
+        (message instanceof WorkerReport report
+                && report.current().stream().anyMatch(attempt -> attempt.lengths().length > 0))
+            || (message instanceof RunReduce order
+                && TaskAttempt.isCurrent(order)
+                && !order.outputs().isEmpty());
+    if (lengths) {
+      sim.found(Rule.NO_LENGTHS, message.toString());
+    }
+    if (message instanceof OutputBatch batch && batch.node().equals(to)) {
+      inPlace += batch.parts().size();
+      if (batch.carriesData()) {
+        sim.found(Rule.IN_PLACE, to + " sends itself " + batch.bytes().length + " bytes");
+      }
+    }
+  }
+
+  private void sent(String to, KryoMessage message) {
     if (message instanceof RunMap || message instanceof RunReduce) {
       begins(((Order) message).attempt());
+      oldFormat += TaskAttempt.isCurrent((Order) message) ? 0 : 1;
     } else if (message instanceof Settle settle && settle.committed()) {
       committed.add(task(settle.attempt()));
     } else if (message instanceof WorkerReport report) {
       Set<AttemptId> running = new HashSet<>();
-      report.attempts().stream()
+      Stream.concat(report.attempts().stream(), report.current().stream())
           .filter(attempt -> attempt.state() == AttemptState.RUNNING)
           .forEach(attempt -> running.add(attempt.id()));
       runsOn.put(report.worker().node(), running);
+      missing += report.current().stream().filter(attempt -> !attempt.missing().isEmpty()).count();
+      workerLives.put(report.worker().node(), report.life());
+      declined += report.declined().size();
+    } else if (message instanceof OutputsAt news) {
+      early += news.all() ? 0 : 1;
+    } else if (message instanceof FetchOutputs ask) {
+      readAgain += fetched.add(List.of(ask.reduce(), ask.request(), to)) ? 0 : 1;
     } else if (message instanceof ReadOutput ask) {
       readAgain += read.add(ask) ? 0 : 1;
-    } else if (message instanceof NoOutput) {
-      missing++;
     }
   }
 
@@ -75,7 +120,7 @@ final class MessageWatch {
     again += before.isEmpty() ? 0 : 1;
     doneAgain += committed.remove(task(attempt)) ? 1 : 0;
     if (runsOn.entrySet().stream()
-        .filter(node -> isUp.test(node.getKey()))
+        .filter(node -> sim.node(node.getKey()).isUp())
         .anyMatch(node -> node.getValue().stream().anyMatch(before::contains))) {
       backups++;
     }
@@ -86,6 +131,16 @@ final class MessageWatch {
     lives.put(attempt.job(), Math.max(life, last));
   }
 
+  /** Of the node's worker, as it has last reported. */
+  long life(String node) {
+    return workerLives.get(node);
+  }
+
+  /** How many different requests reduce tasks have sent to nodes. */
+  int fetches() {
+    return fetched.size() + read.size();
+  }
+
   Counts exercised() {
     return Counts.NONE
         .with("attempts", attempts)
@@ -94,6 +149,10 @@ final class MessageWatch {
         .with("backup tasks", backups)
         .with("coordinators recovered", recovered)
         .with("fetches repeated", readAgain)
-        .with("outputs missed", missing);
+        .with("outputs missed", missing)
+        .with("attempts in the format of fd3f04f6", oldFormat)
+        .with("fetches while map tasks run", early)
+        .with("outputs read in place", inPlace)
+        .with("orders declined", declined);
   }
 }

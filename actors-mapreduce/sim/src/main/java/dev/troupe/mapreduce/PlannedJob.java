@@ -25,24 +25,44 @@ record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
    */
   static PlannedJob draw(
       String id, JobKind kind, FileStore store, Path scratch, RandomGenerator random) {
+    return draw(id, kind, 1, store, scratch, random);
+  }
+
+  /**
+   * @param scale how many times as much input, and as many reduce tasks, it may have
+   */
+  static PlannedJob draw(
+      String id,
+      JobKind kind,
+      double scale,
+      FileStore store,
+      Path scratch,
+      RandomGenerator random) {
+    int words = (int) (MOST_WORDS * scale);
+    int reducers = (int) Math.ceil(MOST_REDUCERS * scale);
     String input = "/in/" + id;
     for (int i = 0; i < kind.files; i++) {
-      store.put(input + "/text" + i, text(kind.deadlyLines, random).getBytes(UTF_8));
+      store.put(input + "/text" + i, text(words, kind.deadlyLines, random).getBytes(UTF_8));
     }
     Map<String, String> parameters = new TreeMap<>();
-    parameters.put("job.reducers", String.valueOf(random.nextInt(1, MOST_REDUCERS + 1)));
+    parameters.put("job.reducers", String.valueOf(random.nextInt(1, reducers + 1)));
     parameters.put("job.attempts", "100"); // disks and child JVMs fail much more often than usual
     parameters.putAll(kind.parameters());
     JobSpec spec =
         JobBuilder.describe(kind.job(), List.of(input), "/out/" + id, parameters, Optional.empty());
     return new PlannedJob(
-        id, kind, spec, Sequential.run(kind.job(), input, parameters, store, scratch));
+        id,
+        kind,
+        spec,
+        spec.isMapOnly()
+            ? Sequential.mapOnly(input, store)
+            : Sequential.run(kind.job(), input, parameters, store, scratch));
   }
 
   /** Lines of short words, of which there are few different ones; the last may have no end. */
-  static String text(int deadlyLines, RandomGenerator random) {
+  static String text(int mostWords, int deadlyLines, RandomGenerator random) {
     List<String> lines = new ArrayList<>();
-    int words = random.nextInt(MOST_WORDS);
+    int words = random.nextInt(mostWords);
     for (int word = 0; word < words; ) {
       StringBuilder line = new StringBuilder();
       int inLine = random.nextInt(12);

@@ -1,8 +1,11 @@
 package dev.troupe.mapreduce;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.TaskFailure;
 import java.io.IOException;
@@ -44,7 +47,7 @@ record Sequential(SortedMap<String, String> parts, SortedMap<String, Long> count
       try {
         SortedMap<String, Long> counters =
             LocalRunner.run(local, Sequential.class.getClassLoader());
-        return new Sequential(parts(local, output, input, scratch), counters, "");
+        return new Sequential(parts(output, input, scratch), counters, "");
       } catch (TaskFailure failed) {
         return new Sequential(new TreeMap<>(), new TreeMap<>(), failed.fault().trace());
       }
@@ -53,13 +56,33 @@ record Sequential(SortedMap<String, String> parts, SortedMap<String, Long> count
     }
   }
 
+  /** What the mapper of {@link Places} emits, as one part: a map-only job's output. */
+  static Sequential mapOnly(String input, FileStore store) {
+    StringBuilder output = new StringBuilder();
+    long lines = 0;
+    for (byte[] file : store.below(input).values()) {
+      int offset = 0;
+      for (String line : new String(file, UTF_8).lines().toList()) {
+        for (String word : line.split(" ", -1)) {
+          output.append(word).append('\t').append(offset).append('\n');
+        }
+        offset += line.length() + 1;
+        lines++;
+      }
+    }
+    return new Sequential(
+        new TreeMap<>(Map.of("all", output.toString())),
+        new TreeMap<>(Map.of(Counters.MAP_INPUT_RECORDS, lines)),
+        "");
+  }
+
   /** Where a job tells names of files, those of the copies are not meant. */
-  private static SortedMap<String, String> parts(
-      JobSpec job, Path output, String input, Path scratch) throws IOException {
+  private static SortedMap<String, String> parts(Path output, String input, Path scratch)
+      throws IOException {
     SortedMap<String, String> parts = new TreeMap<>();
-    for (int i = 0; i < job.reducers(); i++) {
-      String name = LocalRunner.partName(i);
-      parts.put(name, Files.readString(output.resolve(name)).replace(scratch + input, input));
+    for (Path part : MapReduceWorld.inside(output)) {
+      parts.put(
+          part.getFileName().toString(), Files.readString(part).replace(scratch + input, input));
     }
     return parts;
   }

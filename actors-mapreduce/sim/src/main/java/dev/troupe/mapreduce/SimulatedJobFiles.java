@@ -168,6 +168,17 @@ record SimulatedJobFiles(
     return act(() -> store.move(from, to, overwrite));
   }
 
+  /** The store has no empty folders, so an empty hidden file stands for one. */
+  @Override
+  public CompletionStage<Done> makeFolder(String path) {
+    return act(
+        () -> {
+          if (!store.exists(path)) {
+            store.put(path + "/.folder", new byte[0]);
+          }
+        });
+  }
+
   @Override
   public CompletionStage<Done> delete(String path) {
     return act(() -> store.delete(path));

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,7 @@ final class SlowRunner implements TaskRunner {
   private final BiConsumer<Duration, Runnable> after;
   private final Supplier<Optional<Fault>> breaks;
   private final Consumer<AttemptId> begins;
+  private final IntConsumer watch;
   private final Map<String, CompletableFuture<?>> waiting = new TreeMap<>();
 
   /**
@@ -37,18 +39,21 @@ final class SlowRunner implements TaskRunner {
    * @param after does something later
    * @param breaks what breaks the next task instead of its end
    * @param begins is told of each attempt whose time is over, just before it does its work
+   * @param watch is told how many tasks run, whenever one is added
    */
   SlowRunner(
       TaskRunner runner,
       Supplier<Duration> duration,
       BiConsumer<Duration, Runnable> after,
       Supplier<Optional<Fault>> breaks,
-      Consumer<AttemptId> begins) {
+      Consumer<AttemptId> begins,
+      IntConsumer watch) {
     this.runner = runner;
     this.duration = duration;
     this.after = after;
     this.breaks = breaks;
     this.begins = begins;
+    this.watch = watch;
   }
 
   @Override
@@ -65,6 +70,7 @@ final class SlowRunner implements TaskRunner {
       AttemptId id, Consumer<TaskProgress> progress, Supplier<CompletionStage<T>> work) {
     CompletableFuture<Boolean> waits = new CompletableFuture<>();
     waiting.put(id.toString(), waits);
+    watch.accept(waiting.size());
     Duration half = duration.get().dividedBy(2);
     after.accept(half, () -> progress.accept(new TaskProgress(1, 2, 0)));
     after.accept(half.multipliedBy(2), () -> waits.complete(true));

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -61,17 +62,24 @@ final class WorkerDamage {
     for (Path job : MapReduceWorld.inside(world.disk(victim.name()))) {
       for (Path attempt : MapReduceWorld.inside(job.resolve("outputs"))) {
         outputs.add(attempt.resolve("output"));
+        outputs.add(attempt.resolve("lengths"));
       }
     }
     if (outputs.isEmpty()) {
       return;
     }
     Path output = any(outputs, random);
-    world.sim.trace("BIT ROT in " + output.getParent().getFileName() + " of " + victim.name());
+    world.sim.trace(
+        "BIT ROT in " + output.getParent().getParent().relativize(output) + " of " + victim.name());
     try {
       byte[] bytes = Files.readAllBytes(output);
       if (bytes.length > 0) {
-        bytes[random.nextInt(bytes.length)] ^= 4;
+        int at = random.nextInt(bytes.length);
+        if (random.nextBoolean()) {
+          bytes[at] ^= 4;
+        } else {
+          Arrays.fill(bytes, at, bytes.length, (byte) 0); // as a loss of power can leave a file
+        }
         Files.write(output, bytes);
         damaged++;
       }

@@ -2,7 +2,10 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.testkit.mutant.Probe;
 
-/** Looks for one mistake, seed by seed, and then with {@link JobEndsTest}. */
+/**
+ * Looks for one mistake, seed by seed, and then with {@link JobEndsTest} and {@link
+ * SchedulingTest}.
+ */
 final class MutantProbe {
 
   private MutantProbe() {}
@@ -18,7 +21,7 @@ final class MutantProbe {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim mapreduce", seed, simulation::run);
     }
-    Probe.tests("dev.troupe.mapreduce", "(?!.*JobEndsTest$).*");
+    Probe.tests("dev.troupe.mapreduce", "(?!.*(JobEnds|Scheduling)Test$).*");
     Probe.survived();
   }
 }

@@ -26,10 +26,14 @@ final class OneOwner implements AutoCloseable {
   private final SimNode owner;
 
   OneOwner(Path disks, String test) {
+    this(disks, test, MapReduceWorld.SHORT_TIMES);
+  }
+
+  OneOwner(Path disks, String test, String settings) {
     String replay =
         "mvn -o test -pl actors-mapreduce/sim -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest="
             + test;
-    this.world = new MapReduceWorld(1, 3, List.of(NAME), disks, replay);
+    this.world = new MapReduceWorld(1, 3, List.of(NAME), disks, replay, settings);
     this.owner = world.sim.node(NAME);
   }
 

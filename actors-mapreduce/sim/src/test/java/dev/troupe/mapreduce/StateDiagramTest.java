@@ -6,9 +6,14 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.testkit.sim.StateDiagram;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -60,12 +65,28 @@ class StateDiagramTest {
   void eachTransitionIsDrawnAndEachArrowIsTaken() throws Exception {
     Set<String> drawn = StateDiagram.arrows(Path.of("../README.md"), "A job at its coordinator");
     runWithoutInputIntoAFolderThatAppears();
-    // Only one seed in ten, such as 2, commits a job that has lost map output.
+    runMapOnlyWithoutInput();
     for (long seed = 1; seed <= 80 && !seen.containsAll(drawn); seed++) {
       MapReduceSimulationTest.run(seed);
     }
 
     assertThat(seen).containsExactlyInAnyOrderElementsOf(drawn);
+  }
+
+  private void runMapOnlyWithoutInput() {
+    try (OneOwner jobs = new OneOwner(disks, "StateDiagramTest")) {
+      jobs.world.store.put("/empty", new byte[0]);
+      JobSpec spec =
+          JobBuilder.describe(
+              new Places(),
+              List.of("/empty"),
+              "/out",
+              Map.of("job.reducers", "0"),
+              Optional.empty());
+      jobs.ask(client -> client.submit("job", spec));
+      assertThat(jobs.awaitEnd("job", LIMIT).phase()).isEqualTo(JobPhase.DONE);
+      assertThat(jobs.world.store.exists("/out")).isTrue();
+    }
   }
 
   /** No seed has an empty input, or takes a job's output folder. */

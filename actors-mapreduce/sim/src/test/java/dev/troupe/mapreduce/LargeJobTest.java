@@ -1,0 +1,36 @@
+package dev.troupe.mapreduce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.mapreduce.LargeJob.Result;
+import dev.troupe.mapreduce.LargeJob.Size;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** What {@code ./troupe sim mapreduce --large} runs. */
+@Isolated("it measures the heap of the whole JVM")
+class LargeJobTest {
+
+  /** Map tasks of the killed tenth run again, and some of those that ran at the crash. */
+  private static Result run(Size size) {
+    Result result = LargeJob.run(size, System.out::println);
+    int tasks = size.maps() + size.reduces();
+    assertThat(result.attempts()).isBetween(tasks + 1L, tasks * 12L / 10);
+    assertThat(result.end().counters().get(ReportReader.LOCAL))
+        .isGreaterThan(size.maps() * 8L / 10);
+    assertThat(result.messageBytes()).isLessThan(128 << 10);
+    return result;
+  }
+
+  @Test
+  void aJobBeyondTheLimitOfTheLastReleaseEndsThroughKillsAndACrash() {
+    run(new Size(20_001, 300, 100));
+  }
+
+  @Test
+  @Tag("soak")
+  void thePapersJobFitsIntoHalfOfTheSmallestDefaultHeap() {
+    assertThat(run(Size.PAPER).heapBytes()).isLessThan(256L << 20);
+  }
+}

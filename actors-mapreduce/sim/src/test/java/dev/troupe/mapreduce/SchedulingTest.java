@@ -1,0 +1,132 @@
+package dev.troupe.mapreduce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.net.sim.SimulatedNetwork;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When tasks begin and what they fetch, on three simulated workers with one slot each. */
+class SchedulingTest {
+
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+  private static final Duration TASK = Duration.ofMillis(100);
+  private static final String ONE_SLOT = "troupe.mapreduce.slots = 1\n";
+
+  @TempDir Path disks;
+
+  private OneOwner world(String settings, Duration untilReports) {
+    OneOwner jobs = new OneOwner(disks, "SchedulingTest", ONE_SLOT + settings);
+    jobs.world.withDurations(random -> TASK);
+    jobs.world.sim.runFor(untilReports);
+    jobs.putText("/text", 12_000); // about 90 map tasks
+    return jobs;
+  }
+
+  private OneOwner world() {
+    return world("", Duration.ofSeconds(2));
+  }
+
+  private static JobStatus submit(OneOwner jobs, String job) {
+    JobSpec spec = OneOwner.spec("/text", "/out-" + job);
+    return jobs.ask(client -> client.submit(job, spec));
+  }
+
+  private static JobStatus status(OneOwner jobs) {
+    return jobs.ask(client -> client.status("job"));
+  }
+
+  private static long mapsRun(OneOwner jobs) {
+    return jobs.world.ran.stream().filter(id -> id.task().kind() == TaskId.Kind.MAP).count();
+  }
+
+  /** Two coordinators give the same free slot a task, so one of the orders is always declined. */
+  @Test
+  void noTaskWaitsForATimer() {
+    String rareTimers =
+        """
+        troupe.mapreduce {
+          heartbeat-interval = 60s, worker-timeout = 200s, check-interval = 60s
+          shuffle { repeat-after = 60s, give-up-after = 60s }
+        }
+        """;
+    try (OneOwner jobs = world(rareTimers, Duration.ofSeconds(61))) {
+      submit(jobs, "first");
+      submit(jobs, "second");
+      for (String job : List.of("first", "second")) {
+        JobStatus end = jobs.awaitEnd(job, LIMIT);
+        assertThat(end.phase()).isEqualTo(JobPhase.DONE);
+        Duration allSlotsBusy = TASK.multipliedBy(2L * (end.maps().total() + 3)).dividedBy(3);
+        assertThat(Duration.ofMillis(end.endedMillis() - end.acceptedMillis()))
+            .isLessThan(allSlotsBusy.multipliedBy(3).dividedBy(2));
+      }
+    }
+  }
+
+  @Test
+  void reduceTasksFetchBesideMapTasksThatFillAllSlots() {
+    try (OneOwner jobs = world()) {
+      int maps = submit(jobs, "job").maps().total();
+      jobs.world.sim.runUntil(() -> mapsRun(jobs) > maps / 2, LIMIT);
+      JobStatus half = status(jobs);
+      assertThat(half.maps().running()).isGreaterThanOrEqualTo(3);
+      assertThat(half.reduces().running()).isEqualTo(3);
+      assertThat(half.reduces().part()).isGreaterThan(0.1);
+    }
+  }
+
+  @Test
+  void aReduceTaskAsksEachNodeAFewTimesAndNotForEachMapTask() {
+    try (OneOwner jobs = world()) {
+      submit(jobs, "job");
+      JobStatus end = jobs.awaitEnd("job", LIMIT);
+      assertThat(jobs.world.watch.fetches())
+          .isLessThan(end.maps().total() * end.reduces().total() / 2);
+    }
+  }
+
+  @Test
+  void lostMapTasksRunAgainThoughAReduceTaskWaitsOnEachWorker() {
+    try (OneOwner jobs = world()) {
+      int maps = submit(jobs, "job").maps().total();
+      jobs.world.sim.runUntil(() -> mapsRun(jobs) >= maps - 3, LIMIT);
+      jobs.world.sim.node("n3").crash();
+      JobStatus end = jobs.awaitEnd("job", LIMIT);
+      assertThat(end.phase()).isEqualTo(JobPhase.DONE);
+      assertThat(mapsRun(jobs)).isGreaterThan(maps + maps / 5);
+    }
+  }
+
+  /** Such a coordinator does not see them, so nobody would ever settle them. */
+  @Test
+  void aWorkerStopsItsAttemptsWhenACoordinatorOfTheLastReleaseAnswers() {
+    try (OneOwner jobs = world()) {
+      jobs.world.withDurations(random -> Duration.ofSeconds(5));
+      submit(jobs, "job");
+      jobs.world.sim.runFor(Duration.ofSeconds(1));
+      jobs.world.sim.node("n1").crash();
+      Path attempts = jobs.world.disk("n2").resolve("job").resolve("attempts");
+      assertThat(MapReduceWorld.inside(attempts)).isNotEmpty();
+
+      long life = jobs.world.watch.life("n2");
+      jobs.world.sim.node(
+          "old",
+          node -> {
+            new SimulatedNetwork(node)
+                .send(
+                    SimulatedNetwork.address("n2", MapReduceActors.WORKER),
+                    new ReportSeen(life, 1, List.of("job")));
+            return Behaviors.empty();
+          });
+      jobs.world.sim.runFor(Duration.ofSeconds(1));
+      assertThat(MapReduceWorld.inside(attempts)).isEmpty();
+    }
+  }
+}
