@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
@@ -14,7 +15,9 @@ import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.RecordLines;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -151,6 +155,17 @@ public final class GfsJobFiles implements JobFiles {
     return said(read(path, 0, bytes).thenApply(ByteString::toArray));
   }
 
+  @Override
+  public CompletionStage<byte[]> head(JobSpec job, Split split) {
+    CompletionStage<byte[]> head = JobFiles.super.head(job, split);
+    if (FileList.isList(split) || !InputKinds.readsStreams(job)) {
+      return head;
+    }
+    return said(gfs.stat(split.path()))
+        .thenCombine(
+            head, (file, bytes) -> file.kind() == FileKind.PLAIN ? bytes : RecordLines.head());
+  }
+
   private CompletionStage<ByteString> read(String path, long offset, long length) {
     return gfs.read(path, offset, length)
         .runFold(ByteString.emptyByteString(), ByteString::concat, system);
@@ -190,11 +205,10 @@ public final class GfsJobFiles implements JobFiles {
                   .groupedWeightedWithin(PIECE, bytes -> (long) bytes.size(), PROGRESS_EVERY)
                   .map(
                       parts -> {
-                        ByteStringBuilder joined = ByteString.createBuilder();
-                        parts.forEach(joined::append);
+                        ByteString joined = joined(parts);
                         double part = Math.min(1, come.addAndGet(joined.length()) / all);
                         progress.accept((long) (part * list.length()));
-                        return joined.result().compact();
+                        return joined;
                       });
             });
   }
@@ -221,6 +235,9 @@ public final class GfsJobFiles implements JobFiles {
 
   /** The record that begins last may reach far beyond the split; mostly it does not. */
   private Source<ByteString, NotUsed> cut(JobSpec job, Split split, byte[] head) {
+    if (RecordLines.isHead(head)) {
+      return lines(job, split, head);
+    }
     SplitCut cut = Inputs.cut(job, split, head);
     if (cut.isComplete()) {
       return Source.empty();
@@ -236,6 +253,33 @@ public final class GfsJobFiles implements JobFiles {
               return bytes.take(cut.take(array, 0, array.length));
             })
         .takeWhile(bytes -> !cut.isComplete(), true);
+  }
+
+  /** The records of the chunks that begin in the split. */
+  private Source<ByteString, NotUsed> lines(JobSpec job, Split split, byte[] head) {
+    boolean whole = InputKinds.readsFromStart(job, head);
+    if (whole && split.start() > 0) {
+      return Source.empty();
+    }
+    long end = whole ? split.fileLength() : split.end();
+    RecordLines lines = new RecordLines(job);
+    return Source.completionStage(gfs.stat(split.path()))
+        .mapConcat(
+            file ->
+                IntStream.rangeClosed(0, (int) ((end - 1) / file.chunkSize()))
+                    .filter(chunk -> (long) chunk * file.chunkSize() >= split.start())
+                    .boxed()
+                    .toList())
+        .flatMapConcat(chunk -> gfs.records(split.path(), chunk))
+        .map(record -> ByteString.fromArrayUnsafe(lines.line(record.toArray())))
+        .groupedWeighted(PIECE, line -> (long) line.size())
+        .map(GfsJobFiles::joined);
+  }
+
+  private static ByteString joined(List<ByteString> parts) {
+    ByteStringBuilder joined = ByteString.createBuilder();
+    parts.forEach(joined::append);
+    return joined.result().compact();
   }
 
   /** Each with its length before it; no record is in two chunks. */

@@ -1,12 +1,12 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.gfs.FileChunk;
-import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputListing;
+import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.packing.Packing;
 import java.nio.file.Path;
@@ -82,8 +82,8 @@ public interface JobFiles {
 
   /** The first bytes of a split's file where they matter: they tell its packing and encoding. */
   default CompletionStage<byte[]> head(JobSpec job, Split split) {
-    return !FileList.isList(split) && (job.input() == InputKind.TEXT || Packing.applies(job))
-        ? head(split.path(), Packing.HEAD)
+    return !FileList.isList(split) && (InputKinds.readsStreams(job) || Packing.applies(job))
+        ? head(split.path(), Inputs.headBytes(job))
         : CompletableFuture.completedFuture(new byte[0]);
   }
 

@@ -1,12 +1,14 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceSettings.Limits;
+import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.List;
@@ -126,7 +128,15 @@ record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
         InputNotes.noted(
             MapperInputs.planned(spec, inputs.stream().map(input -> input.tasks().size()).toList()),
             inputs.stream().map(InputPlan::listing).toList());
-    if (shares || inputs.stream().anyMatch(InputPlan::packed) || Packing.isAskedFor(spec)) {
+    boolean recordsAsText =
+        spec.input() == InputKind.TEXT
+            && inputs.stream()
+                .flatMap(input -> input.listing().files().stream())
+                .anyMatch(file -> file.kind() == FileTree.Kind.RECORDS);
+    if (shares
+        || recordsAsText
+        || inputs.stream().anyMatch(InputPlan::packed)
+        || Packing.isAskedFor(spec)) {
       Map<String, String> parameters = new TreeMap<>(planned.parameters());
       parameters.put(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT));
       planned = planned.withParameters(parameters);

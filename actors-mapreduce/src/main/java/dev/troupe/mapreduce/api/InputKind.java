@@ -17,5 +17,14 @@ public enum InputKind implements KryoMessage {
   RECORDS,
 
   /** Pairs that another job has written with {@link OutputKind#PAIRS}. */
-  PAIRS
+  PAIRS,
+
+  /** Rows of CSV: the key is the offset of the row in its file, the value a {@link CsvRow}. */
+  CSV,
+
+  /** A value of JSON in each line: the key is the line's offset, the value a {@link JsonValue}. */
+  JSON_LINES,
+
+  /** What the job's own {@link InputReader} makes of each file; see {@link JobBuilder#reader}. */
+  READER
 }

@@ -6,6 +6,8 @@ import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Libraries;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.InputParameters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +175,11 @@ public final class JobBuilder {
     return this;
   }
 
+  /** Has a class of your own make the records, and sets the input to {@link InputKind#READER}. */
+  public JobBuilder reader(Class<? extends InputReader> type) {
+    return set(InputKinds.READER, type.getName()).input(InputKind.READER);
+  }
+
   /** How the result is written; without this it is text. */
   public JobBuilder output(OutputKind kind) {
     output = kind;
@@ -199,10 +206,16 @@ public final class JobBuilder {
       throw new IllegalArgumentException("the job has no input");
     }
     int reduces = mapOnly ? 0 : (int) number("job.reducers", reducers, 0, MOST_REDUCERS);
+    if (input == InputKind.TEXT || InputKinds.isInParameters(input)) {
+      input = InputKinds.named(parameters).orElse(input);
+    }
     String mapperName = mapperName(inputs.size());
+    InputKind stored = storedInput(mapperName.equals(MapperInputs.SEVERAL));
     Optional<String> partitionerName = reduces == 0 ? Optional.empty() : partitionerName();
     if (reduces == 0
         || groupBy != null
+        || stored != input
+        || parameters.asMap().containsKey(InputParameters.MALFORMED)
         || mapperName.equals(MapperInputs.SEVERAL)
         || !SideFiles.of(parameters.asMap()).isEmpty()
         || given.containsKey(Libraries.parameter(1))) {
@@ -214,7 +227,7 @@ public final class JobBuilder {
         reduces == 0 ? "" : reducer.getName(),
         Optional.ofNullable(reduces == 0 ? null : combiner).map(Class::getName),
         partitionerName,
-        input,
+        stored,
         output,
         inputs,
         outputFolder.replaceAll("(?<=.)/+$", ""), // shells add one
@@ -227,6 +240,17 @@ public final class JobBuilder {
         Duration.ofSeconds(number("job.limit-seconds", 3_600, 1, 30 * 86_400)),
         (int) number("job.heap-megabytes", 256, 32, 1 << 20),
         skipsBadRecords());
+  }
+
+  /** Also sets the parameter that has a later kind; see {@link InputKinds}. */
+  private InputKind storedInput(boolean eachInputHasItsOwn) {
+    Map<String, String> all = new TreeMap<>(parameters.asMap());
+    all.remove(InputKinds.KIND);
+    if (InputKinds.isInParameters(input) && !eachInputHasItsOwn) {
+      all.put(InputKinds.KIND, InputKinds.name(input));
+    }
+    parameters = new Parameters(all);
+    return InputKinds.isInParameters(input) ? InputKind.TEXT : input;
   }
 
   /** Also sets the parameters that name a mapper for each input. */

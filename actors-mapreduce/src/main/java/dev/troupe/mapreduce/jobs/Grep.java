@@ -20,7 +20,9 @@ public final class Grep implements Job {
   @Override
   public void define(JobBuilder job) {
     pattern(job.parameters());
-    job.name("grep").mapper(Matches.class).reducer(Same.class);
+    job.name("grep")
+        .mapper(Fields.areInput(job) ? MatchesOfFields.class : Matches.class)
+        .reducer(Same.class);
   }
 
   private static Pattern pattern(Parameters parameters) {
@@ -45,6 +47,23 @@ public final class Grep implements Job {
     public void map(Long offset, String line, Context<String, String> context) {
       if (pattern.matcher(line).find()) {
         context.emit(context.file(), line);
+      }
+    }
+  }
+
+  /** Emits each record of CSV or JSON in which a value matches, as it is in its file. */
+  static final class MatchesOfFields<V> implements Mapper<Long, V, String, String> {
+    private Pattern pattern;
+
+    @Override
+    public void begin(Context<String, String> context) {
+      pattern = pattern(context.parameters());
+    }
+
+    @Override
+    public void map(Long offset, V record, Context<String, String> context) {
+      if (Fields.of(record, context).stream().anyMatch(pattern.asPredicate())) {
+        context.emit(context.file(), record.toString());
       }
     }
   }

@@ -17,7 +17,7 @@ public final class InvertedIndex implements Job {
   @Override
   public void define(JobBuilder job) {
     job.name("inverted index")
-        .mapper(Places.class)
+        .mapper(Fields.areInput(job) ? PlacesOfFields.class : Places.class)
         .combiner(Distinct.class)
         .reducer(Postings.class);
   }
@@ -27,6 +27,16 @@ public final class InvertedIndex implements Job {
     @Override
     public void map(Long offset, String line, Context<String, String> context) {
       Words.of(line, word -> context.emit(word, context.file()));
+    }
+  }
+
+  /** The same for the values in CSV or JSON. */
+  static final class PlacesOfFields<V> implements Mapper<Long, V, String, String> {
+    @Override
+    public void map(Long offset, V record, Context<String, String> context) {
+      for (String text : Fields.of(record, context)) {
+        Words.of(text, word -> context.emit(word, context.file()));
+      }
     }
   }
 

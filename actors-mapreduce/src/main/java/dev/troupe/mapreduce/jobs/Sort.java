@@ -14,7 +14,13 @@ public final class Sort implements Job {
 
   @Override
   public void define(JobBuilder job) {
-    job.name("sort").mapper(Lines.class).reducer(Same.class).partitioner(RangePartitioner.class);
+    if (job.parameters().asMap().containsKey(Fields.FIELD)) {
+      throw new IllegalArgumentException("sort orders whole records, and takes no " + Fields.FIELD);
+    }
+    job.name("sort")
+        .mapper(Fields.areInput(job) ? Records.class : Lines.class)
+        .reducer(Same.class)
+        .partitioner(RangePartitioner.class);
   }
 
   /** Emits each line as a key. */
@@ -22,6 +28,14 @@ public final class Sort implements Job {
     @Override
     public void map(Long offset, String line, Context<String, Nothing> context) {
       context.emit(line, Nothing.NOTHING);
+    }
+  }
+
+  /** Emits each record of CSV or JSON as a key, as it is in its file. */
+  static final class Records<V> implements Mapper<Long, V, String, Nothing> {
+    @Override
+    public void map(Long offset, V record, Context<String, Nothing> context) {
+      context.emit(record.toString(), Nothing.NOTHING);
     }
   }
 }

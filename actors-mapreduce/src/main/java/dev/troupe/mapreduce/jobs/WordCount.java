@@ -10,7 +10,10 @@ public final class WordCount implements Job {
 
   @Override
   public void define(JobBuilder job) {
-    job.name("word count").mapper(Ones.class).combiner(Sum.class).reducer(Sum.class);
+    job.name("word count")
+        .mapper(Fields.areInput(job) ? OnesOfFields.class : Ones.class)
+        .combiner(Sum.class)
+        .reducer(Sum.class);
   }
 
   /** Emits each word with a 1. */
@@ -18,6 +21,14 @@ public final class WordCount implements Job {
     @Override
     public void map(Long offset, String line, Context<String, Long> context) {
       Words.of(line, word -> context.emit(word, 1L));
+    }
+  }
+
+  /** The same for the values in CSV or JSON. */
+  static final class OnesOfFields<V> implements Mapper<Long, V, String, Long> {
+    @Override
+    public void map(Long offset, V record, Context<String, Long> context) {
+      Fields.of(record, context).forEach(text -> Words.of(text, word -> context.emit(word, 1L)));
     }
   }
 }

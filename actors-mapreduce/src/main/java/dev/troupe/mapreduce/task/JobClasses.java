@@ -1,11 +1,20 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.api.CsvRow;
 import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InputReader;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Partitioner;
 import dev.troupe.mapreduce.api.Reducer;
+import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.InputPiece;
+import dev.troupe.mapreduce.task.input.Readers;
+import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.type.Codec;
 import dev.troupe.mapreduce.task.type.Codecs;
 import dev.troupe.mapreduce.task.type.TypeArguments;
@@ -71,6 +80,7 @@ public final class JobClasses {
     }
     job.combiner().ifPresent(names::add);
     Grouping.ownPartitioner(job).ifPresent(names::add);
+    Optional.ofNullable(job.parameters().get(InputKinds.READER)).ifPresent(names::add);
     return names;
   }
 
@@ -81,19 +91,26 @@ public final class JobClasses {
   }
 
   private void bindInput() {
+    InputKind kind = InputKinds.of(job);
     Type[] types =
-        switch (job.input()) {
+        switch (kind) {
           case TEXT -> new Type[] {Long.class, String.class};
           case WHOLE_FILE -> new Type[] {String.class, byte[].class};
           case RECORDS -> new Type[] {Long.class, byte[].class};
           case PAIRS -> new Type[] {mapper.get(0), mapper.get(1)};
+          case CSV -> new Type[] {Long.class, CsvRow.class};
+          case JSON_LINES -> new Type[] {Long.class, JsonValue.class};
+          case READER -> {
+            TypeArguments reader = arguments(readerName(), InputReader.class);
+            yield new Type[] {reader.get(0), reader.get(1)};
+          }
         };
     for (int i = 0; i < 2; i++) {
       if (!mapper.bind(i, types[i])) {
         throw new InvalidJobException(
             "the input %s has %ss of type %s, but %s takes %s"
                 .formatted(
-                    job.input(),
+                    kind == InputKind.READER ? readerName() : kind,
                     PLACES[i],
                     types[i].getTypeName(),
                     job.mapper(),
@@ -104,6 +121,11 @@ public final class JobClasses {
       codec(mapper, job.mapper(), 0);
       codec(mapper, job.mapper(), 1);
     }
+  }
+
+  private String readerName() {
+    return Optional.ofNullable(job.parameters().get(InputKinds.READER))
+        .orElseThrow(() -> new InvalidJobException("the job does not say which reader it has"));
   }
 
   /** The class takes what the mapper emits, at this index of its arguments. */
@@ -206,6 +228,15 @@ public final class JobClasses {
   /** Which keys share a call of the reducer; empty if each key has its own. */
   Optional<Grouping> grouping() {
     return Grouping.of(job, keys());
+  }
+
+  /** The reader of one file, for a task of the job that these classes are {@link #of}. */
+  RecordReader<?, ?> reader(JobSpec task, InputPiece piece, BadInput bad) {
+    if (InputKinds.of(task) == InputKind.READER) {
+      InputReader<?, ?> own = make(readerName(), InputReader.class);
+      return new UserReader(own, piece, new Parameters(task.parameters()));
+    }
+    return Readers.open(task, piece, bad, this::inputKeys, this::inputValues);
   }
 
   /** Of the pairs that the mapper takes; only for {@link InputKind#PAIRS}. */

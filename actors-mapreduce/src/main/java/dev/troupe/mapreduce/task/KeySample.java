@@ -6,9 +6,10 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.MapInput;
-import dev.troupe.mapreduce.task.input.Readers;
+import dev.troupe.mapreduce.task.input.RecordLines;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.packing.Packing;
 import dev.troupe.mapreduce.task.type.ByteSink;
@@ -38,6 +39,9 @@ public final class KeySample {
   private static final int PIECE_BYTES = 64 << 10;
   private static final int MOST_KEYS = 200_000;
 
+  /** More than all pieces, so that the mapper stops before the record that is cut off. */
+  private static final int BEGINNING_BYTES = 2 * PIECES * PIECE_BYTES;
+
   /** Of the files that are no longer than a piece. */
   private static final int MOST_SMALL_FILES = 256;
 
@@ -63,7 +67,7 @@ public final class KeySample {
   }
 
   /**
-   * Map tasks over pieces of these files. A packed file can be read only from its beginning, so one
+   * Map tasks over pieces of these files. Where a file can be read only from its beginning, one
    * task stands for all its pieces, and is in the list that often.
    *
    * @param folder takes the tasks' input
@@ -72,14 +76,14 @@ public final class KeySample {
   public static List<MapTask> samples(JobSpec job, List<Split> files, Source source, Path folder)
       throws IOException {
     List<MapTask> samples = new ArrayList<>();
-    Map<String, MapTask> packed = new HashMap<>();
+    Map<String, MapTask> beginnings = new HashMap<>();
     for (Split piece : pieces(files)) {
-      MapTask task = packed.get(piece.path());
+      MapTask task = beginnings.get(piece.path());
       if (task == null) {
         task = sample(job, piece, source, folder, samples.size());
       }
-      if (Packing.isPacked(job, task.head())) {
-        packed.put(piece.path(), task);
+      if (takesBeginning(job, task.head())) {
+        beginnings.put(piece.path(), task);
       }
       samples.add(task);
     }
@@ -89,15 +93,21 @@ public final class KeySample {
   private static MapTask sample(JobSpec job, Split piece, Source source, Path folder, int number)
       throws IOException {
     byte[] head = source.head(piece);
+    long first = Packing.isPacked(job, head) ? Packing.firstBlockBytes(head) : BEGINNING_BYTES;
     Split split =
-        Packing.isPacked(job, head)
-            ? FileList.whole(
-                piece.path(), Math.min(piece.fileLength(), Packing.firstBlockBytes(head)))
+        takesBeginning(job, head)
+            ? FileList.whole(piece.path(), Math.min(piece.fileLength(), first))
             : piece;
     Path input = Files.createTempFile(folder, "sample-", "");
     source.copy(split, head, input);
     AttemptId id = new AttemptId("sample", TaskId.map(number), 0);
     return new MapTask(id, job, split, input, head, List.of(), folder, Optional.empty());
+  }
+
+  private static boolean takesBeginning(JobSpec job, byte[] head) {
+    return Packing.isPacked(job, head)
+        || InputKinds.readsFromStart(job, head)
+        || RecordLines.isHead(head);
   }
 
   /** Short splits, spread evenly over those of the job. */
@@ -147,7 +157,7 @@ public final class KeySample {
       TaskFaults.guard(
           "mapper " + job.mapper(),
           status,
-          () -> keys.addAll(keys(sample, pieces, most, classes, status)));
+          () -> keys.addAll(keys(sample, pieces, most, classes.of(sample.job()), status)));
     }
     Map<String, String> parameters = new TreeMap<>(job.parameters());
     parameters.put(
@@ -174,17 +184,15 @@ public final class KeySample {
                 keys.add(Arrays.copyOf(bytes.array(), Math.min(bytes.length(), BOUND_BYTES)));
               }
             });
-    boolean packed = Packing.isPacked(task.job(), task.head());
+    boolean cutOff = takesBeginning(task.job(), task.head());
     try (MapInput input = MapInput.open(task)) {
-      if (goesOn(input::next, packed)) {
+      if (goesOn(input::next, cutOff)) {
         BadInput bad = new BadInput(task.split().path(), task.job().skipBadRecords());
-        try (RecordReader<?, ?> reader =
-            Readers.open(
-                task.job(), input.piece(), bad, classes::inputKeys, classes::inputValues)) {
+        try (RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
           Mapper<Object, Object, Object, Object> mapper = classes.mapper();
           mapper.begin(context);
-          long mostBytes = packed ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;
-          while (reader.bytesRead() <= mostBytes && goesOn(reader::next, packed)) {
+          long mostBytes = cutOff ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;
+          while (reader.bytesRead() <= mostBytes && goesOn(reader::next, cutOff)) {
             mapper.map(reader.key(), reader.value(), context);
           }
           mapper.end(context);
@@ -194,12 +202,15 @@ public final class KeySample {
     return keys;
   }
 
-  /** The sample of a packed file is cut off. If the file itself is bad, its map task says so. */
-  private static boolean goesOn(BooleanSupplier next, boolean packed) {
+  /**
+   * The beginning of a file may end within a record. If the file itself is bad, its map task says
+   * so.
+   */
+  private static boolean goesOn(BooleanSupplier next, boolean cutOff) {
     try {
       return next.getAsBoolean();
     } catch (FaultException e) {
-      if (packed && e.fault().kind() == Fault.Kind.BAD_INPUT) {
+      if (cutOff && e.fault().kind() == Fault.Kind.BAD_INPUT) {
         return false;
       }
       throw e;

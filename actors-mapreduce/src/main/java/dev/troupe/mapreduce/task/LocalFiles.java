@@ -92,7 +92,7 @@ public final class LocalFiles {
 
   /** The first bytes of a split's file. */
   public static byte[] head(Split split) throws IOException {
-    return FileList.isList(split) ? new byte[0] : head(split.path());
+    return FileList.isList(split) ? new byte[0] : read(split.path(), 0, Inputs.LONGEST_HEAD);
   }
 
   private static byte[] head(String path) throws IOException {

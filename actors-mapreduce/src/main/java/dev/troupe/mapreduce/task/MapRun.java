@@ -6,7 +6,6 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.MapInput;
-import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.sort.Run;
 import java.util.HashSet;
@@ -104,8 +103,7 @@ public final class MapRun {
     BadInput bad = new BadInput(file, task.job().skipBadRecords());
     TaskContext context = new TaskContext(parameters, file, tally, status, output::emit);
     Mapper<Object, Object, Object, Object> mapper = classes.mapper();
-    try (RecordReader<?, ?> reader =
-        Readers.open(task.job(), input.piece(), bad, classes::inputKeys, classes::inputValues)) {
+    try (RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
       mapper.begin(context);
       while (reader.next()) {
         status.record(records);

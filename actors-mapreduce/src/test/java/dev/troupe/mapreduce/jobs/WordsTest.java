@@ -2,6 +2,8 @@ package dev.troupe.mapreduce.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.text.Normalizer;
+import java.text.Normalizer.Form;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,10 +30,51 @@ class WordsTest {
   }
 
   @Test
+  void marksBelongToTheirWord() {
+    assertThat(words("हिन्दी भाषा। தமிழ், น้ำ שָׁלוֹם"))
+        .hasSize(5)
+        .startsWith("हिन्दी", "भाषा", "தமிழ்");
+    assertThat(words("می\u200cخواهم")).containsExactly("می\u200cخواهم");
+    assertThat(words("\u0301a 1\u0301b ❤\ufe0f")).containsExactly("a", "b");
+  }
+
+  @Test
+  void invisibleHintsAreLeftOutButAZeroWidthSpaceSeparates() {
+    assertThat(words("co\u00adop coop\u200e \ufeffcoop one\u200btwo"))
+        .containsExactly("coop", "coop", "coop", "one", "two");
+  }
+
+  @Test
+  void equalWordsAreEqualInAnyNormalForm() {
+    assertThat(words("Café cafe\u0301 ＣＡＦÉ")).containsExactly("café", "café", "café");
+    assertThat(words("ﬁne Java™ J\u030c ǰ")).containsExactly("fine", "java", "ǰ", "ǰ");
+    for (int point = 0x80; point < 0x30000; point++) {
+      boolean letter = Character.isLetter(point);
+      for (String before : List.of("", "a")) {
+        String text = before + Character.toString(point) + "\u0301\u0323b";
+        List<String> words = words(text);
+        for (Form form : letter ? List.of(Form.values()) : List.of(Form.NFC, Form.NFD)) {
+          if (!words(Normalizer.normalize(text, form)).equals(words)) {
+            throw new AssertionError("U+%04X in %s".formatted(point, form));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void endlessMarksAreCutOff() {
+    assertThat(words("q" + "\u0301\u0323".repeat(500_000) + " b"))
+        .containsExactly("q" + "\u0323".repeat(15) + "\u0301".repeat(15), "b");
+  }
+
+  @Test
   void longOnesComeInPieces() {
     assertThat(words("a".repeat(81) + " b"))
         .containsExactly("a".repeat(40), "a".repeat(40), "a", "b");
-    assertThat(words("𝒜".repeat(41))).containsExactly("𝒜".repeat(40), "𝒜");
+    assertThat(words("𝒜".repeat(41))).containsExactly("a".repeat(40), "a");
+    assertThat(words("𐐨".repeat(41))).containsExactly("𐐨".repeat(40), "𐐨");
+    assertThat(words("e\u0301".repeat(41))).containsExactly("é".repeat(40), "é");
     assertThat(words("a".repeat(40) + "-b")).containsExactly("a".repeat(40), "b");
   }
 
@@ -43,7 +86,7 @@ class WordsTest {
       for (int j = random.nextInt(300); j > 0; j--) {
         text.append(random.nextInt(20) == 0 ? ' ' : "aÉß2漢".charAt(random.nextInt(5)));
         text.append(random.nextInt(30) == 0 ? "😀" : "")
-            .append(random.nextInt(9) == 0 ? "𝒜" : "k");
+            .append(random.nextInt(9) == 0 ? "𐐀" : "k");
       }
       List<String> expected =
           WORD.matcher(text)

@@ -82,7 +82,10 @@ public final class SplitPlan {
   }
 
   private List<Split> splits(Entry file) {
-    boolean byChunks = file.kind() == FileTree.Kind.RECORDS || job.input() == InputKind.RECORDS;
+    if (file.kind() == FileTree.Kind.RECORDS) {
+      return Inputs.splitsOfRecords(job, file.path(), file.length(), file.chunkBytes());
+    }
+    boolean byChunks = job.input() == InputKind.RECORDS;
     long size = byChunks ? file.chunkBytes() : Math.min(file.chunkBytes(), splitBytes);
     return Inputs.splits(job, file.path(), file.length(), size);
   }

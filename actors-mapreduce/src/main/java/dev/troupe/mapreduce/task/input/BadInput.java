@@ -2,7 +2,9 @@ package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What becomes of a record that cannot be read: it ends the job, or is counted if the job skips.
@@ -11,6 +13,9 @@ public final class BadInput {
 
   /** The counter of lines in which {@link InputParameters#MALFORMED} has replaced bytes. */
   static final String REPLACED = "lines with replaced bytes";
+
+  /** Ends a message about a record that can be left out. */
+  static final String HOW_TO_SKIP = "; -D job.skip-bad-records=true skips and counts such records";
 
   /**
    * Where in its file a record begins.
@@ -27,7 +32,7 @@ public final class BadInput {
   private final String path;
   private final boolean skip;
   private long skipped;
-  private long replaced;
+  private final Map<String, Long> counters = new TreeMap<>();
 
   public BadInput(String path, boolean skip) {
     this.path = path;
@@ -56,13 +61,13 @@ public final class BadInput {
         Fault.of(Fault.Kind.BAD_INPUT, "%s, %s: %s".formatted(path, place, what)));
   }
 
-  void replaced() {
-    replaced++;
+  void count(String counter) {
+    counters.merge(counter, 1L, Long::sum);
   }
 
   /** What the task counts besides the {@link #skipped} records. */
   public Map<String, Long> counters() {
-    return replaced == 0 ? Map.of() : Map.of(REPLACED, replaced);
+    return Collections.unmodifiableMap(counters);
   }
 
   public long skipped() {

@@ -4,13 +4,18 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /** How the input of a job is divided among its map tasks. */
 public final class Inputs {
+
+  /** Each split of a divided file of CSV finds the header among so many first bytes. */
+  @InternalApi public static final int LONGEST_HEAD = 64 << 10;
 
   private Inputs() {}
 
@@ -21,6 +26,9 @@ public final class Inputs {
       InputParameters.maxRecord(parameters);
       TextEncoding.of(new byte[0], parameters);
       Packing.check(job);
+      if (MapperInputs.of(job).stream().anyMatch(one -> InputKinds.of(one) == InputKind.CSV)) {
+        CsvOptions.of(parameters);
+      }
     } catch (IllegalArgumentException e) {
       throw new InvalidJobException(e.getMessage(), e);
     }
@@ -36,10 +44,34 @@ public final class Inputs {
       return List.of(new Split(path, 0, length, length));
     }
     if (job.input() == InputKind.RECORDS) {
-      // Keys count the records of one chunk, so even a short last chunk is a split of its own.
-      return new Splits(path, length, chunkBytes, 0);
+      return chunks(path, length, chunkBytes);
+    }
+    if (InputKinds.readsFromStart(job, new byte[0])) {
+      return new Splits(path, length, Math.max(1, length));
     }
     return new Splits(path, length, job.splitBytes() == 0 ? chunkBytes : job.splitBytes());
+  }
+
+  /** The splits of a GFS file of records. */
+  @InternalApi
+  public static List<Split> splitsOfRecords(
+      JobSpec job, String path, long length, long chunkBytes) {
+    return InputKinds.readsStreams(job) && !InputKinds.readsFromStart(job, RecordLines.head())
+        ? chunks(path, length, chunkBytes)
+        : splits(job, path, length, chunkBytes);
+  }
+
+  /** Keys count within one chunk, so even a short last chunk is a split of its own. */
+  private static List<Split> chunks(String path, long length, long chunkBytes) {
+    return new Splits(path, length, chunkBytes, 0);
+  }
+
+  /** How many of a file's first bytes the job's tasks need. */
+  @InternalApi
+  public static int headBytes(JobSpec job) {
+    return InputKinds.of(job) == InputKind.CSV && !InputKinds.readsFromStart(job, new byte[0])
+        ? LONGEST_HEAD
+        : Packing.HEAD;
   }
 
   /**
@@ -47,7 +79,7 @@ public final class Inputs {
    * chunk by chunk, and their records brought to the local disk with the length of each before it,
    * in four bytes, the highest first.
    *
-   * @param head the first {@link Packing#HEAD} bytes of the file, or all if it has fewer
+   * @param head the first {@link #headBytes} bytes of the file, or all if it has fewer
    */
   public static SplitCut cut(JobSpec job, Split split, byte[] head) {
     return Packing.cut(job, split, head).orElseGet(() -> plainCut(job, split, head));
@@ -56,8 +88,12 @@ public final class Inputs {
   private static SplitCut plainCut(JobSpec job, Split split, byte[] head) {
     Parameters parameters = new Parameters(job.parameters());
     int maxRecord = InputParameters.maxRecord(parameters);
+    if (InputKinds.readsFromStart(job, head)) {
+      return new FirstBytes(split.start() == 0 ? split.fileLength() : 0);
+    }
     return switch (job.input()) {
-      case TEXT -> new LineCut(split, TextEncoding.of(head, parameters), maxRecord);
+      case TEXT, CSV, JSON_LINES, READER ->
+          new LineCut(split, TextEncoding.of(head, parameters), maxRecord);
       case WHOLE_FILE -> new WholeFileCut(split, maxRecord);
       case PAIRS -> new PairsCut(split);
       case RECORDS -> throw new IllegalArgumentException("records are not cut out of their file");

@@ -59,7 +59,7 @@ final class LineReader implements Lines {
     converts = !utf8 || !valid;
     malformed = !valid && !encoding.replaces();
     if (!valid && encoding.replaces()) {
-      bad.replaced();
+      bad.count(BadInput.REPLACED);
     }
     return true;
   }

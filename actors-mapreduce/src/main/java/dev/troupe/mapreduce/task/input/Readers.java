@@ -42,9 +42,11 @@ public final class Readers {
     int maxRecord = InputParameters.maxRecord(parameters);
     InputStream in = piece.in();
     Split split = piece.split();
-    return switch (job.input()) {
-      case TEXT ->
-          new LineReader(in, split, TextEncoding.of(piece.head(), parameters), maxRecord, bad);
+    return switch (InputKinds.of(job)) {
+      case TEXT -> new TextReaders(job, piece, bad).lines();
+      case CSV -> new TextReaders(job, piece, bad).csv();
+      case JSON_LINES -> new TextReaders(job, piece, bad).jsonLines();
+      case READER -> throw new IllegalArgumentException("the job's classes make its own reader");
       case WHOLE_FILE -> new WholeFileReader(in, split.path(), maxRecord, bad);
       case RECORDS ->
           new FramesReader(new BufferedInputStream(in, 64 << 10), split, maxRecord, bad);

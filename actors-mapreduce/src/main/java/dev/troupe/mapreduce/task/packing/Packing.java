@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.input.FirstBytes;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -141,30 +142,5 @@ public final class Packing {
   static FaultException noLibrary(String format, LinkageError cause) {
     String text = "this worker cannot load the library for %s: %s".formatted(format, cause);
     return new FaultException(Fault.of(Fault.Kind.DISK, text), cause);
-  }
-
-  private static final class FirstBytes implements SplitCut {
-    private long left;
-
-    FirstBytes(long count) {
-      left = count;
-    }
-
-    @Override
-    public long from() {
-      return 0;
-    }
-
-    @Override
-    public int take(byte[] bytes, int offset, int length) {
-      int count = (int) Math.min(length, left);
-      left -= count;
-      return count;
-    }
-
-    @Override
-    public boolean isComplete() {
-      return left == 0;
-    }
   }
 }

@@ -1,0 +1,57 @@
+package dev.troupe.mapreduce.task.input;
+
+import dev.troupe.mapreduce.api.Parameters;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a job says about its CSV.
+ *
+ * @param separator none if each file is to tell
+ * @param header whether the first row names the columns
+ * @param skipLines how many lines stand above the first row
+ * @param backslash whether a backslash escapes quotes, as in what Spark writes
+ * @param uneven whether rows may differ in their number of fields
+ * @param multiline whether fields may have line breaks, so that a file cannot be divided
+ */
+record CsvOptions(
+    Optional<Character> separator,
+    boolean header,
+    long skipLines,
+    boolean backslash,
+    boolean uneven,
+    boolean multiline) {
+
+  static final String SEPARATOR = "csv.separator";
+  static final String HEADER = "csv.header";
+  static final String SKIP_LINES = "csv.skip-lines";
+  static final String ESCAPE = "csv.escape";
+  static final String UNEVEN = "csv.uneven";
+  static final String MULTILINE = "csv.multiline";
+
+  static CsvOptions of(Parameters parameters) {
+    long skipLines = parameters.get(SKIP_LINES, 0);
+    if (skipLines < 0) {
+      throw new IllegalArgumentException(SKIP_LINES + " must be 0 or more, not " + skipLines);
+    }
+    return new CsvOptions(
+        Optional.ofNullable(parameters.asMap().get(SEPARATOR)).map(CsvOptions::separator),
+        InputParameters.choice(parameters, HEADER, "true", "false").equals("true"),
+        skipLines,
+        InputParameters.choice(parameters, ESCAPE, "quote", "backslash").equals("backslash"),
+        InputParameters.choice(parameters, UNEVEN, "false", "true").equals("true"),
+        InputParameters.choice(parameters, MULTILINE, "true", "false").equals("true"));
+  }
+
+  private static char separator(String value) {
+    if (List.of("tab", "\\t").contains(value)) {
+      return '\t';
+    }
+    if (value.length() != 1 || "\"\r\n".contains(value)) {
+      throw new IllegalArgumentException(
+          "%s must be tab, or one character that is no quote or line end, not '%s'"
+              .formatted(SEPARATOR, value));
+    }
+    return value.charAt(0);
+  }
+}

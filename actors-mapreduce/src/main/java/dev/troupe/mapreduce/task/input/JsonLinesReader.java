@@ -1,0 +1,58 @@
+package dev.troupe.mapreduce.task.input;
+
+import dev.troupe.mapreduce.api.JsonValue;
+
+/** One value of JSON in each line. Blank lines are no records. */
+final class JsonLinesReader implements RecordReader<Long, JsonValue> {
+
+  private final LineReader lines;
+  private final BadInput bad;
+  private JsonValue value;
+
+  JsonLinesReader(LineReader lines, BadInput bad) {
+    this.lines = lines;
+    this.bad = bad;
+  }
+
+  @Override
+  public boolean next() {
+    while (lines.next()) {
+      // Files that were joined keep their byte-order marks (RFC 8259, §8.1 lets us ignore them).
+      String line = lines.value().startsWith("\ufeff") ? lines.value().substring(1) : lines.value();
+      if (!line.isBlank() && parses(line)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean parses(String line) {
+    try {
+      value = JsonValue.parse(line);
+      return true;
+    } catch (IllegalArgumentException e) {
+      bad.found(lines.place(), "this line is no JSON: " + e.getMessage() + BadInput.HOW_TO_SKIP);
+      return false;
+    }
+  }
+
+  @Override
+  public Long key() {
+    return lines.key();
+  }
+
+  @Override
+  public JsonValue value() {
+    return value;
+  }
+
+  @Override
+  public long bytesRead() {
+    return lines.bytesRead();
+  }
+
+  @Override
+  public void close() {
+    lines.close();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.troupe.mapreduce.task.input;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.type.PairPages;
+import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Makes the readers of the kinds that are made of lines: text, CSV and JSON Lines. */
+final class TextReaders {
+
+  private final JobSpec job;
+  private final Parameters parameters;
+  private final InputPiece piece;
+  private final int maxRecord;
+  private final BadInput bad;
+
+  TextReaders(JobSpec job, InputPiece piece, BadInput bad) {
+    this.job = job;
+    this.piece = RecordLines.isHead(piece.head()) ? new RecordLines(job).asText(piece) : piece;
+    this.bad = bad;
+    parameters = new Parameters(job.parameters());
+    maxRecord = InputParameters.maxRecord(parameters);
+  }
+
+  LineReader lines() {
+    refusePairs(piece.head());
+    return lines(piece, bad);
+  }
+
+  private LineReader lines(InputPiece from, BadInput counting) {
+    TextEncoding encoding = TextEncoding.of(from.head(), parameters);
+    return new LineReader(from.in(), from.split(), encoding, maxRecord, counting);
+  }
+
+  /** Short keys and values may pass for UTF-8, and any do if bad bytes are replaced. */
+  private void refusePairs(byte[] head) {
+    ByteBuffer page = ByteBuffer.wrap(head);
+    if (head.length < PairPages.HEADER || page.getInt(PairPages.FIRST_AT) != 0) {
+      return;
+    }
+    int length = page.getInt(PairPages.TYPES_AT);
+    if (length > 0 && length <= head.length - PairPages.HEADER) {
+      String types = new String(head, PairPages.HEADER, length, UTF_8);
+      if (types.contains(", ")) {
+        throw bad.failure(
+            0,
+            "this is no text, but pairs (%s) that a job has written; a mapper reads them with InputKind.%s"
+                .formatted(types, InputKind.PAIRS));
+      }
+    }
+  }
+
+  JsonLinesReader jsonLines() {
+    return new JsonLinesReader(lines(), bad);
+  }
+
+  CsvRowReader csv() {
+    CsvOptions options = CsvOptions.of(parameters);
+    Split split = piece.split();
+    refusePairs(piece.head());
+    if (InputKinds.readsFromStart(job, piece.head())) {
+      long length = split.start() == 0 ? split.fileLength() : 0;
+      InputPiece all =
+          new InputPiece(FileList.whole(split.path(), length), piece.head(), piece.in());
+      return new CsvRowReader(lines(all, bad), Optional.empty(), options, maxRecord, bad);
+    }
+    boolean hasAll = split.length() == split.fileLength();
+    Optional<CsvRowReader.Layout> layout = hasAll ? Optional.empty() : layoutInHead(options);
+    return new CsvRowReader(lines(piece, bad), layout, options, maxRecord, bad);
+  }
+
+  /** The top of a divided file may reach beyond its first split, so all splits look here. */
+  private Optional<CsvRowReader.Layout> layoutInHead(CsvOptions options) {
+    byte[] head = piece.head();
+    Split split = new Split(piece.split().path(), 0, head.length, head.length);
+    BadInput uncounted = new BadInput(split.path(), false);
+    LineReader top = lines(new InputPiece(split, head, new ByteArrayInputStream(head)), uncounted);
+    Optional<CsvRowReader.Layout> layout =
+        new CsvRowReader(top, Optional.empty(), options, maxRecord, uncounted).readLayout();
+    if (head.length < piece.split().fileLength() && (layout.isEmpty() || top.ending().isEmpty())) {
+      throw bad.failure(
+          0,
+          String.format(
+              Locale.ROOT,
+              "with -D %s=false, the first row must end within %,d bytes",
+              CsvOptions.MULTILINE,
+              head.length));
+    }
+    return Optional.of(layout.orElse(CsvRowReader.Layout.NO_ROWS));
+  }
+}
