@@ -53,19 +53,24 @@ final class ChildCommand {
 
   /** With these entries before those of the node. */
   ChildCommand(List<Path> classPath) {
+    List<String> archive = classArchive();
+    List<Path> engine =
+        Stream.of(ChildMain.class, KryoMessage.class)
+            .flatMap(type -> ClassPath.placeOf(type).stream())
+            .toList();
+    // The engine is found sooner at the front, but an archive demands the node's order.
     Map<Boolean, List<String>> entries =
         Stream.of(
-                classPath.stream(),
-                ClassPath.of(ChildMain.class.getClassLoader()).stream(),
-                // For a class loader that does not tell its entries.
-                ClassPath.placeOf(ChildMain.class).stream(),
-                ClassPath.placeOf(KryoMessage.class).stream())
-            .flatMap(some -> some)
+                archive.isEmpty() ? engine : List.<Path>of(),
+                classPath,
+                ClassPath.of(ChildMain.class.getClassLoader()),
+                engine)
+            .flatMap(List::stream)
             .map(entry -> entry.toAbsolutePath().toString())
             .distinct()
             .collect(Collectors.partitioningBy(entry -> entry.contains(File.pathSeparator)));
     addedLater = entries.get(true);
-    options.addAll(classArchive());
+    options.addAll(archive);
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages"); // sorting reads all over its buffer
     }
