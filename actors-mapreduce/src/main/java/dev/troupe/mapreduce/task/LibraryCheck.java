@@ -107,7 +107,10 @@ final class LibraryCheck {
   }
 
   private Optional<ClassNode> parse(String name) {
-    if (!authorOf(name).equals(author) || loader.findResource(name + ".class") == null) {
+    // A fat jar may have a copy of the engine, which no task loads.
+    if (name.startsWith("dev/troupe/mapreduce/")
+        || !authorOf(name).equals(author)
+        || loader.findResource(name + ".class") == null) {
       return Optional.empty();
     }
     try (InputStream in = loader.getResourceAsStream(name + ".class")) {

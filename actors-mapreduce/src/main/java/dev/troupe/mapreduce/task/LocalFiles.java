@@ -124,7 +124,8 @@ public final class LocalFiles {
     byte[] piece = new byte[64 << 10];
     try (InputStream in = Files.newInputStream(Path.of(split.path()));
         OutputStream out = Files.newOutputStream(to)) {
-      in.skipNBytes(cut.from());
+      // A split of pairs in which no page begins starts behind the end of the file.
+      in.skipNBytes(cut.isComplete() ? 0 : cut.from());
       while (!cut.isComplete()) {
         int count = in.read(piece);
         if (count < 0) {

@@ -256,6 +256,18 @@ class JobShapesTest {
   }
 
   @Test
+  void aSampledPieceOfPairsMayLieInTheLastPage() throws Exception {
+    String pairs = file("pairs", "x".repeat(100));
+    Job job = builder -> builder.input(InputKind.PAIRS).mapper(TestJobs.Swap.class).mapOnly();
+    Path copy = folder.resolve("copy");
+
+    LocalFiles.copy(
+        describe(job, Map.of(), pairs), new Split(pairs, 10, 100, 100), new byte[0], copy);
+
+    assertThat(copy).isEmptyFile();
+  }
+
+  @Test
   void aWrongSideFileIsNamed() throws Exception {
     String input = file("in", "a\n");
     refused(job -> job.mapper(NotListed.class).mapOnly().sideFile("../x", input), "'../x'", input);
