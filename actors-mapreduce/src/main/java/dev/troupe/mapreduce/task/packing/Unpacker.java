@@ -14,7 +14,6 @@ import net.jpountz.lz4.LZ4FrameInputStream;
 import net.jpountz.xxhash.XXHashFactory;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
-import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorInputStream;
 
 /**
  * Unpacks all members or frames of a file, one after the other. It looks at the beginning of each
@@ -27,17 +26,8 @@ final class Unpacker extends ArrayInput {
   /** What {@code zstd --long=31} needs. The window is outside the heap. */
   private static final int LARGEST_WINDOW_LOG = 31;
 
-  private static final int LZ4_FLAGS_AT = 4;
-  private static final int LZ4_INDEPENDENT_BLOCKS = 0x20;
-
   /** The seed of LZ4BlockOutputStream's checksums. */
   private static final int LZ4_JAVA_SEED = 0x9747b28c;
-
-  /**
-   * Commons Compress keeps the wrong end of a read of over 64 KiB as the history of dependent lz4
-   * blocks.
-   */
-  private static final int LONGEST_READ = 64 << 10;
 
   private final InputStream packed;
   private InputStream member = InputStream.nullInputStream();
@@ -56,7 +46,7 @@ final class Unpacker extends ArrayInput {
   @Override
   protected int fill(byte[] bytes, int offset, int length) throws IOException {
     int count;
-    while ((count = member.read(bytes, offset, Math.min(length, LONGEST_READ))) < 0) {
+    while ((count = member.read(bytes, offset, length)) < 0) {
       close();
       packed.mark(Packing.HEAD);
       byte[] head = packed.readNBytes(Packing.HEAD);
@@ -101,10 +91,9 @@ final class Unpacker extends ArrayInput {
     };
   }
 
-  /** lz4-java is much faster, but reads only independent blocks. */
   private InputStream lz4Frame(byte[] head) throws IOException {
-    if (head.length > LZ4_FLAGS_AT && (head[LZ4_FLAGS_AT] & LZ4_INDEPENDENT_BLOCKS) == 0) {
-      return new FramedLZ4CompressorInputStream(packed);
+    if (Lz4DependentFrame.begins(head)) {
+      return new Lz4DependentFrame(packed);
     }
     return new LZ4FrameInputStream(
         packed,

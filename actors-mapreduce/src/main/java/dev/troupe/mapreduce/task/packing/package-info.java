@@ -1,5 +1,2 @@
-/**
- * Compressed input and output. Only {@code Unpacker}, {@code Lz4Blocks} and {@code Packers} use the
- * libraries, so a task over plain files loads none of them.
- */
+/** Compressed input and output. A task over plain files loads none of the libraries. */
 package dev.troupe.mapreduce.task.packing;
