@@ -85,6 +85,9 @@ public final class JobRegistry
 
   static final String KILLED = "killed";
 
+  /** Tells a client to wait on: a tree of very many folders takes longer than its time limit. */
+  static final String PLANNING = "the job's input is still being listed";
+
   /** Without chance, which would make each run of a simulation another one. */
   static final BackoffSupervisorStrategy AFTER_FAILED_WRITE =
       SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.0);
@@ -266,9 +269,12 @@ public final class JobRegistry
     String job = submit.job();
     if (state.jobs().containsKey(job) || state.ended(job).isPresent()) {
       answer(state, submit, job);
+    } else if (planning.contains(job)) {
+      refuse(submit, true, PLANNING);
     } else if (waiting(state) + planning.size() >= settings.limits().waitingJobs()) {
       refuse(submit, true, "too many jobs wait already");
-    } else if (planning.add(job)) {
+    } else {
+      planning.add(job);
       context.pipeToSelf(
           JobPlan.of(
               job,

@@ -164,6 +164,8 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     }
     if (!(answer instanceof Refused refused)) {
       onGranted(asked, answer);
+    } else if (refused.text().equals(JobRegistry.PLANNING)) {
+      asked.sinceNanos = clock.monotonicNanos();
     } else if (refused.again()) {
       asked.refusal = refused.text();
     } else {

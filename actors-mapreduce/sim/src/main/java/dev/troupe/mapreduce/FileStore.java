@@ -1,18 +1,25 @@
 package dev.troupe.mapreduce;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.troupe.gfs.FileChunk;
-import dev.troupe.mapreduce.JobFiles.InputFile;
+import dev.troupe.mapreduce.task.files.FileTree;
+import dev.troupe.mapreduce.task.files.FileWalk;
+import dev.troupe.mapreduce.task.files.InputListing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
  * The file system that all simulated nodes share, in memory. Each call is a step of its own: it is
  * done as a whole, or fails and has changed nothing.
  */
-final class FileStore {
+final class FileStore implements FileTree {
 
   private final TreeMap<String, byte[]> files = new TreeMap<>();
   private final List<String> nodes;
@@ -51,15 +58,31 @@ final class FileStore {
     return files.containsKey(path) || !below(path).isEmpty();
   }
 
-  List<InputFile> inputs(List<String> paths) {
-    List<InputFile> found = new ArrayList<>();
-    for (String path : paths) {
-      List<String> inside = List.copyOf(below(path).keySet());
-      for (String one : inside.isEmpty() ? List.of(path) : inside) {
-        found.add(new InputFile(one, read(one).length, chunkBytes));
-      }
+  InputListing listing(List<String> paths) {
+    try {
+      return FileWalk.inputs(this, paths).toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw new JobFilesException(true, e.getCause().getMessage(), e.getCause());
     }
-    return found;
+  }
+
+  @Override
+  public CompletionStage<Optional<Entry>> stat(String path) {
+    return completedFuture(exists(path) ? Optional.of(entry(path)) : Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<List<Entry>> list(String path) {
+    return completedFuture(
+        below(path).isEmpty()
+            ? List.of(entry(path))
+            : names(path).stream().map(name -> entry(path + "/" + name)).toList());
+  }
+
+  private Entry entry(String path) {
+    return below(path).isEmpty()
+        ? new Entry(path, Kind.PLAIN, read(path).length, chunkBytes)
+        : new Entry(path, Kind.FOLDER, 0, 0);
   }
 
   List<FileChunk> chunks(String path) {

@@ -24,7 +24,9 @@ enum JobKind {
   /** Its owner ends it, if it has not ended before. */
   KILLED(1, 0),
   /** Its map tasks write the output. */
-  MAP_ONLY(2, 0);
+  MAP_ONLY(2, 0),
+  /** Reads a {@link FolderInput}, whose small files share tasks. */
+  FOLDER(24, 0);
 
   final int files;
   final int deadlyLines;
@@ -43,7 +45,7 @@ enum JobKind {
       case WORD_COUNT, KILLED -> new WordCount();
       case INDEX -> new InvertedIndex();
       case SORT -> new Sort();
-      case PLACES, SKIPS, FAILS, MAP_ONLY -> new Places();
+      case PLACES, SKIPS, FAILS, MAP_ONLY, FOLDER -> new Places();
     };
   }
 

@@ -214,6 +214,9 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
             .with("submissions repeated", run.owners.submissions() - run.judge.jobs().size())
             .with("jobs that failed as they must", run.judge.ended(JobKind.FAILS, JobPhase.FAILED))
             .with("map-only jobs done", run.judge.ended(JobKind.MAP_ONLY, JobPhase.DONE))
+            .with(
+                "jobs over nested and packed files done",
+                run.judge.ended(JobKind.FOLDER, JobPhase.DONE))
             .with("jobs killed", run.judge.ended(JobKind.KILLED, JobPhase.FAILED));
     return CountedReport.of(
         run.sim, run.judge.jobs().size(), (int) done, group -> group.equals("jobs"), exercised);

@@ -41,8 +41,13 @@ record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
     int words = (int) (MOST_WORDS * scale);
     int reducers = (int) Math.ceil(MOST_REDUCERS * scale);
     String input = "/in/" + id;
-    for (int i = 0; i < kind.files; i++) {
-      store.put(input + "/text" + i, text(words, kind.deadlyLines, random).getBytes(UTF_8));
+    String plain = kind == JobKind.FOLDER ? "/plain/" + id : input;
+    if (kind == JobKind.FOLDER) {
+      FolderInput.write(input, plain, kind.files, words, store, random);
+    } else {
+      for (int i = 0; i < kind.files; i++) {
+        store.put(input + "/text" + i, text(words, kind.deadlyLines, random).getBytes(UTF_8));
+      }
     }
     Map<String, String> parameters = new TreeMap<>();
     parameters.put("job.reducers", String.valueOf(random.nextInt(1, reducers + 1)));
@@ -50,13 +55,14 @@ record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
     parameters.putAll(kind.parameters());
     JobSpec spec =
         JobBuilder.describe(kind.job(), List.of(input), "/out/" + id, parameters, Optional.empty());
+    parameters.put("input.files-per-task", "1"); // in the sequential run
     return new PlannedJob(
         id,
         kind,
         spec,
         spec.isMapOnly()
             ? Sequential.mapOnly(input, store)
-            : Sequential.run(kind.job(), input, parameters, store, scratch));
+            : Sequential.run(kind.job(), plain, parameters, store, scratch));
   }
 
   /** Lines of short words, of which there are few different ones; the last may have no end. */

@@ -4,6 +4,8 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.testkit.sim.Sim;
 import java.io.ByteArrayOutputStream;
@@ -92,7 +94,27 @@ record SimulatedJobFiles(
 
   @Override
   public CompletionStage<List<InputFile>> inputs(List<String> paths) {
-    return ask(() -> store.inputs(paths));
+    return listing(paths)
+        .thenApply(
+            found ->
+                found.files().stream()
+                    .map(file -> new InputFile(file.path(), file.length(), file.chunkBytes()))
+                    .toList());
+  }
+
+  @Override
+  public CompletionStage<InputListing> listing(List<String> paths) {
+    return ask(() -> store.listing(paths));
+  }
+
+  @Override
+  public boolean knowsLists() {
+    return true;
+  }
+
+  @Override
+  public CompletionStage<Done> write(String path, byte[] bytes) {
+    return act(() -> store.put(path, bytes));
   }
 
   @Override
@@ -100,7 +122,9 @@ record SimulatedJobFiles(
     return ask(
         () -> {
           Map<String, List<FileChunk>> chunks = new TreeMap<>();
-          paths.forEach(path -> chunks.put(path, store.chunks(path)));
+          paths.stream()
+              .filter(path -> !FileList.isList(path))
+              .forEach(path -> chunks.put(path, store.chunks(path)));
           return chunks;
         });
   }
@@ -118,13 +142,21 @@ record SimulatedJobFiles(
   @Override
   public CompletionStage<Done> fetch(
       JobSpec job, Split split, byte[] head, Path to, LongConsumer progress) {
-    return ask(() -> cut(job, split, head))
+    return ask(() -> FileList.isList(split) ? bundle(split) : cut(job, split, head))
         .thenApplyAsync(
             bytes -> {
               progress.accept(bytes.length);
               return write(to, bytes);
             },
             io);
+  }
+
+  private byte[] bundle(Split range) {
+    byte[] list = store.read(FileList.pathOf(range));
+    ByteArrayOutputStream bundle = new ByteArrayOutputStream();
+    FileList.files(Arrays.copyOfRange(list, (int) range.start(), (int) range.end()))
+        .forEach(file -> bundle.writeBytes(FileList.bundled(file, store.read(file.path()))));
+    return bundle.toByteArray();
   }
 
   private byte[] cut(JobSpec job, Split split, byte[] head) {

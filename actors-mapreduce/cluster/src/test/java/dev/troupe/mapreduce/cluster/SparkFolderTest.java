@@ -111,7 +111,8 @@ class SparkFolderTest {
     return files;
   }
 
-  private static void add(Map<String, byte[]> files, String path, String text, OutputPacking packing)
+  private static void add(
+      Map<String, byte[]> files, String path, String text, OutputPacking packing)
       throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = packing.around(bytes)) {
@@ -176,7 +177,8 @@ class SparkFolderTest {
     String input = "/logs/dt=2026-12-01/large.txt.lz4";
     JobStatus ended = run(new Sort(), input, "/sorted", Map.of());
     assertThat(ended.maps().total()).isOne();
-    assertThat(await(jobs.outputLines(ended))).isEqualTo(TEXTS.get(input).lines().sorted().toList());
+    assertThat(await(jobs.outputLines(ended)))
+        .isEqualTo(TEXTS.get(input).lines().sorted().toList());
     assertThat(await(gfs.list("/sorted"))).allMatch(part -> part.length() > 400_000);
   }
 
