@@ -40,10 +40,6 @@ record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
   }
 
   /** Fails only if the file system does not answer. */
-  static CompletionStage<JobPlan> of(String job, JobSpec spec, JobFiles files, Limits limits) {
-    return of(job, spec, files, limits, new InputPlan.Workers(0, true));
-  }
-
   static CompletionStage<JobPlan> of(
       String job, JobSpec spec, JobFiles files, Limits limits, InputPlan.Workers workers) {
     Optional<String> mistake = mistake(job, spec, limits);

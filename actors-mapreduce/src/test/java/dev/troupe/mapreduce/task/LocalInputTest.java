@@ -120,7 +120,6 @@ class LocalInputTest {
           in/{x}/?            | {x}/5                                 | 0
           in/_SUCCESS         | _SUCCESS                              | 0
           in/_*               | _SUCCESS _temporary/6.gz              | 0
-          in/*CESS            | ''                                    | 1
           """)
   void anInputStandsForTheseFiles(String input, String files, long hidden) throws IOException {
     for (String file :
@@ -131,7 +130,7 @@ class LocalInputTest {
     InputListing listing = LocalFiles.listing(spec(new WordCount(), input, Map.of()));
     assertThat(listing.files())
         .extracting(file -> folder.resolve("in").relativize(Path.of(file.path())).toString())
-        .containsExactly(files.isEmpty() ? new String[0] : files.split(" ", -1));
+        .containsExactly(files.split(" ", -1));
     assertThat(listing.hidden()).isEqualTo(hidden);
   }
 
@@ -139,11 +138,13 @@ class LocalInputTest {
   @CsvSource({
     "gone, there is no file or folder",
     "in/*.txt, nothing matches",
+    "in/*CESS, names that begin with _",
     "in/[z-a], is no pattern",
     "'in/{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}{a,b}', at most 10000"
   })
   void anInputThatStandsForNothingIsRefused(String input, String why) throws IOException {
     put("in/a", "text");
+    put("in/_SUCCESS", "");
     assertThatThrownBy(() -> lines(new WordCount(), input, Map.of()))
         .isInstanceOf(InvalidJobException.class)
         .hasMessageContaining(why);

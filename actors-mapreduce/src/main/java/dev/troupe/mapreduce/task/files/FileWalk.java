@@ -91,8 +91,10 @@ public final class FileWalk {
     return matches(pattern)
         .thenApply(
             found -> {
-              if (found.isEmpty() && hidden.isEmpty()) {
-                throw new InvalidJobException(pattern + ": nothing matches");
+              if (found.isEmpty()) {
+                String but =
+                    hidden.isEmpty() ? "" : ", and names that begin with _ or . are skipped";
+                throw new InvalidJobException(pattern + ": nothing matches" + but);
               }
               return found;
             });
