@@ -3,12 +3,15 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.input.Lines;
 import dev.troupe.mapreduce.task.input.MapInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import dev.troupe.mapreduce.task.sort.Run;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -103,12 +106,24 @@ public final class MapRun {
     BadInput bad = new BadInput(file, task.job().skipBadRecords());
     TaskContext context = new TaskContext(parameters, file, tally, status, output::emit);
     Mapper<Object, Object, Object, Object> mapper = classes.mapper();
-    try (RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
+    Scope scope =
+        new Scope(task.id(), task.job(), task.folder(), Optional.of(input.piece().split()));
+    AttemptScoped scoped = AttemptScoped.open(mapper, scope);
+    try (scoped;
+        RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
+      Lines raw = mapper instanceof LineMapper && reader instanceof Lines lines ? lines : null;
+      if (raw != null) {
+        raw.keepMalformed();
+      }
       mapper.begin(context);
       while (reader.next()) {
         status.record(records);
         if (skip.isEmpty() || !skip.contains(records)) {
-          mapper.map(reader.key(), reader.value(), context);
+          if (raw != null) {
+            ((LineMapper) mapper).map(raw);
+          } else {
+            mapper.map(reader.key(), reader.value(), context);
+          }
         }
         output.check();
         records++;

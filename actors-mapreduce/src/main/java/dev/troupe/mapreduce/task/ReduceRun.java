@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
+import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.output.PairWriter;
 import dev.troupe.mapreduce.task.sort.MergedSegments;
@@ -12,6 +13,7 @@ import dev.troupe.mapreduce.task.type.Codec;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Runs a reduce task in the thread that calls it (§3.1, steps 5 and 6). */
@@ -59,7 +61,12 @@ public final class ReduceRun {
         MergedSegments segments = new MergedSegments(runs(), sortSettings())) {
       Emitter emitter = new Emitter(writer);
       TaskContext context = new TaskContext(parameters, "", tally, status, emitter::emit);
-      reduceAll(KeyGroups.of(segments, classes), context, emitter);
+      Reducer<Object, Object, Object, Object> reducer = classes.reducer();
+      Scope scope = new Scope(task.id(), task.job(), task.folder(), Optional.empty());
+      AttemptScoped scoped = AttemptScoped.open(reducer, scope);
+      try (scoped) {
+        reduceAll(reducer, KeyGroups.of(segments, classes), context, emitter);
+      }
     }
     tally.add(Counters.REDUCE_INPUT_BYTES, status.progress().total());
     tally.add(Counters.REDUCE_OUTPUT_RECORDS, emitted);
@@ -67,9 +74,12 @@ public final class ReduceRun {
     return new ReduceResult(output, writer.length(), tally.counters());
   }
 
-  private void reduceAll(KeyGroups segments, TaskContext context, Emitter emitter)
+  private void reduceAll(
+      Reducer<Object, Object, Object, Object> reducer,
+      KeyGroups segments,
+      TaskContext context,
+      Emitter emitter)
       throws Exception {
-    Reducer<Object, Object, Object, Object> reducer = classes.reducer();
     Codec<Object> keys = UndecodedText.ifUnread(task.job(), classes.keys());
     Codec<Object> values = classes.values();
     ByteSource source = new ByteSource();

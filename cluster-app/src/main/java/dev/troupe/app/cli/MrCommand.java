@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
     },
     subcommands = {
       MrJobCommands.Run.class,
+      MrStreamingCommand.class,
       MrJobCommands.Words.class,
       MrJobCommands.Index.class,
       MrJobCommands.Find.class,

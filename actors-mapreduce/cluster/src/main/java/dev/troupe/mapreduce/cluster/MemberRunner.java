@@ -3,7 +3,9 @@ package dev.troupe.mapreduce.cluster;
 import com.typesafe.config.ConfigException;
 import dev.troupe.mapreduce.TaskLogFolder;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
+import dev.troupe.mapreduce.streaming.StreamingJob;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.MapResult;
@@ -31,7 +33,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** Runs each task where the settings allow it. Until the first one it has no thread. */
 final class MemberRunner implements TaskRunner {
   private static final String NO_JARS =
-      "the job brings a jar, and this node has " + WorkerSettings.SECTION + "jar-jobs = off";
+      ", and this node has " + WorkerSettings.SECTION + "jar-jobs = off";
 
   private final WorkerSettings allowed;
   private final ChildSettings settings;
@@ -68,23 +70,26 @@ final class MemberRunner implements TaskRunner {
 
   @Override
   public CompletionStage<MapResult> map(MapTask task, Consumer<TaskProgress> progress) {
-    return run(task.jar().isPresent(), runner -> runner.map(task, progress));
+    return run(task.job(), task.jar().isPresent(), runner -> runner.map(task, progress));
   }
 
   @Override
   public CompletionStage<ReduceResult> reduce(ReduceTask task, Consumer<TaskProgress> progress) {
-    return run(task.jar().isPresent(), runner -> runner.reduce(task, progress));
+    return run(task.job(), task.jar().isPresent(), runner -> runner.reduce(task, progress));
   }
 
   private synchronized <T> CompletionStage<T> run(
-      boolean hasJar, Function<TaskRunner, CompletionStage<T>> task) {
+      JobSpec job, boolean hasJar, Function<TaskRunner, CompletionStage<T>> task) {
+    // A program is the submitter's code, as a jar is.
+    boolean bringsCode = hasJar || StreamingJob.runsPrograms(job);
     if (closed) {
       return failed(Fault.Kind.STOPPED, "the node stops");
-    } else if (hasJar && !allowed.jarJobs()) {
-      return failed(Fault.Kind.BAD_JOB, NO_JARS);
+    } else if (bringsCode && !allowed.jarJobs()) {
+      String what = hasJar ? "the job brings a jar" : "the job runs programs";
+      return failed(Fault.Kind.BAD_JOB, what + NO_JARS);
     }
     try {
-      boolean here = !hasJar && allowed.classPathJobs() == ClassPathJobs.OWN_JVM;
+      boolean here = !bringsCode && allowed.classPathJobs() == ClassPathJobs.OWN_JVM;
       return task.apply(here ? ownJvm() : childJvms());
     } catch (IOException e) {
       return failed(Fault.Kind.DISK, "no JVM can be started for the task: " + e);
