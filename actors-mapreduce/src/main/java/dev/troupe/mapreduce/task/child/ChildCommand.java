@@ -71,6 +71,7 @@ final class ChildCommand {
             .collect(Collectors.partitioningBy(entry -> entry.contains(File.pathSeparator)));
     addedLater = entries.get(true);
     options.addAll(archive);
+    options.addAll(CompilerHints.options());
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages"); // sorting reads all over its buffer
     }

@@ -247,13 +247,7 @@ final class CombiningBuffer implements PairBuffer {
 
   @Override
   public void writeTo(RunWriter out) {
-    KeyIndex index = new KeyIndex(arena, settings.partitions(), groups);
-    for (long entry : slots) {
-      if (entry != 0) {
-        int place = (int) entry;
-        index.add(get(arena.page(place), Arena.offset(place) + PARTITION), place);
-      }
-    }
+    KeyIndex index = index();
     slots = null;
     index.sort();
     CombinedOutput output = new CombinedOutput(combiner, out);
@@ -263,6 +257,30 @@ final class CombiningBuffer implements PairBuffer {
         out.skipTo(index.partition(rank));
         write(index.place(rank), out, output);
       }
+    }
+  }
+
+  /** Uses up the table. */
+  private KeyIndex index() {
+    int count = 0;
+    for (long entry : slots) {
+      slots[count] = entry;
+      count += entry == 0 ? 0 : 1;
+    }
+    KeyIndex index = new KeyIndex(arena, settings.partitions(), groups);
+    for (int from = 0; from < groups; from += KeyIndex.PREFETCHED) {
+      enterInto(index, from, Math.min(groups, from + KeyIndex.PREFETCHED));
+    }
+    return index;
+  }
+
+  private void enterInto(KeyIndex index, int from, int to) {
+    for (int i = from; i < to; i++) {
+      arena.touch((int) slots[i] - HEADER, USUAL_BYTES);
+    }
+    for (int i = from; i < to; i++) {
+      int place = (int) slots[i];
+      index.add(get(arena.page(place), Arena.offset(place) + PARTITION), place);
     }
   }
 
