@@ -28,6 +28,9 @@ public final class SplitPlan {
   /** The share of the slots' time that the map tasks should fill. */
   private static final double WELL_FILLED = 0.85;
 
+  /** A rest of this share of a split goes with the last one, so it needs no further round. */
+  private static final double SMALL_REST = 0.05;
+
   /** A larger file gains more from a task on a node that holds it. */
   private static final long LARGEST_SHARED_FILE = 16 << 20;
 
@@ -68,7 +71,7 @@ public final class SplitPlan {
     long size = files.stream().mapToLong(Entry::chunkBytes).max().orElse(1);
     while (slots > 1
         && size / 2 >= LEAST_SPLIT
-        && perSlot < WELL_FILLED * size * Math.ceil(perSlot / size)) {
+        && perSlot < WELL_FILLED * size * Math.max(1, Math.ceil(perSlot / size - SMALL_REST))) {
       size /= 2;
     }
     return size;

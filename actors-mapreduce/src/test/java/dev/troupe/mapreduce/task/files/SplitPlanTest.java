@@ -48,7 +48,15 @@ class SplitPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"256, 1, 4", "256, 2, 4", "256, 3, 8", "64, 8, 8", "10, 64, 3", "6400, 8, 100"})
+  @CsvSource({
+    "256, 1, 4",
+    "256, 2, 4",
+    "257, 2, 4",
+    "256, 3, 8",
+    "64, 8, 8",
+    "10, 64, 3",
+    "6400, 8, 100"
+  })
   void splitsShrinkUntilTheyFillTheSlots(long mebibytes, int slots, int expected) {
     assertThat(tasks(List.of(file(0, mebibytes * MIB)), slots, true)).hasSize(expected);
   }
