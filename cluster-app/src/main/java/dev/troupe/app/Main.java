@@ -1,6 +1,8 @@
 package dev.troupe.app;
 
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.CommandLane;
+import java.util.List;
 
 /** Where the JVM starts: {@code ./troupe ARGS} and every node's process come through here. */
 public final class Main {
@@ -13,6 +15,9 @@ public final class Main {
     // own configuration before the first logger is made.
     if (System.getProperty("logback.configurationFile") == null) {
       System.setProperty("logback.configurationFile", "troupe-logback-silent.xml");
+      if (args.length > 0 && List.of("gfs", "mr").contains(args[0])) {
+        CommandLane.prepare();
+      }
     }
     int status = TroupeCommand.commandLineFor(args).execute(args);
     System.out.flush();

@@ -36,6 +36,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class KeySample {
 
   private static final int PIECES = 32;
+  private static final int PIECES_PER_RANGE = 3;
   private static final int PIECE_BYTES = 64 << 10;
   private static final int MOST_KEYS = 200_000;
 
@@ -77,7 +78,7 @@ public final class KeySample {
       throws IOException {
     List<MapTask> samples = new ArrayList<>();
     Map<String, MapTask> beginnings = new HashMap<>();
-    for (Split piece : pieces(files)) {
+    for (Split piece : pieces(files, piecesFor(job))) {
       MapTask task = beginnings.get(piece.path());
       if (task == null) {
         task = sample(job, piece, source, folder, samples.size());
@@ -112,8 +113,12 @@ public final class KeySample {
 
   /** Short splits, spread evenly over those of the job. */
   public static List<Split> pieces(List<Split> splits) {
+    return pieces(splits, PIECES);
+  }
+
+  private static List<Split> pieces(List<Split> splits, int wanted) {
     long total = splits.stream().mapToLong(Split::length).sum();
-    long step = Math.max(PIECE_BYTES, total / PIECES);
+    long step = Math.max(PIECE_BYTES, total / wanted);
     List<Split> pieces =
         piecesOfLarge(splits.stream().filter(split -> !isSmall(split)).toList(), step);
     // Small files are taken whole, and the same share of them.
@@ -124,6 +129,11 @@ public final class KeySample {
       pieces.add(small.get((int) (i * small.size() / count)));
     }
     return pieces;
+  }
+
+  /** Each piece is a request that the job waits for, and few ranges need only a few. */
+  private static int piecesFor(JobSpec job) {
+    return (int) Math.min(PIECES, Math.max(1, (long) PIECES_PER_RANGE * job.reducers()));
   }
 
   private static boolean isSmall(Split split) {

@@ -2,7 +2,6 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.Comparator;
-import java.util.Locale;
 
 /**
  * A task of a job.
@@ -37,6 +36,9 @@ public record TaskId(Kind kind, int number) implements KryoMessage, Comparable<T
   /** As in {@code map-00017}. */
   @Override
   public String toString() {
-    return (kind == Kind.MAP ? "map-" : "reduce-") + String.format(Locale.ROOT, "%05d", number);
+    // Without String.format, as a worker does this for each step of progress.
+    String digits = Integer.toString(number);
+    String zeros = "0".repeat(Math.max(0, 5 - digits.length()));
+    return (kind == Kind.MAP ? "map-" : "reduce-") + zeros + digits;
   }
 }

@@ -11,6 +11,7 @@ import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.gfs.Upload;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.mapreduce.JobStartWarmUp;
 import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.NodeProcess;
 import dev.troupe.app.ops.ClusterFile;
@@ -85,6 +86,7 @@ final class WarmUpCommand implements Callable<Integer> {
         throw new CommandFailure(ExitCode.FAILED, "the node was not ready within " + LIMIT);
       }
       useOnce(file, status);
+      JobStartWarmUp.run(KnownCluster.of(file), "/a");
       useFrangipani(file);
       useZooKeeper(file);
       WarmUp.run(); // child JVMs use the archive of their node

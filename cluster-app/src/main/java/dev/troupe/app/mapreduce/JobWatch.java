@@ -16,8 +16,10 @@ import java.util.concurrent.TimeUnit;
 /** Shows on standard error how a job goes on, until it has ended. */
 public final class JobWatch {
 
-  /** The command ends half of this after its job, on average. */
-  private static final long INTERVAL_MILLIS = 50;
+  private static final long INTERVAL_MILLIS = 200;
+
+  /** Once the last tasks run: the command ends half of this after its job, on average. */
+  private static final long LAST_INTERVAL_MILLIS = 40;
 
   private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(2);
 
@@ -46,11 +48,16 @@ public final class JobWatch {
         screen.line(now.job() + " is " + shown.name().toLowerCase(Locale.ROOT));
       }
       screen.progress(bars(now), text(now));
-      TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(isNearEnd(now) ? LAST_INTERVAL_MILLIS : INTERVAL_MILLIS);
       now = next(now);
     }
     screen.clear();
     return now;
+  }
+
+  private static boolean isNearEnd(JobStatus job) {
+    TaskCount last = job.reduces().total() == 0 ? job.maps() : job.reduces();
+    return last.done() + last.running() >= last.total() && last.part() >= 0.5;
   }
 
   /** The job goes on, or waits, while the node that coordinates it starts again. */

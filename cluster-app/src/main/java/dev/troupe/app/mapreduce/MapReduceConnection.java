@@ -31,7 +31,7 @@ public final class MapReduceConnection implements AutoCloseable {
   private final TaskLogs logs;
   private final Optional<Place> page;
 
-  private MapReduceConnection(GfsConnection files, List<NodeView> nodes, List<Place> local) {
+  MapReduceConnection(GfsConnection files, List<NodeView> nodes, List<Place> local) {
     this.files = files;
     List<Address> registry = registry(nodes);
     ActorSystem<?> system = files.system();
@@ -65,22 +65,27 @@ public final class MapReduceConnection implements AutoCloseable {
         CompletableFuture.supplyAsync(() -> new StatusClient().ask(cluster));
     GfsConnection files = GfsConnection.open(cluster);
     try {
-      return new MapReduceConnection(files, GfsConnection.await(nodes), cluster.places());
+      return new MapReduceConnection(
+          files, withMapReduce(GfsConnection.await(nodes)), cluster.places());
     } catch (RuntimeException e) {
       files.close();
       throw e;
     }
   }
 
-  /**
-   * Each node that may have the registry, also one that is down now. Only the active one answers.
-   */
-  private static List<Address> registry(List<NodeView> nodes) {
+  private static List<NodeView> withMapReduce(List<NodeView> nodes) {
     if (nodes.stream().noneMatch(node -> node.services().has(MapReduceService.NAME))) {
       throw new CommandFailure(
           ExitCode.FAILED,
           "no node that answers has the role " + MapReduceService.NAME + " (troupe.node.roles)");
     }
+    return nodes;
+  }
+
+  /**
+   * Each node that may have the registry, also one that is down now. Only the active one answers.
+   */
+  private static List<Address> registry(List<NodeView> nodes) {
     return addresses(nodes.stream(), MapReduceActors.REGISTRY);
   }
 

@@ -11,7 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
 
 /**
  * Makes a command a process of its own on the data lane.
@@ -30,6 +32,22 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
 
   private static final ClassLoader LOADER =
       new WithoutManifests(CommandLane.class.getClassLoader());
+
+  /**
+   * Shortens the start of a process that will {@link #open} one and log nothing. Call it first of
+   * all.
+   */
+  @InternalApi
+  public static void prepare() {
+    System.setProperty("io.netty.jfr.enabled", "false");
+    System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
+    System.setProperty("slf4j.internal.verbosity", "WARN");
+    LoggerFactory.getILoggerFactory();
+    // A job that runs in this process may bring an SLF4J of its own.
+    System.clearProperty("slf4j.provider");
+    // The library keeps the result. A failure comes again when it is asked.
+    var unused = CompletableFuture.runAsync(() -> ConfigFactory.defaultReference(LOADER));
+  }
 
   /**
    * @param role of the service, which also names its messages

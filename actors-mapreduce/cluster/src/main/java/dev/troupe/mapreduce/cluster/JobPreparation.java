@@ -55,9 +55,9 @@ public final class JobPreparation {
       }
       List<MapTask> samples = new ArrayList<>();
       for (JobSpec input : MapperInputs.of(SideFiles.in(sideFiles, spec))) {
-        samples.addAll(
-            KeySample.samples(
-                input, wholeFiles(input, files), new Pieces(input, files), folder.path()));
+        try (SamplePieces pieces = new SamplePieces(input, files)) {
+          samples.addAll(KeySample.samples(input, wholeFiles(input, files), pieces, folder.path()));
+        }
       }
       return KeySample.withBounds(spec, samples, classes);
     }
@@ -69,17 +69,5 @@ public final class JobPreparation {
       splits.add(new Split(file.path(), 0, file.length(), file.length()));
     }
     return splits;
-  }
-
-  private record Pieces(JobSpec spec, JobFiles files) implements KeySample.Source {
-    @Override
-    public byte[] head(Split piece) {
-      return files.head(spec, piece).toCompletableFuture().join();
-    }
-
-    @Override
-    public void copy(Split piece, byte[] head, Path to) {
-      files.fetch(spec, piece, head, to, bytes -> {}).toCompletableFuture().join();
-    }
   }
 }

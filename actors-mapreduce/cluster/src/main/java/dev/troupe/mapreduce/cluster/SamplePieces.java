@@ -1,0 +1,48 @@
+package dev.troupe.mapreduce.cluster;
+
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.KeySample;
+import dev.troupe.mapreduce.task.Split;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+/** Fetches the pieces of a sample, several at once. They are complete when this is closed. */
+final class SamplePieces implements KeySample.Source, AutoCloseable {
+
+  private static final int AT_ONCE = 8;
+
+  private final JobSpec spec;
+  private final JobFiles files;
+  private final Map<String, byte[]> heads = new HashMap<>();
+  private final Queue<CompletableFuture<?>> copies = new ArrayDeque<>();
+
+  SamplePieces(JobSpec spec, JobFiles files) {
+    this.spec = spec;
+    this.files = files;
+  }
+
+  @Override
+  public byte[] head(Split piece) {
+    return heads.computeIfAbsent(
+        piece.path(), path -> files.head(spec, piece).toCompletableFuture().join());
+  }
+
+  @Override
+  public void copy(Split piece, byte[] head, Path to) {
+    if (copies.size() == AT_ONCE) {
+      copies.remove().join();
+    }
+    copies.add(files.fetch(spec, piece, head, to, bytes -> {}).toCompletableFuture());
+  }
+
+  /** Waits for all copies even if one has failed, so that none writes into a deleted folder. */
+  @Override
+  public void close() {
+    CompletableFuture.allOf(copies.toArray(CompletableFuture<?>[]::new)).join();
+  }
+}
