@@ -6,7 +6,7 @@
  * each other, {@code MapReduceRules} what a coordinator decides, {@link
  * dev.troupe.mapreduce.MapReduceEvent} what survives its crash, {@code JobState} the phases of a
  * job. Then the actors: {@link dev.troupe.mapreduce.JobRegistry}, {@code Coordinator}, {@link
- * dev.troupe.mapreduce.Worker}, {@code TaskAttempt}, {@code SegmentFetcher}.
+ * dev.troupe.mapreduce.Worker}, {@code TaskAttempt}, {@code OutputFetcher}.
  *
  * <p>Where it differs from the paper:
  *
@@ -15,6 +15,8 @@
  *       runs what is learnt again from the workers.
  *   <li>A reduce task's output is not renamed by its worker, but by the coordinator, and the output
  *       folder appears whole, when the last reduce task is done.
+ *   <li>The master keeps no size of each map task's regions (§3.2). It names the nodes that have
+ *       output, and each lists its own.
  * </ul>
  */
 package dev.troupe.mapreduce;

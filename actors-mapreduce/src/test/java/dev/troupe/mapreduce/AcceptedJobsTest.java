@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.NetKryo;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,15 @@ class AcceptedJobsTest {
       assertThat(AcceptedJobs.splits(read)).as("seed %s", seed).isEqualTo(splits);
       assertThat(AcceptedJobs.mapTasks(read)).isEqualTo(splits.size());
     }
+  }
+
+  /** Journals hold these bytes. */
+  @Test
+  void splitsThatWerePackedOnceAreReadForEver() {
+    byte[] packed =
+        HexFormat.of().parseHex("00000002789c636060d6cfcc6340052c509a951126000024b00118");
+    assertThat(AcceptedJobs.splits(new JobAccepted("job", spec(4), List.of(), 7, 3, packed)))
+        .containsExactly(new Split("/in", 0, 5, 9), new Split("/in", 5, 9, 9));
   }
 
   @Test

@@ -80,6 +80,19 @@ class MapReduceWireTest {
         "coordinator",
         new CoordinatorSnapshot(
             "job", 1, List.of(map), List.of(map), List.of(reduce), List.of(trouble), 2, end));
+    var there = new JobSnapshot.MapsOn(map.worker(), new int[] {0, 4}, new int[] {10_000, 1});
+    samples.put(
+        "job",
+        new JobSnapshot(
+            "job",
+            1,
+            List.of(there),
+            List.of(there),
+            List.of(2),
+            counters,
+            List.of(trouble),
+            2,
+            end));
     return samples;
   }
 

@@ -46,6 +46,16 @@ class OutputNodesTest {
   }
 
   @Test
+  void aCoordinatorThatBeginsAgainHasNewsForEveryReduceTask() {
+    OutputNodes before = new OutputNodes(2, 0);
+    before.add(worker(1));
+    before.add(worker(2));
+    OutputNodes again = new OutputNodes(2, 1);
+    again.add(worker(2));
+    assertThat(again.after(before.announced(), REDUCE).nodes()).hasSize(1);
+  }
+
+  @Test
   void aNodeThatHasLostAllItsOutputIsNews() {
     OutputNodes nodes = new OutputNodes(2, 0);
     nodes.add(worker(1));

@@ -2,10 +2,7 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.testkit.mutant.Probe;
 
-/**
- * Looks for one mistake, seed by seed, and then with {@link JobEndsTest} and {@link
- * SchedulingTest}.
- */
+/** Looks for one mistake, seed by seed, and then with the scripted tests. */
 final class MutantProbe {
 
   private MutantProbe() {}
@@ -21,7 +18,7 @@ final class MutantProbe {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim mapreduce", seed, simulation::run);
     }
-    Probe.tests("dev.troupe.mapreduce", "(?!.*(JobEnds|Scheduling)Test$).*");
+    Probe.tests("dev.troupe.mapreduce", "(?!.*(JobEnds|Scheduling|DamagedOutput)Test$).*");
     Probe.survived();
   }
 }
