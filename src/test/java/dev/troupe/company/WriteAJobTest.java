@@ -194,13 +194,10 @@ class WriteAJobTest {
       assertThat(node.execute(run("RareWords", "/in/text", "/out/failed")).expect(1).err())
           .contains("no side file dictionary");
 
-      assertThat(node.execute("gfs", "cat", "/out/spent/part-r-*").out().lines())
-          .containsExactlyInAnyOrder("Ann Lee\t100", "Bo\t300", "Cy\t0");
-      assertThat(node.execute("gfs", "cat", "/out/rare/part-m-*").out().lines())
-          .containsExactlyInAnyOrder("qq\t1", "zyx\t2");
-      assertThat(node.execute("gfs", "ls", "/out").expect(0).out())
-          .contains("rare")
-          .doesNotContain("_temporary", "failed");
+      node.execute("gfs", "get", "-r", "/out", at("out")).expect(0);
+      assertThat(lines("out/spent")).containsExactlyInAnyOrder("Ann Lee\t100", "Bo\t300", "Cy\t0");
+      assertThat(lines("out/rare")).containsExactlyInAnyOrder("qq\t1", "zyx\t2");
+      assertThat(folder.resolve("out").toFile().list()).containsExactlyInAnyOrder("spent", "rare");
       node.down();
     }
   }

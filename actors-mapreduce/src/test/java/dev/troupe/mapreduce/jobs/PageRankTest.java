@@ -85,7 +85,7 @@ class PageRankTest {
     double[] expected = powerIteration(links);
     List<Double> ranks = new ArrayList<>();
     for (String line : lines) {
-      String[] fields = line.split("\t");
+      String[] fields = line.split("\t", 2);
       double rank = Double.parseDouble(fields[1]);
       ranks.add(rank);
       assertThat(rank).isCloseTo(expected[Integer.parseInt(fields[0])], within(1e-4));

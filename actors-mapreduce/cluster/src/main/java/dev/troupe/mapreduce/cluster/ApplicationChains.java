@@ -4,7 +4,6 @@ import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -17,7 +16,7 @@ import java.util.concurrent.ExecutionException;
  */
 final class ApplicationChains {
 
-  private final Set<CompletableFuture<JobStatus>> running = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, CompletableFuture<JobStatus>> running = new ConcurrentHashMap<>();
   private volatile boolean stopped;
 
   CompletionStage<JobStatus> run(
@@ -37,17 +36,17 @@ final class ApplicationChains {
         };
     Thread thread = new Thread(run, "troupe-mapreduce-chain");
     thread.setDaemon(true);
-    running.add(end);
+    running.put(thread, end);
     if (stopped) {
       stop();
-      return end;
+    } else {
+      thread.start();
     }
-    thread.start();
     // The caller has cancelled the stage, or the member stops.
     CompletionStage<JobStatus> stage = end;
     stage.whenComplete(
         (status, failure) -> {
-          running.remove(end);
+          running.remove(thread);
           if (!thread.equals(Thread.currentThread())) {
             thread.interrupt();
           }
@@ -66,8 +65,7 @@ final class ApplicationChains {
 
   void stop() {
     stopped = true;
-    for (CompletableFuture<JobStatus> chain : running) {
-      running.remove(chain);
+    for (CompletableFuture<JobStatus> chain : running.values()) {
       chain.completeExceptionally(new IllegalStateException("the chain's member has stopped"));
     }
   }
