@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.packing.Packing;
@@ -41,7 +42,10 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
         .listing(spec.inputs())
         .thenCompose(
             listing -> {
-              boolean share = files.knowsLists() && workers.mayShare(listing.files().size());
+              boolean share =
+                  FileList.isAllowed(spec)
+                      && files.knowsLists()
+                      && workers.mayShare(listing.files().size());
               SplitPlan plan =
                   new SplitPlan(spec, listing.files(), Math.max(1, workers.slots()), share);
               return plan.packed(path -> head(files, path))

@@ -55,7 +55,7 @@ record PlannedJob(String id, JobKind kind, JobSpec spec, Sequential expected) {
     parameters.putAll(kind.parameters());
     JobSpec spec =
         JobBuilder.describe(kind.job(), List.of(input), "/out/" + id, parameters, Optional.empty());
-    parameters.put("input.files-per-task", "1"); // in the sequential run
+    parameters.put("input.share-tasks", "false"); // in the sequential run
     return new PlannedJob(
         id,
         kind,

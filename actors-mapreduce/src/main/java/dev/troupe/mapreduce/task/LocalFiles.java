@@ -42,7 +42,7 @@ public final class LocalFiles {
    * @param folder takes the {@link FileList}
    */
   static List<Split> tasks(JobSpec job, InputListing listing, Path folder) throws IOException {
-    SplitPlan plan = new SplitPlan(job, listing.files(), 1, true);
+    SplitPlan plan = new SplitPlan(job, listing.files(), 1, FileList.isAllowed(job));
     Set<String> packed = LocalTree.await(plan.packed(path -> LocalTree.done(() -> head(path))));
     FileList list =
         FileList.of(plan.tasks(packed, Integer.MAX_VALUE), folder.toAbsolutePath().toString());

@@ -187,6 +187,8 @@ class LocalInputTest {
     Job job = TestJobs.of(LinesOfFile.class);
     JobSpec spec = spec(job, "in", Map.of());
     assertThat(LocalFiles.tasks(spec, LocalFiles.listing(spec), folder)).hasSize(1);
+    JobSpec alone = spec.withParameters(Map.of("input.share-tasks", "false"));
+    assertThat(LocalFiles.tasks(alone, LocalFiles.listing(alone), folder)).hasSize(60);
     assertThat(lines(job, "in", Map.of())).containsExactlyInAnyOrderElementsOf(expected);
   }
 
@@ -267,7 +269,13 @@ class LocalInputTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"output.compression", "input.unpack", "input.max-unpacked-bytes"})
+  @ValueSource(
+      strings = {
+        "output.compression",
+        "input.share-tasks",
+        "input.unpack",
+        "input.max-unpacked-bytes"
+      })
   void aWrongParameterIsRefusedBeforeTheJobStarts(String name) {
     assertThatThrownBy(() -> Inputs.check(spec(new WordCount(), "in", Map.of(name, "0"))))
         .isInstanceOf(InvalidJobException.class)

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -33,6 +34,19 @@ public record FileList(List<Split> splits, String path, byte[] bytes) {
    * No file has such a path, so a worker that knows no lists fails instead of reading it as text.
    */
   private static final String PREFIX = "list:";
+
+  /** False gives each file its own task, and so its own time limit. */
+  private static final String SHARE_TASKS = "input.share-tasks";
+
+  /** Whether the job lets its files share tasks; throws if its parameter is wrong. */
+  public static boolean isAllowed(JobSpec job) {
+    String value = job.parameters().getOrDefault(SHARE_TASKS, "true");
+    if (!value.equals("true") && !value.equals("false")) {
+      throw new IllegalArgumentException(
+          SHARE_TASKS + " must be true or false, not '" + value + "'");
+    }
+    return value.equals("true");
+  }
 
   /**
    * The list for these tasks. It is named after its content, as a job may be planned twice.

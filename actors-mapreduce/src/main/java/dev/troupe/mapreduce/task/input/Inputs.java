@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
@@ -26,6 +27,7 @@ public final class Inputs {
       InputParameters.maxRecord(parameters);
       TextEncoding.of(new byte[0], parameters);
       Packing.check(job);
+      FileList.isAllowed(job);
       if (MapperInputs.of(job).stream().anyMatch(one -> InputKinds.of(one) == InputKind.CSV)) {
         CsvOptions.of(parameters);
       }
