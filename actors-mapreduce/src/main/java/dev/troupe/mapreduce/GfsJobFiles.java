@@ -161,9 +161,15 @@ public final class GfsJobFiles implements JobFiles {
     if (FileList.isList(split) || !InputKinds.readsStreams(job)) {
       return head;
     }
-    return said(gfs.stat(split.path()))
-        .thenCombine(
-            head, (file, bytes) -> file.kind() == FileKind.PLAIN ? bytes : RecordLines.head());
+    // GFS does not give out the raw bytes of a file of records.
+    return head.exceptionallyCompose(
+        failure ->
+            said(gfs.stat(split.path()))
+                .thenCompose(
+                    file ->
+                        file.kind() == FileKind.RECORDS
+                            ? CompletableFuture.completedStage(RecordLines.head())
+                            : CompletableFuture.failedStage(failure)));
   }
 
   private CompletionStage<ByteString> read(String path, long offset, long length) {

@@ -17,7 +17,8 @@ import java.util.Optional;
  *     (§4.3)
  * @param partitioner class that implements {@link Partitioner}; without one the hash of the key
  *     decides (§4.1)
- * @param input how input files become records (§4.4)
+ * @param input how input files become records (§4.4); {@link JobBuilder} stores {@code CSV}, {@code
+ *     JSON_LINES} and {@code READER} as {@code TEXT} with the parameter {@code input.kind}
  * @param output how pairs are written
  * @param inputs paths in GFS: files, or folders, of which all files are read
  * @param outputFolder path in GFS that must not exist; its files are {@code part-r-NNNNN}

@@ -14,6 +14,9 @@ public final class JsonValue {
 
   private static final int LONGEST_SHOWN = 60;
 
+  /** A number with a larger exponent keeps it in its text. */
+  private static final int MOST_ZEROS = 400;
+
   private final Object value;
 
   /** The field or index that the value was got by; null for a whole line. */
@@ -59,7 +62,10 @@ public final class JsonValue {
     if (value == null || value instanceof Map || value instanceof List) {
       throw isNo("string");
     }
-    return value.toString();
+    // BigDecimal would write 0.0000001 as 1E-7.
+    return value instanceof BigDecimal decimal && Math.abs((long) decimal.scale()) <= MOST_ZEROS
+        ? decimal.toPlainString()
+        : value.toString();
   }
 
   /** A whole number within the range of {@code long}; nothing is rounded. */

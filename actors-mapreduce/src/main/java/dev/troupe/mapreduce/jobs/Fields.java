@@ -43,7 +43,7 @@ final class Fields {
       context.count(WITHOUT_FIELD, 1);
     }
     List<String> values = new ArrayList<>();
-    collect(value.plain(), values);
+    collect(value, values);
     return values;
   }
 
@@ -63,13 +63,13 @@ final class Fields {
         : whole;
   }
 
-  private static void collect(Object json, List<String> values) {
-    if (json instanceof Map<?, ?> fields) {
-      fields.values().forEach(value -> collect(value, values));
-    } else if (json instanceof List<?> elements) {
-      elements.forEach(element -> collect(element, values));
-    } else if (json != null) {
-      values.add(json.toString());
+  private static void collect(JsonValue json, List<String> values) {
+    if (json.plain() instanceof Map) {
+      json.asMap().values().forEach(value -> collect(value, values));
+    } else if (json.plain() instanceof List) {
+      json.asList().forEach(element -> collect(element, values));
+    } else if (!json.isNull()) {
+      values.add(json.asString());
     }
   }
 }

@@ -195,6 +195,15 @@ class InputKindsTest {
   }
 
   @Test
+  void aJobsOwnReaderGetsAFormatThatJobsDoNotUnpack() throws Exception {
+    byte[] avro = {'O', 'b', 'j', 1, 0, 0, 0, 0, 0, 0, 0, 7};
+    Path file = Files.write(folder.resolve("avro"), avro);
+    assertThatThrownBy(() -> run(new WordCount(), file)).hasMessageContaining("Avro");
+    assertThat(run(sensors, file)).endsWith("\t7\n");
+    assertThat(run(sensors, packed(avro))).endsWith("\t7\n");
+  }
+
+  @Test
   void aReadersFailureNamesItsFileAndSkipsNoRecord() throws Exception {
     Path cut = Files.write(folder.resolve("cut"), new byte[30]);
     assertThatThrownBy(() -> run(sensors, cut, "job.skip-bad-records=true"))

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.input.FirstBytes;
+import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -75,7 +76,11 @@ public final class Packing {
 
   private static Optional<PackedFormat> format(JobSpec job, byte[] head) {
     boolean plain = !applies(job) || (job.input() == InputKind.PAIRS && isFirstPage(head));
-    return plain ? Optional.empty() : PackedFormat.of(head);
+    // A job's own reader is there for formats such as Avro and tar.
+    boolean ownReader = InputKinds.of(job) == InputKind.READER;
+    return plain
+        ? Optional.empty()
+        : PackedFormat.of(head).filter(format -> format.isReadable() || !ownReader);
   }
 
   /** A page of pairs begins with a checksum, which may happen to be a format's mark. */

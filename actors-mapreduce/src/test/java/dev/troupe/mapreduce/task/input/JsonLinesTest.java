@@ -5,13 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.JsonValue;
+import dev.troupe.mapreduce.task.JobClassLoader;
+import dev.troupe.mapreduce.task.LocalRunner;
+import java.io.File;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One value in each line. */
 class JsonLinesTest {
@@ -74,6 +85,53 @@ class JsonLinesTest {
   }
 
   @Test
+  void aJobsOwnJacksonDoesNotReadTheInput(@TempDir Path folder) throws Exception {
+    Path source =
+        Files.writeString(
+            folder.resolve("JsonFactory.java"),
+            """
+            package com.fasterxml.jackson.core;
+            import dev.troupe.mapreduce.api.*;
+            public class JsonFactory implements Job, Mapper<Long, JsonValue, String, Nothing> {
+              public void define(JobBuilder job) {
+                job.input(InputKind.JSON_LINES).mapper(JsonFactory.class).mapOnly();
+              }
+              public void map(Long offset, JsonValue json, Context<String, Nothing> context) {
+                context.emit(json.get("a").toString(), Nothing.NOTHING);
+              }
+            }
+            """);
+    Path classes = Files.createDirectory(folder.resolve("classes"));
+    String api =
+        Path.of(Job.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    String classPath = api + File.pathSeparator + System.getProperty("java.class.path");
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(
+                    null,
+                    null,
+                    null,
+                    "-proc:none",
+                    "-cp",
+                    classPath,
+                    "-d",
+                    classes.toString(),
+                    source.toString()))
+        .isZero();
+    Path input = Files.writeString(folder.resolve("input"), "{\"a\": [1, 2]}");
+    Path output = folder.resolve("output");
+    try (JobClassLoader loader = new JobClassLoader(List.of(classes))) {
+      Class<?> own = loader.loadClass("com.fasterxml.jackson.core.JsonFactory");
+      Job asked = (Job) own.getConstructor().newInstance();
+      LocalRunner.run(
+          JobBuilder.describe(
+              asked, List.of(input.toString()), output.toString(), Map.of(), Optional.empty()),
+          loader);
+    }
+    assertThat(output.resolve("part-m-00000")).content().isEqualTo("[1,2]\n");
+  }
+
+  @Test
   void valuesAreExactAndAWrongTypeNamesItsField() {
     String line =
         "{ \"id\": 9007199254740993, \"n\": 2e3, \"price\": 0.10, \"big\": 18446744073709551616,"
@@ -84,6 +142,8 @@ class JsonLinesTest {
     assertThat(json.get("id").asLong()).isEqualTo(9007199254740993L);
     assertThat(json.get("n").asLong()).isEqualTo(2_000);
     assertThat(json.get("price").asString()).isEqualTo("0.10");
+    assertThat(JsonValue.parse("0.0000001").asString()).isEqualTo("0.0000001");
+    assertThat(JsonValue.parse("1e999999999").asString()).isEqualTo("1E+999999999");
     assertThat(json.get("price").asDouble()).isEqualTo(0.1);
     assertThat(json.get("user").get("name").asString()).isEqualTo("Zoë");
     assertThat(json.get("user").get("tags").asList().get(1).asBoolean()).isTrue();
