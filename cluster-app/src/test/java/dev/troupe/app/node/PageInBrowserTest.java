@@ -1,0 +1,242 @@
+package dev.troupe.app.node;
+
+import static dev.troupe.app.node.HeldJob.MARKUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.Place;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.cluster.GfsNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A user's way through the page in Chromium, on a voter and a node without a vote. Each view is
+ * also checked at a phone's width. The screenshots are left in {@code target/page}.
+ */
+@Tag("slow")
+class PageInBrowserTest {
+
+  private static final String SETTINGS =
+      """
+      troupe.gfs.replication = 2
+      troupe.mapreduce { slots = 1, stall-timeout = 1s, slow-least = 1s, worker-timeout = 10s }
+      """;
+
+  private static final String ODD = "<img src=x onerror=alert(1)> 50% a+b&path=#?\"'";
+  private static final int CHUNK = 64 << 10;
+  private static final Path SCREENSHOTS = Path.of("target", "page");
+
+  @TempDir Path folder;
+  private NodesInThisJvm nodes;
+  private Browser browser;
+  private Gfs gfs;
+
+  @Test
+  void showsTheClusterFilesAndJobs() throws Exception {
+    Browser.require();
+    Files.createDirectories(SCREENSHOTS);
+    NodesInThisJvm.configure(folder, SETTINGS);
+    nodes = NodesInThisJvm.prepare(folder, 1, 1);
+    nodes.remember();
+    try (Browser opened = new Browser(folder.resolve("driver.log"))) {
+      browser = opened;
+      nodes.start(0);
+      nodes.start(1);
+      nodes.awaitReady(0, 1);
+      nodes.awaitReady(1, 1);
+      gfs = GfsNode.get(nodes.system(0)).client();
+      clusterAndEmptyViews();
+      files();
+      jobWithABackupAndALostWorker();
+      failedJob();
+      browser.follow("ZooKeeper");
+      browser.awaitText("znodes", "Children");
+      nodeThatHasGone();
+      // The browser reports each answer but 200 and each refused connection, and /tree has no icon.
+      assertThat(browser.complaints())
+          .allMatch(line -> line.contains("Failed to load resource") || line.contains("favicon"));
+    } finally {
+      nodes.stop();
+    }
+  }
+
+  private void open(int node, String view) {
+    Place place = nodes.places().get(node);
+    browser.open(place.page() + view);
+  }
+
+  private void clusterAndEmptyViews() throws IOException {
+    open(0, "");
+    browser.awaitText("served by n1", "all is well", "2 of 2", "no vote", "free", "Leaders");
+    check("cluster");
+    browser.follow("w1");
+    browser.awaitText("served by w1", "all is well");
+    browser.follow("Jobs");
+    browser.awaitText("No jobs yet");
+    check("no-jobs");
+    browser.follow("Files");
+    browser.awaitText("This folder is empty");
+    open(1, "#jobs?job=none");
+    browser.awaitText("Nothing to show", "there is no job none");
+    check("missing");
+    open(1, "#files?path=/<b>none");
+    browser.awaitText("there is no /<b>none");
+    open(1, "#none");
+    browser.awaitText("w1 has no such panel");
+  }
+
+  private void files() throws IOException {
+    for (int i = 0; i < 120; i++) {
+      await(gfs.mkdirs(String.format(Locale.ROOT, "/%s/%s%03d", ODD, ODD, i)));
+    }
+    String file = "w".repeat(200) + "\u202etxt.exe";
+    await(
+        Source.repeat(ByteString.fromArray(new byte[CHUNK]))
+            .take(101)
+            .runWith(
+                gfs.write("/" + ODD + "/" + file, WriteOptions.create().withChunkSize(CHUNK)),
+                nodes.system(0)));
+    open(1, "#files");
+    browser.follow(ODD + "/");
+    browser.awaitText(ODD + "099/");
+    assertThat(browser.count("tbody tr")).isEqualTo(100);
+    browser.follow("Next entries");
+    browser.awaitText(ODD + "100/");
+    assertThat(browser.count("tbody tr")).isEqualTo(21);
+    check("folder");
+    browser.follow("w".repeat(200) + "\\u202etxt.exe");
+    browser.awaitText("6,619,136 bytes", "Next chunks");
+    assertThat(browser.count("tbody tr")).isEqualTo(100);
+    check("file");
+    browser.follow("Next chunks");
+    browser.awaitText("6,553,600", "Previous chunks", "n1");
+    assertThat(browser.count("tbody tr")).isEqualTo(1);
+  }
+
+  /** With one slot left no backup task can begin, so each further attempt is a re-run. */
+  private void failedJob() throws IOException {
+    browser.open(submit("no path", "/failed"));
+    browser.awaitText("Failure", "thrown " + MARKUP, "HeldJob$Waiting.map(HeldJob.java:");
+    browser.awaitElement(".track .failed.rerun");
+    browser.awaitElement(".logs a");
+    check("failed");
+    browser.follow("map-00000");
+    browser.awaitText("Task logs", "printed " + MARKUP);
+    check("task");
+    browser.follow("Jobs");
+    browser.awaitText(MARKUP + " → /failed", MARKUP + " → /held");
+    check("jobs");
+  }
+
+  private void jobWithABackupAndALostWorker() throws Exception {
+    Path gate = folder.resolve("gate");
+    browser.open(submit(gate.toString(), "/held"));
+    browser.awaitElement(".track .backup");
+    NodesInThisJvm.await(() -> browser.count(".track .running") == 2);
+    browser.awaitText("mapping", "0 of 1");
+    check("running");
+    browser.eval("getSelection().selectAllChildren(document.querySelector('h1'))");
+    nodes.stop(1);
+    browser.awaitElement(".track .lost[title*='on w1']");
+    assertThat(browser.eval("String(getSelection())").asText())
+        .as("a selection outlasts the updates")
+        .contains("Jobs / ");
+    browser.eval("getSelection().empty()");
+    Files.createFile(gate);
+    browser.awaitElement(".heading .good");
+    browser.awaitText("counted " + MARKUP, "9,223,372,036,854,775,807", "lost with its worker");
+    assertThat(browser.count(".track .running")).isZero();
+    check("done");
+    browser.follow("/held");
+    browser.awaitText("part-r-00000");
+  }
+
+  private void nodeThatHasGone() throws Exception {
+    open(0, "");
+    browser.awaitText("w1 does not answer");
+    nodes.stop(0);
+    browser.awaitText("n1 does not answer. Trying again", "Leaders");
+    check("stale");
+  }
+
+  /** Returns the address that the command prints. */
+  private String submit(String line, String output) throws IOException {
+    await(gfs.writeString(output + "-in", line + "\n"));
+    StringWriter said = new StringWriter();
+    PrintWriter both = new PrintWriter(said, true);
+    String[] words = {
+      "mr",
+      "run",
+      "--jar",
+      jar(),
+      "--job",
+      HeldJob.class.getName(),
+      output + "-in",
+      output,
+      "--background",
+      "-Djob.reducers=1",
+      "--data=" + folder
+    };
+    int status = TroupeCommand.commandLine().setOut(both).setErr(both).execute(words);
+    assertThat(status).as("%s", said).isZero();
+    Matcher address = Pattern.compile("http://\\S+").matcher(said.toString());
+    assertThat(address.find()).as("%s", said).isTrue();
+    return address.group();
+  }
+
+  private String jar() throws IOException {
+    Path jar = folder.resolve("job.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      for (Class<?> type : List.of(HeldJob.class, HeldJob.Waiting.class)) {
+        String name = type.getName().replace('.', '/') + ".class";
+        out.putNextEntry(new JarEntry(name));
+        try (InputStream in = type.getResourceAsStream("/" + name)) {
+          in.transferTo(out);
+        }
+      }
+    }
+    return jar.toString();
+  }
+
+  /**
+   * What holds for every view: in the dark on a narrow phone, and in the light on a wide screen.
+   */
+  private void check(String view) throws IOException {
+    for (int width : List.of(320, 1200)) {
+      browser.resize(width, width == 320 ? 1400 : 900);
+      browser.prefer(width == 320 ? "dark" : "light");
+      browser.screenshot(SCREENSHOTS.resolve(view + "-" + width + ".png"));
+      String overflow =
+          "document.documentElement.scrollWidth - document.documentElement.clientWidth";
+      assertThat(browser.eval(overflow).asInt()).as("%s at %s px", view, width).isNotPositive();
+    }
+    assertThat(browser.count("main img, main script")).as("markup in %s", view).isZero();
+    assertThat(browser.text()).doesNotContain("undefined", "NaN", "[object");
+    String foreign =
+        "performance.getEntriesByType('resource').map(it => it.name)"
+            + ".filter(it => !it.startsWith(location.origin))";
+    assertThat(browser.eval(foreign)).isEmpty();
+  }
+
+  private static void await(CompletionStage<?> stage) {
+    stage.toCompletableFuture().join();
+  }
+}
