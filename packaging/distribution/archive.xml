@@ -44,6 +44,7 @@
         <include>README.md</include>
         <include>docs/*.md</include>
         <include>docs/*/*.md</include>
+        <include>docs/*/*.png</include>
         <include>*/README.md</include>
         <include>foundation/*/README.md</include>
         <include>examples/*/README.md</include>
