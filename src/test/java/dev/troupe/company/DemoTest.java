@@ -68,6 +68,7 @@ class DemoTest {
     assertThat(outcome.out())
         .containsSubsequence(
             "SIGKILL to n", "which has the master and the coordinator", "SIGKILL to n")
+        .containsPattern("Watch it at http://127.0.0.1:\\d+/#jobs\\?job=wordcount-")
         .contains("IDENTICAL: all 8 words")
         .contains("SIGKILL to the leader")
         .contains("was elected leader of term")

@@ -34,7 +34,7 @@ class ThreeNodesTest {
 
   @BeforeEach
   void everythingIsServed() {
-    cluster.up().expect(0);
+    assertThat(cluster.up().expect(0).out()).contains(cluster.place(1).page());
     cluster.await("all nodes up and caught up", TestCluster::isWhole);
     cluster.execute("status").expect(0);
   }

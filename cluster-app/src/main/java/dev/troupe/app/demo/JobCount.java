@@ -142,9 +142,8 @@ final class JobCount {
       job = answer(connection.jobs().status(job.job()).toCompletableFuture(), kill);
       show(job);
       String when = at(job);
-      if (!mapKilled
-          && job.phase() == JobPhase.MAPPING
-          && job.maps().done() * 3 >= job.maps().total()) {
+      // On a fast machine the rest of the map phase may pass between two looks.
+      if (!mapKilled && !job.phase().isLast() && job.maps().done() * 3 >= job.maps().total()) {
         mapKilled = true;
         back = CompletableFuture.runAsync(() -> kill.masters(when));
       } else if (!reduceKilled && job.phase() == JobPhase.REDUCING) {

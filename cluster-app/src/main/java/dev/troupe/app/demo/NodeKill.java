@@ -22,6 +22,7 @@ final class NodeKill {
   private final LocalCluster cluster;
   private final Screen screen;
   private final CompletableFuture<Place> first = new CompletableFuture<>();
+  private volatile boolean oneIsKilled;
 
   NodeKill(LocalCluster cluster, Screen screen) {
     this.cluster = cluster;
@@ -37,6 +38,7 @@ final class NodeKill {
 
   /** Kills one of the other two, the one without them if that is known. */
   void another(String when) {
+    Waits.until(RETURN_LIMIT, POLL, () -> oneIsKilled || first.isCompletedExceptionally());
     Optional<Place> active = active();
     Place victim =
         cluster.file().places().stream()
@@ -77,6 +79,7 @@ final class NodeKill {
     long killed = System.nanoTime();
     process.destroyForcibly();
     screen.line("  SIGKILL to %s (pid %s), %s".formatted(victim.name(), process.pid(), when));
+    oneIsKilled = true;
     if (!Waits.until(RETURN_LIMIT, POLL, () -> !Processes.isAlive(process))) {
       throw new CommandFailure(ExitCode.FAILED, victim.name() + " outlives SIGKILL");
     }
