@@ -92,11 +92,13 @@ final class JobAttempts {
     Collection<TimedAttempt> earlier =
         attempts.subMap(new Key(task, 0), new Key(task, change.attempt())).values();
     boolean backup = earlier.stream().anyMatch(TimedAttempt::runs);
+    // An order that a busy worker has declined ends as stopped, and nothing has run.
+    boolean ran = earlier.stream().anyMatch(before -> before.outcome() != AttemptOutcome.STOPPED);
     return new TimedAttempt(
         task,
         change.attempt(),
         change.node(),
-        !backup && !earlier.isEmpty(),
+        ran && !backup,
         backup,
         AttemptOutcome.RUNNING,
         "",

@@ -7,7 +7,7 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * An attempt on a job's {@link Timeline}. Times are the coordinator's time of day.
  *
- * @param rerun whether it began after all earlier attempts of its task had ended (§3.3)
+ * @param rerun whether it began because an attempt of its task had failed or was lost (§3.3)
  * @param backup whether it began beside another attempt of its task (§3.6)
  * @param why one sentence about its failure; empty if it has not failed
  * @param endedMillis when the coordinator learnt of its end; 0 before

@@ -57,6 +57,13 @@ class HistoryStateTest {
   }
 
   @Test
+  void anAttemptAfterADeclinedOrderIsNothingUnusual() {
+    tell(0, 0, RUNNING, STOPPED);
+    tell(0, 1, RUNNING, DONE);
+    assertThat(shown()).hasSize(2).noneMatch(TimedAttempt::isUnusual);
+  }
+
+  @Test
   void whatIsToldTwiceOrLateChangesNothing() {
     tell(0, 0, RUNNING, RUNNING, DONE, DONE, RUNNING, STOPPED, LOST, OUTPUT_LOST, DONE);
     assertThat(shown())

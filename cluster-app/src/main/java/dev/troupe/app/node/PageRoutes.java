@@ -31,6 +31,7 @@ import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Allow;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 
 /**
@@ -124,6 +125,10 @@ final class PageRoutes {
     if (!data.containsKey(name)) {
       throw missing();
     }
+    // The port's own limit is shorter than the wait for the logs of a dead node.
+    request
+        .getHeader(TimeoutAccess.class)
+        .ifPresent(access -> access.timeoutAccess().updateTimeout(LIMIT.multipliedBy(2)));
     return read(data.get(name), request.getUri().query().toMap());
   }
 

@@ -190,7 +190,8 @@ final class Browser implements AutoCloseable {
 
   private void await(String what, BooleanSupplier condition) {
     if (!Waits.until(LIMIT, POLL, () -> holds(condition))) {
-      throw new AssertionError("the page lacks " + what + ":\n" + text() + "\n" + complaints());
+      String shown = text().replace("\n", " | ");
+      throw new AssertionError("the page lacks " + what + ": " + shown + "\n" + complaints());
     }
   }
 

@@ -38,7 +38,7 @@ export function attemptTable(job, attempts, now, title, cell) {
   return table([title, 'Worker', 'Began as', 'Outcome', '#Began at', '#Time'], attempts.map(it => [
     cell(it),
     it.node,
-    cause(it) ?? 'first attempt',
+    cause(it) ?? 'ordinary',
     [badge(...OUTCOMES[it.outcome]), it.why ? h('div', { class: 'why' }, h('small', {}, name(it.why))) : null],
     duration(it.began - Date.parse(job.accepted)),
     lasted(it, now)]));
@@ -46,7 +46,7 @@ export function attemptTable(job, attempts, now, title, cell) {
 
 /**
  * Workers, each with as many tracks as it ran attempts at once. A slot is free a moment before the
- * coordinator knows how its attempt has ended, so bars may overlap by `slack`.
+ * coordinator knows how its attempt has ended, so the next may begin up to `slack` earlier.
  */
 function workers(attempts, slack) {
   const byNode = new Map();
@@ -96,7 +96,8 @@ export function timeline(job, { attempts, takeovers, cut, now }) {
   const marks = takeovers.filter(at => at >= start);
   const seen = new Set([...attempts.flatMap(classes), marks.length > 0 && 'takeover']);
 
-  const bar = attempt => {
+  const bar = (attempt, index, track) => {
+    const until = Math.min(attempt.ended || end, track[index + 1]?.began ?? end);
     const words = [`${attempt.task} on ${attempt.node}`, cause(attempt), OUTCOMES[attempt.outcome][0],
       lasted(attempt, now), attempt.why].filter(Boolean).join(', ');
     return h('a', {
@@ -105,7 +106,7 @@ export function timeline(job, { attempts, takeovers, cut, now }) {
       title: words,
       'aria-label': words,
       tabindex: !isUnusual(attempt) && -1,
-      style: { left: place(attempt.began), width: place(start + (attempt.ended || end) - attempt.began) },
+      style: { left: place(attempt.began), width: place(start + until - attempt.began) },
     }, h('span', {}, Number(attempt.task.split('-')[1])));
   };
 
