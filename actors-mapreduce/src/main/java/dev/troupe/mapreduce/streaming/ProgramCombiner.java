@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 final class ProgramCombiner implements LineSplitter.Receiver {
   private static final int BYTES_OF_AN_ENTRY = 160;
 
-  /** The sort buffer has up to a quarter of the heap, and growing arrays take twice their size. */
+  /** The sort buffer has up to 3/8 of the heap, and growing arrays take twice their size. */
   private final long limit = Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
 
   private final WorkFolder folder;

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.BadInput;
@@ -111,16 +112,13 @@ public final class MapRun {
     AttemptScoped scoped = AttemptScoped.open(mapper, scope);
     try (scoped;
         RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
-      Lines raw = mapper instanceof LineMapper && reader instanceof Lines lines ? lines : null;
-      if (raw != null) {
-        raw.keepMalformed();
-      }
+      LineMapper ofBytes = reader instanceof Lines lines ? ofBytes(mapper, lines) : null;
       mapper.begin(context);
       while (reader.next()) {
         status.record(records);
         if (skip.isEmpty() || !skip.contains(records)) {
-          if (raw != null) {
-            ((LineMapper) mapper).map(raw);
+          if (ofBytes != null) {
+            ofBytes.map((Lines) reader);
           } else {
             mapper.map(reader.key(), reader.value(), context);
           }
@@ -136,6 +134,17 @@ public final class MapRun {
     status.alive();
     unreadable += bad.skipped();
     bad.counters().forEach(tally::add);
+  }
+
+  /** What does the mapper's work on a line's bytes; null if the mapper needs a String. */
+  private LineMapper ofBytes(Object mapper, Lines lines) {
+    if (mapper instanceof LineMapper own) {
+      lines.keepMalformed();
+      return own;
+    }
+    return mapper instanceof Sort.Lines && output instanceof MapOutput sorted && sorted.takesLines()
+        ? sorted::emitLine
+        : null;
   }
 
   /** How many of so many records were left out. */

@@ -47,8 +47,17 @@ final class SegmentWriter {
     item(bytes, offset, length, Items.VALUE);
   }
 
-  /** Keys and values that are items already. */
+  /** Keys and values that are items already. A reader holds a block, so large ones get one each. */
   void items(byte[] items, int from, int to) throws IOException {
+    int at = from;
+    while (at < to) {
+      int end = to - at <= BLOCK ? to : at + Items.size(Items.length(items, at));
+      copy(items, at, end);
+      at = end;
+    }
+  }
+
+  private void copy(byte[] items, int from, int to) throws IOException {
     int at = reserve(to - from);
     System.arraycopy(items, from, block.array(), at, to - from);
   }
