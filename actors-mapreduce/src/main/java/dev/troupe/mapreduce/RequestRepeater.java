@@ -60,6 +60,9 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     /** Why it was not granted so far; null if there was no answer. */
     String refusal;
 
+    /** When the first refusal came. */
+    long refusedNanos;
+
     Open(MapReduceMessage request, Address node, Duration timeout, Ask ask, long sinceNanos) {
       this.request = request;
       this.node = node;
@@ -166,13 +169,23 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
       onGranted(asked, answer);
     } else if (refused.text().equals(JobRegistry.PLANNING)) {
       asked.sinceNanos = clock.monotonicNanos();
-    } else if (refused.again()) {
-      asked.refusal = refused.text();
     } else {
-      open.remove(answer.id());
-      asked.fail(false, refused.text());
+      onRefused(asked, refused);
     }
     return this;
+  }
+
+  /** Refusals have their own clock, or a job whose planning always fails would wait for ever. */
+  private void onRefused(Open asked, Refused refused) {
+    long now = clock.monotonicNanos();
+    if (asked.refusal == null) {
+      asked.refusedNanos = now;
+    }
+    asked.refusal = refused.text();
+    if (!refused.again() || now - asked.refusedNanos >= asked.timeout.toNanos()) {
+      open.remove(refused.id());
+      asked.fail(refused.again(), refused.text());
+    }
   }
 
   private void onGranted(Open asked, ToClient answer) {

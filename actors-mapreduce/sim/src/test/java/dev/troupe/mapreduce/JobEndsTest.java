@@ -52,6 +52,25 @@ class JobEndsTest {
   }
 
   @Test
+  void aClientWaitsBeyondItsTimeLimitWhileTheInputIsListed() {
+    try (OneOwner jobs = world()) {
+      jobs.putText("/text", 100);
+      jobs.world.trouble.begin(Duration.ofSeconds(5), 0);
+      jobs.ask(client -> client.submit("job", SPEC));
+      assertThat(jobs.world.sim.now()).isGreaterThan(Duration.ofSeconds(6));
+    }
+  }
+
+  @Test
+  void aClientGivesUpIfTheFileSystemFailsEachTimeTheInputIsListed() {
+    try (OneOwner jobs = world()) {
+      jobs.putText("/text", 100);
+      jobs.world.trouble.begin(Duration.ofSeconds(2), 1);
+      refused(jobs, "job", SPEC, "the simulated file system does not answer");
+    }
+  }
+
+  @Test
   void twoJobsDoNotWriteToOneFolder() {
     try (OneOwner jobs = world()) {
       jobs.putText("/text", 100);
