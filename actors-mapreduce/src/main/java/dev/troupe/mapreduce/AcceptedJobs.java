@@ -41,7 +41,7 @@ final class AcceptedJobs {
    * and gives no worker a task that it would run wrongly.
    */
   private static final List<Split> FOR_OLD_COORDINATORS =
-      List.of(new Split("/this job needs a newer version of Troupe on the masters' node", 0, 1, 1));
+      List.of(new Split(VersionMark.PATH, 0, 1, 1));
 
   private AcceptedJobs() {}
 

@@ -278,7 +278,7 @@ public final class JobRegistry
       context.pipeToSelf(
           JobPlan.of(
               job,
-              submit.spec(),
+              VersionMark.remove(submit.spec()),
               files,
               settings.limits(),
               new InputPlan.Workers(workers.slots(), workers.anyIsOld())),

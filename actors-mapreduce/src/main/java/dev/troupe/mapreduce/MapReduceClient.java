@@ -42,7 +42,8 @@ public final class MapReduceClient {
    *     same id again means the same job
    */
   public CompletionStage<JobStatus> submit(String job, JobSpec spec) {
-    return one((replyTo, id) -> new Submit(replyTo, id, job, spec));
+    JobSpec sent = VersionMark.addIfNeeded(spec);
+    return one((replyTo, id) -> new Submit(replyTo, id, job, sent));
   }
 
   /** How a job stands. */

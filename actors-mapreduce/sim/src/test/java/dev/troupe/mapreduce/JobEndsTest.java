@@ -4,14 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.testkit.sim.SimFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +73,42 @@ class JobEndsTest {
       jobs.world.trouble.begin(Duration.ofSeconds(2), 1);
       refused(jobs, "job", SPEC, "the simulated file system does not answer");
     }
+  }
+
+  /** It would list the inputs as they come, and its workers would write plain parts. */
+  @Test
+  void aRegistryOfTheLastReleaseRefusesAJobThatItWouldRunWrongly() {
+    try (OneOwner jobs = world()) {
+      jobs.putText("/text", 100);
+      assertThat(asSent(jobs, SPEC)).isEqualTo(SPEC);
+      JobSpec packed = SPEC.withParameters(Map.of("output.compression", "gzip"));
+      for (JobSpec spec : List.of(packed, SPEC.withParameters(Map.of(JobFormat.NEEDS, "3")))) {
+        assertThatThrownBy(() -> jobs.world.store.listing(asSent(jobs, spec).inputs()))
+            .hasMessageContaining("needs a newer version");
+      }
+      jobs.ask(client -> client.submit("job", packed));
+      assertThat(jobs.awaitEnd("job", LIMIT).phase()).isEqualTo(JobPhase.DONE);
+      assertThat(jobs.paths()).contains("/out/part-r-00000.gz");
+    }
+  }
+
+  private static JobSpec asSent(OneOwner jobs, JobSpec spec) {
+    CompletableFuture<RequestRepeater.Command> told = new CompletableFuture<>();
+    jobs.world.sim.node(
+        "client" + jobs.world.sim.now().toNanos(),
+        node ->
+            Behaviors.<RequestRepeater.Command>setup(
+                context -> {
+                  new MapReduceClient(context.getSelf()).submit("job", spec);
+                  return Behaviors.receiveMessage(
+                      ask -> {
+                        told.complete(ask);
+                        return Behaviors.same();
+                      });
+                }));
+    jobs.world.sim.runFor(Duration.ofMillis(100));
+    RequestRepeater.Ask ask = (RequestRepeater.Ask) jobs.world.sim.await(told, LIMIT);
+    return ((Submit) ask.question().of(null, 1)).spec();
   }
 
   @Test

@@ -1,0 +1,36 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.packing.Packing;
+import java.util.stream.Stream;
+
+/**
+ * An input that does not exist, with which a client submits a job that needs this release. A
+ * registry of fd3f04f6 would ignore the job's new parameters and give its tasks to any worker; it
+ * misses this input, and refuses the job with its name.
+ */
+final class VersionMark {
+
+  static final String PATH = "/this job needs a newer version of Troupe on the masters' node";
+
+  private VersionMark() {}
+
+  static JobSpec addIfNeeded(JobSpec spec) {
+    return isNeeded(spec)
+        ? spec.withInputs(Stream.concat(Stream.of(PATH), spec.inputs().stream()).toList())
+        : spec;
+  }
+
+  private static boolean isNeeded(JobSpec spec) {
+    try {
+      return JobFormat.needsCurrent(spec) || Packing.isAskedFor(spec);
+    } catch (IllegalArgumentException wrongParameter) {
+      return true; // the registry says what is wrong with it
+    }
+  }
+
+  static JobSpec remove(JobSpec spec) {
+    return spec.withInputs(spec.inputs().stream().filter(path -> !path.equals(PATH)).toList());
+  }
+}
