@@ -39,7 +39,7 @@ class JobShapesTest {
   static final class Readings implements Mapper<Long, String, Reading, Long> {
     @Override
     public void map(Long offset, String line, Context<Reading, Long> context) {
-      String[] fields = line.split(",");
+      String[] fields = line.split(",", -1);
       long time = Long.parseLong(fields[1]);
       context.emit(new Reading(fields[0], time), time);
     }
@@ -193,7 +193,7 @@ class JobShapesTest {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < 300; i++) {
       String station = stations.get(random.nextInt(stations.size()));
-      long time = random.nextInt(60) - 30;
+      long time = random.nextInt(60) - 30L;
       times.computeIfAbsent(station, name -> new ArrayList<>()).add(time);
       lines.append(station).append(',').append(time).append('\n');
     }
