@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -81,7 +82,6 @@ final class AttemptWork {
 
   private CompletionStage<Result> fetchAndMap(RunMap order, Path own, byte[] head) {
     Path input = own.resolve("input");
-    double length = Math.max(1, order.split().length());
     return setup
         .files()
         .fetch(
@@ -89,7 +89,7 @@ final class AttemptWork {
             order.split(),
             head,
             input,
-            bytes -> progress.accept(half(bytes / length)))
+            bytes -> fetched(bytes, order.split().length()))
         .thenCompose(done -> jars.of(id.job(), order.spec()))
         .thenCombine(
             work(own),
@@ -100,6 +100,17 @@ final class AttemptWork {
         .thenCompose(
             result ->
                 order.spec().isMapOnly() ? save(result.output(), result.counters()) : keep(result));
+  }
+
+  /**
+   * A packed file or one of CSV comes whole, so a stopped attempt must not wait for the rest. The
+   * exception ends GFS's stream; another file system may not expect one.
+   */
+  private void fetched(long bytes, long length) {
+    if (stopped.get() && setup.files() instanceof GfsJobFiles) {
+      throw new CancellationException("stopped while it fetched its input");
+    }
+    progress.accept(half((double) bytes / Math.max(1, length)));
   }
 
   private CompletionStage<Result> keep(MapResult result) {

@@ -1,0 +1,80 @@
+package dev.troupe.mapreduce;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.gfs.Gfs;
+import dev.troupe.mapreduce.MapReduceMessage.RunMap;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.TaskRunner;
+import dev.troupe.mapreduce.task.TestJobs;
+import dev.troupe.mapreduce.task.files.FileList;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AttemptWorkTest {
+
+  private static final int PIECES = 10_000;
+  private static final ByteString PIECE = ByteString.fromString("a,b\n");
+
+  private final ActorTestKit kit = ActorTestKit.create();
+
+  @AfterEach
+  void stop() {
+    kit.shutdownTestKit();
+  }
+
+  private static <T> T stub(Class<T> type, InvocationHandler calls) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+  }
+
+  @Test
+  void aStoppedAttemptDoesNotFetchTheRestOfItsFile(@TempDir Path folder) {
+    AtomicLong read = new AtomicLong();
+    Gfs gfs =
+        stub(
+            Gfs.class,
+            (self, method, arguments) ->
+                Source.repeat(PIECE)
+                    .take((long) arguments[2] / PIECE.size())
+                    .map(
+                        piece -> {
+                          read.incrementAndGet();
+                          return piece;
+                        }));
+    JobFiles files = new GfsJobFiles(gfs, kit.system());
+    TaskRunner runner = stub(TaskRunner.class, (self, method, arguments) -> null);
+    WorkerSetup setup =
+        new WorkerSetup(
+            "", 1, null, null, null, null, null, files, runner, Runnable::run, folder, null);
+    WorkerFolder own = new WorkerFolder(folder);
+    AttemptId id = new AttemptId("job", TaskId.map(0), 0);
+    AtomicReference<AttemptWork> work = new AtomicReference<>();
+    JobJars jars = new JobJars(files, new LocalDisk(Runnable::run), own);
+    work.set(new AttemptWork(id, setup, own, jars, part -> work.get().stop()));
+    JobSpec csv =
+        TestJobs.spec(
+            new WordCount(), Path.of("/in"), Path.of("/out"), Map.of("input.kind", "csv"));
+    RunMap order =
+        new RunMap(id, csv, FileList.whole("/in", (long) PIECES * PIECE.size()), List.of());
+
+    assertThatThrownBy(() -> work.get().map(order).toCompletableFuture().get(60, SECONDS))
+        .hasMessageContaining("stopped");
+    assertThat(read.get()).isLessThan(PIECES / 10);
+  }
+}
