@@ -34,6 +34,10 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
     boolean mayShare(int files) {
       return !anyOld && (slots > 0 || files > MANY_FILES);
     }
+
+    boolean mayBeOld() {
+      return anyOld || slots == 0;
+    }
   }
 
   /** Lists the input, and divides it into at most a few more tasks than {@code most}. */
@@ -48,7 +52,7 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
                       && workers.mayShare(listing.files().size());
               SplitPlan plan =
                   new SplitPlan(spec, listing.files(), Math.max(1, workers.slots()), share);
-              return plan.packed(path -> head(files, path))
+              return plan.packed(path -> head(files, path), workers.mayBeOld())
                   .thenApply(
                       packed ->
                           new InputPlan(listing, plan.tasks(packed, most), !packed.isEmpty()));
