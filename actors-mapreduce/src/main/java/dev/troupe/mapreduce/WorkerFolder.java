@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.child.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -61,7 +62,7 @@ final class WorkerFolder {
   /** A new, empty folder for an attempt. */
   Path begin(AttemptId attempt) throws IOException {
     Path folder = running(attempt);
-    delete(folder);
+    Folders.delete(folder);
     return Files.createDirectories(folder);
   }
 
@@ -69,7 +70,7 @@ final class WorkerFolder {
   void keep(AttemptId attempt, MapResult result) throws IOException {
     Path kept = kept(attempt);
     Path ready = running(attempt).resolve(OUTPUTS);
-    delete(kept);
+    Folders.delete(kept);
     Files.createDirectories(ready);
     Files.createDirectories(kept.getParent());
     Files.move(result.output(), ready.resolve(OUTPUT));
@@ -168,17 +169,17 @@ final class WorkerFolder {
 
   /** What is left of an attempt that has ended; the output that was kept of it stays. */
   void end(AttemptId attempt) throws IOException {
-    delete(running(attempt));
+    Folders.delete(running(attempt));
   }
 
   /** Nobody needs the output of this attempt. */
   void drop(AttemptId attempt) throws IOException {
     end(attempt);
-    delete(kept(attempt));
+    Folders.delete(kept(attempt));
   }
 
   void dropJob(String job) throws IOException {
-    delete(job(job));
+    Folders.delete(job(job));
   }
 
   /** After a start: no attempt runs. Tells the jobs of which something is there. */
@@ -186,21 +187,8 @@ final class WorkerFolder {
     Files.createDirectories(root);
     List<String> jobs = names(root);
     for (String job : jobs) {
-      delete(job(job).resolve(RUNNING));
+      Folders.delete(job(job).resolve(RUNNING));
     }
     return jobs;
-  }
-
-  private static void delete(Path path) throws IOException {
-    if (Files.isDirectory(path)) {
-      List<Path> inside;
-      try (Stream<Path> files = Files.list(path)) {
-        inside = files.toList();
-      }
-      for (Path file : inside) {
-        delete(file);
-      }
-    }
-    Files.deleteIfExists(path);
   }
 }

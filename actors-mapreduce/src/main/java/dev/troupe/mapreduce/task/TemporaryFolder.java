@@ -1,11 +1,9 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.task.child.Folders;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** A local folder that is deleted when it is closed, or when Ctrl-C ends the JVM before that. */
@@ -53,13 +51,7 @@ public final class TemporaryFolder implements AutoCloseable {
 
   /** Deletes a folder with all that is in it. */
   static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    Folders.delete(folder);
   }
 
   private void deleteAtExit() {

@@ -6,9 +6,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Folders in which a task may have left anything. */
-final class Folders {
+@InternalApi
+public final class Folders {
 
   private Folders() {}
 
@@ -19,7 +21,7 @@ final class Folders {
   }
 
   /** Deletes folders without permissions too, and follows no link. */
-  static void delete(Path path) throws IOException {
+  public static void delete(Path path) throws IOException {
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       path.toFile().setReadable(true);
       path.toFile().setWritable(true);

@@ -1,0 +1,50 @@
+package dev.troupe.mapreduce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.TaskId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A streaming job's program runs in the attempt's folder, and may leave anything there. */
+@DisabledOnOs(OS.WINDOWS)
+class WorkerFolderTest {
+
+  private static final AttemptId ATTEMPT = new AttemptId("job", TaskId.map(0), 0);
+
+  @TempDir Path folder;
+
+  @Test
+  void aLinkIsDeletedWithoutWhatItLeadsTo() throws IOException {
+    Path models = Files.createDirectory(folder.resolve("models"));
+    Path model = Files.writeString(models.resolve("model"), "precious");
+    WorkerFolder worker = new WorkerFolder(folder.resolve("worker"));
+    Path attempt = worker.begin(ATTEMPT);
+    Files.createSymbolicLink(attempt.resolve("models"), models);
+
+    worker.end(ATTEMPT);
+
+    assertThat(attempt).doesNotExist();
+    assertThat(model).hasContent("precious");
+  }
+
+  /** Only a user without privileges is stopped by permissions. */
+  @Test
+  void aReadOnlyFolderDoesNotStopTheRestart() throws IOException {
+    WorkerFolder worker = new WorkerFolder(folder);
+    Path attempt = worker.begin(ATTEMPT);
+    Path cache = Files.createDirectory(attempt.resolve("cache"));
+    Files.createFile(cache.resolve("entry"));
+    assertThat(cache.toFile().setWritable(false)).isTrue();
+
+    assertThat(worker.restart()).containsExactly("job");
+
+    assertThat(attempt).doesNotExist();
+  }
+}
