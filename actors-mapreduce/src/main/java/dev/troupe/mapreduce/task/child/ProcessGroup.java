@@ -31,12 +31,14 @@ final class ProcessGroup {
 
   /**
    * Kills the group when a line comes, or when its input ends because the node has died. In that
-   * case it also looks for the session's other groups, such as {@code timeout} makes.
+   * case it also looks for the session's other groups, such as {@code timeout} makes. A process's
+   * name may have line breaks, so only the last line of its stat has the numbers.
    */
   private static final String WATCHDOG =
       """
       read -r line || for stat in /proc/[0-9]*/stat; do
-        read -r line < "$stat" || continue
+        line=
+        while read -r part; do line=$part; done < "$stat"
         set -- "$1" ${line##*) }
         [ "$5" = "$1" ] && kill -9 "-$4"
       done
@@ -78,7 +80,7 @@ final class ProcessGroup {
   static ProcessGroup start(ProcessBuilder builder, List<String> newSession) throws IOException {
     Process leader = builder.command(after(newSession, builder.command())).start();
     if (newSession.isEmpty() || !Files.isExecutable(SHELL)) {
-      return new ProcessGroup(leader, Optional.empty());
+      return new ProcessGroup(leader, Optional.empty()).endingWithLeader();
     }
     // In a session of its own too, or a signal to the node's group would end it with the node.
     List<String> script =
@@ -89,11 +91,17 @@ final class ProcessGroup {
             .redirectErrorStream(true);
     watchdog.environment().clear();
     try {
-      return new ProcessGroup(leader, Optional.of(watchdog.start()));
+      return new ProcessGroup(leader, Optional.of(watchdog.start())).endingWithLeader();
     } catch (IOException e) {
       leader.destroyForcibly();
       throw e;
     }
+  }
+
+  /** A later kill could hit another process that has got the leader's pid by then. */
+  private ProcessGroup endingWithLeader() {
+    var unused = leader.onExit().thenRun(this::kill);
+    return this;
   }
 
   private static List<String> after(List<String> first, List<String> second) {

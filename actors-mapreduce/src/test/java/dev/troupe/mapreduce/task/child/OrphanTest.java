@@ -22,8 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 class OrphanTest {
 
+  /** Two are in groups of their own, and the last has a line break in its name. */
   private static final String ORPHANS =
-      "a=$(sleep 100 >&2 & echo $!); b=$(timeout 100 sleep 100 >&2 & echo $!); ";
+      "a=$(sleep 100 >&2 & echo $!); b=$(timeout 100 sleep 100 >&2 & echo $!); "
+          + "c=$(perl -e 'setpgrp; $0 = \"x\\ny\"; print $$; close STDOUT; sleep 100' &); ";
 
   @TempDir Path folder;
 
@@ -49,12 +51,12 @@ class OrphanTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "kill -STOP $PPID; "})
   void theyEndWithTheirNode(String freeze) throws Exception {
-    String script = ORPHANS + freeze + "echo running $PPID $$ $a $b; exec sleep 100";
+    String script = ORPHANS + freeze + "echo running $PPID $$ $a $b $c; exec sleep 100";
     try (JavaProcess node =
         JavaProcess.of(Node.class).args(folder.toString(), script).in(folder, "node").start()) {
       String line = node.awaitLine("running", Duration.ofMinutes(1));
       List<Long> pids = Stream.of(line.strip().split(" ")).skip(1).map(Long::valueOf).toList();
-      assertThat(pids).hasSize(4);
+      assertThat(pids).hasSize(5);
       Scripts.await("their start", () -> pids.stream().allMatch(Scripts::runs));
       node.kill9();
       pids.forEach(Scripts::awaitEnd);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Systems without setsid. */
+/** Systems without setsid, and a leader that ends by itself. */
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
 class ProcessGroupTest {
@@ -33,6 +33,21 @@ class ProcessGroupTest {
   void perlMakesTheGroupAsOnMacOs() throws IOException {
     assumeTrue(ProcessGroup.withPerl().isPresent(), "perl is not installed");
     assertEnds(ProcessGroup.withPerl().get(), "echo $(sleep 100 >&2 & echo $!); exec sleep 100");
+  }
+
+  @Test
+  void theGroupEndsWithItsLeader() throws IOException {
+    assumeTrue(!ProcessGroup.NEW_SESSION.isEmpty(), "neither setsid nor perl is installed");
+    ProcessBuilder script = new ProcessBuilder("sh", "-c", "sleep 100 >&2 & echo $!; read line");
+    ProcessGroup group = ProcessGroup.start(script, ProcessGroup.NEW_SESSION);
+    try (BufferedReader out = group.leader().inputReader(StandardCharsets.UTF_8)) {
+      long program = Long.parseLong(out.readLine());
+      Scripts.await("the program's start", () -> Scripts.runs(program));
+      group.leader().getOutputStream().close();
+      Scripts.awaitEnd(program);
+    } finally {
+      group.kill();
+    }
   }
 
   @Test
