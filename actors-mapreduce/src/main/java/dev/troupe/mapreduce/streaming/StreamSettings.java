@@ -23,6 +23,7 @@ final class StreamSettings {
 
   private static final String KEY_SEPARATOR = "mapreduce.map.output.key.field.separator";
   private static final String OUTPUT_SEPARATOR = "mapreduce.output.textoutputformat.separator";
+  private static final String RECORD_DELIMITER = "textinputformat.record.delimiter";
   private static final long DEFAULT_MAX_GROWTH = 8L << 30;
 
   /** The names of Hadoop 1, which many scripts still use, by the current ones. */
@@ -68,6 +69,9 @@ final class StreamSettings {
       if (!get("stream." + name, "text").equalsIgnoreCase("text")) {
         throw new IllegalArgumentException("stream." + name + " can only be text");
       }
+    }
+    if (find(RECORD_DELIMITER).filter(end -> !end.equals("\n")).isPresent()) {
+      throw new IllegalArgumentException(RECORD_DELIMITER + " cannot be set: a record is a line");
     }
     combinerOutput();
     offsetSeparator();

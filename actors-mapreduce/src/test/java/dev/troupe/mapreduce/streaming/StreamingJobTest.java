@@ -282,6 +282,7 @@ class StreamingJobTest {
     "stream.reducer,org.apache.hadoop.mapred.lib.LongSumReducer,class of Hadoop",
     "mapreduce.job.partitioner.class,my.Own,my.Own",
     "mapred.output.key.comparator.class,my.Own,my.Own",
+    "textinputformat.record.delimiter,;,a record is a line",
     "stream.map.output,typedbytes,can only be text",
     "stream.map.output.field.separator,'',must not be empty",
     "stream.non.zero.exit.is.failure,no,true or false",
