@@ -68,6 +68,13 @@ class WriteAJobTest {
     javac.add(usesJackson("InDefine", "use();", ""));
     javac.add(usesJackson("InLambda", "", "line.lines().forEach(each -> use());"));
     javac.add(usesJackson("Never", "", "if (at < 0) use();"));
+    javac.add(usesJackson("InMap", "", "for (int i = 0; i < at; i++) to.alive(); use();"));
+    javac.add(usesJackson("InBoth", "use();", "use();"));
+    javac.add(usesJackson("Returns", "", "if (at >= 0) return; use();"));
+    javac.add(usesJackson("Case", "", "switch (line) { case \"?\" -> use(); default -> {} }"));
+    javac.add(usesJackson("Catches", "", "try { use(); } catch (Throwable e) { }"));
+    String probe = "Class.forName(\"com.fasterxml.jackson.databind.ObjectMapper\");";
+    javac.add(usesJackson("Probes", "", "try { " + probe + " use(); } catch (Exception e) { }"));
     javac.add(usesJackson("IfThere", "", optional));
     jar = folder.resolve("jobs.jar").toString();
     tool("javac", javac);
@@ -148,16 +155,19 @@ class WriteAJobTest {
     String databind = "com.fasterxml.jackson.databind.ObjectMapper, which the job's jars do not";
     assertThat(locally("Spending", at("customers"), at("orders"), at("no")).expect(1).err())
         .contains("Spending$Orders", "com.fasterxml.jackson.databind.", "--lib");
+    for (String job : List.of("InMap", "InBoth")) {
+      assertThat(locally(job, at("text"), at("no")).expect(1).err())
+          .contains(job + ".use needs the class " + databind)
+          .doesNotContain("warning");
+    }
     assertThat(locally("InLambda", at("text"), at("no")).expect(1).err())
-        .contains("InLambda.use needs the class " + databind);
-    assertThat(locally("InDefine", at("text"), at("no")).expect(1).err())
-        .contains("InDefine needs the class " + databind);
+        .contains("warning: InLambda.use needs the class " + databind);
   }
 
   @Test
   void soIsOneThatALibraryBuildsOn() throws Exception {
     String databind = place(ObjectMapper.class).toString();
-    assertThat(locally("InLambda", "--lib", databind, at("text"), at("no")).expect(1).err())
+    assertThat(locally("InMap", "--lib", databind, at("text"), at("no")).expect(1).err())
         .contains("needs the class com.fasterxml.jackson.core.");
   }
 
@@ -165,9 +175,14 @@ class WriteAJobTest {
   void codeThatNoTaskRunsNeedsNoLibrary() {
     locally("InMain", at("text"), at("main")).expect(0);
     locally("IfThere", at("text"), at("if-there")).expect(0);
-    assertThat(locally("Never", at("text"), at("never")).expect(1).err())
-        .contains("-D job.check-classes=false");
-    locally("Never", "-Djob.check-classes=false", at("text"), at("never")).expect(0);
+    locally("InDefine", at("text"), at("define")).expect(0);
+    for (String job : List.of("Never", "Returns", "Case", "Catches", "Probes")) {
+      assertThat(locally(job, at("text"), at("out-" + job)).expect(0).err())
+          .contains("warning: " + job + ".use needs", "-D job.check-classes=false");
+    }
+    assertThat(
+            locally("Never", "-Djob.check-classes=false", at("text"), at("never")).expect(0).err())
+        .doesNotContain("warning");
   }
 
   @Test

@@ -24,14 +24,23 @@ public final class JobClassLoader extends URLClassLoader {
     registerAsParallelCapable();
   }
 
+  private volatile boolean lending;
+
   /**
    * The parent is Troupe's loader, although most of it is hidden, because {@code ServiceLoader}
    * finds some modules of the JDK only among the parents.
    */
   public JobClassLoader(List<Path> jars) {
-    super(
-        jars.stream().map(JobClassLoader::url).toArray(URL[]::new),
-        JobClassLoader.class.getClassLoader());
+    this(jars.stream().map(JobClassLoader::url).toArray(URL[]::new));
+  }
+
+  private JobClassLoader(URL[] jars) {
+    super(jars, JobClassLoader.class.getClassLoader());
+  }
+
+  /** A loader of the same jars that has lent nothing. */
+  JobClassLoader fresh() {
+    return new JobClassLoader(getURLs());
   }
 
   /** The loader of a task that has this jar, or none. */
@@ -63,9 +72,25 @@ public final class JobClassLoader extends URLClassLoader {
       try {
         return (isShared(name) ? getParent() : getPlatformClassLoader()).loadClass(name);
       } catch (ClassNotFoundException notThere) {
-        return findClass(name);
+        return ownOrLent(name);
       }
     }
+  }
+
+  private Class<?> ownOrLent(String name) throws ClassNotFoundException {
+    try {
+      return findClass(name);
+    } catch (ClassNotFoundException notInJars) {
+      if (lending) {
+        return getParent().loadClass(name);
+      }
+      throw notInJars;
+    }
+  }
+
+  /** Whether Troupe's libraries stand in for the classes that the job's jars lack. */
+  void lend(boolean on) {
+    lending = on;
   }
 
   @Override

@@ -15,13 +15,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.jar.JarFile;
 import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes the description of a job from its class, as whoever starts it does: what does not fit is
- * seen before anything runs. The class comes from jars on the local disk, and then sees what its
- * tasks will see; or it is one that Troupe brings.
+ * seen before anything runs. The class comes from jars on the local disk, or is one that Troupe
+ * brings. It sees the classes that its tasks will see, and Troupe's libraries only where the jars
+ * lack a class.
  */
 public final class JobLoader implements AutoCloseable {
 
@@ -32,6 +35,7 @@ public final class JobLoader implements AutoCloseable {
   }
 
   private final URLClassLoader loader;
+  private Consumer<String> warnings = text -> LoggerFactory.getLogger(JobLoader.class).warn(text);
 
   /** Throws an {@link InvalidJobException} if there is no such jar. */
   public JobLoader(Optional<Path> jar) {
@@ -51,6 +55,13 @@ public final class JobLoader implements AutoCloseable {
   @InternalApi
   public static JobLoader of(ClassLoader application) {
     return new JobLoader(new URLClassLoader(new URL[0], application));
+  }
+
+  /** Says who is told of a class that a task may miss; without this, the log is. */
+  @InternalApi
+  public JobLoader warningsTo(Consumer<String> reader) {
+    warnings = reader;
+    return this;
   }
 
   private static URLClassLoader loader(List<Path> jars) {
@@ -101,14 +112,28 @@ public final class JobLoader implements AutoCloseable {
     return call(
         job.getClass().getName(),
         () -> {
-          JobSpec spec = JobBuilder.describe(job, inputs, outputFolder, parameters, jar);
-          if (loader instanceof JobClassLoader) {
-            LibraryCheck.check(spec, JobClasses.names(spec), loader);
+          JobSpec spec =
+              defining(() -> JobBuilder.describe(job, inputs, outputFolder, parameters, jar));
+          if (loader instanceof JobClassLoader ofJars) {
+            LibraryCheck.check(spec, ofJars).ifPresent(warnings);
           }
           classes(spec);
           MapperInputs.of(spec).forEach(Inputs::check);
           return spec;
         });
+  }
+
+  /** Runs code that only this process runs. Jars for fd3f04f6 may use Troupe's libraries there. */
+  private <T, A extends Exception> T defining(Call<T, A, A> code) throws A {
+    if (!(loader instanceof JobClassLoader ofJars)) {
+      return code.run();
+    }
+    ofJars.lend(true);
+    try {
+      return code.run();
+    } finally {
+      ofJars.lend(false);
+    }
   }
 
   /** Makes the job of this class. */
@@ -127,7 +152,8 @@ public final class JobLoader implements AutoCloseable {
 
   private Class<?> load(String name) {
     try {
-      return call(name, () -> Class.forName(name, true, loader));
+      return this.<Class<?>, ClassNotFoundException, RuntimeException>call(
+          name, () -> defining(() -> Class.forName(name, true, loader)));
     } catch (ClassNotFoundException e) {
       throw new InvalidJobException("there is no class " + name, e);
     } catch (ExceptionInInitializerError e) {
@@ -145,7 +171,7 @@ public final class JobLoader implements AutoCloseable {
     try {
       return contract.cast(
           this.<Object, ReflectiveOperationException, RuntimeException>call(
-              name, () -> type.getDeclaredConstructor().newInstance()));
+              name, () -> defining(() -> type.getDeclaredConstructor().newInstance())));
     } catch (InvocationTargetException e) {
       throw new InvalidJobException("the constructor of " + name + " fails: " + e.getCause(), e);
     } catch (ReflectiveOperationException e) {

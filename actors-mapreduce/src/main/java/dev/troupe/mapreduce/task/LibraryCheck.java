@@ -1,10 +1,15 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.api.InputReader;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.api.Partitioner;
+import dev.troupe.mapreduce.api.Reducer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.net.URLClassLoader;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -22,10 +28,15 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
@@ -35,6 +46,9 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * <p>It follows calls from the classes of which tasks make objects, so a {@code main} method beside
  * a mapper may use what it likes. It reads only the code of the job's author: libraries refer to
  * many classes that they never need.
+ *
+ * <p>Only code that is sure to run refuses a job. Code behind a condition gives a warning, because
+ * the job may never reach it.
  */
 final class LibraryCheck {
 
@@ -48,33 +62,75 @@ final class LibraryCheck {
   private static final Set<String> OPTIONAL =
       Set.of("java/lang/NoClassDefFoundError", "java/lang/LinkageError");
 
-  private record Code(ClassNode owner, MethodNode method) {}
+  /** One that catches these may, but a try with resources does so too. */
+  private static final Set<String> PERHAPS_OPTIONAL =
+      Set.of("java/lang/Throwable", "java/lang/Error");
+
+  /** Code that calls one of these may test whether a library is there. */
+  private static final Set<String> PROBES = Set.of("forName", "loadClass");
+
+  /** What the engine calls. A method without parameters may have such a name by chance. */
+  private static final List<Method> ENTRIES =
+      Stream.of(Mapper.class, Reducer.class, Partitioner.class, InputReader.class)
+          .flatMap(contract -> Stream.of(contract.getMethods()))
+          .filter(method -> method.getParameterCount() > 0)
+          .toList();
+
+  /**
+   * A method that a task may run.
+   *
+   * @param sure whether it runs under no condition
+   */
+  private record Code(ClassNode owner, MethodNode method, boolean sure) {}
 
   private final URLClassLoader loader;
   private final String author;
   private final Map<String, Optional<ClassNode>> classes = new HashMap<>();
-  private final Set<MethodNode> reached = new HashSet<>();
+  private final Set<Code> reached = new HashSet<>();
   private final Deque<Code> unread = new ArrayDeque<>();
+  private Optional<String> warning = Optional.empty();
 
   private LibraryCheck(URLClassLoader loader, String author) {
     this.loader = loader;
     this.author = author;
   }
 
-  /** Throws an {@link InvalidJobException} that names the class and the method that uses it. */
-  static void check(JobSpec job, List<String> taskClasses, URLClassLoader loader) {
+  /**
+   * Throws an {@link InvalidJobException} that names the class and the method that uses it.
+   *
+   * @return the same as a warning, if only a condition leads to that use
+   */
+  static Optional<String> check(JobSpec job, JobClassLoader defining) {
+    Optional<String> warning = Optional.empty();
     if (job.parameters().getOrDefault(PARAMETER, "").equals("false")) {
-      return;
+      return warning;
     }
-    for (String type : taskClasses) {
-      String name = type.replace('.', '/');
-      LibraryCheck check = new LibraryCheck(loader, authorOf(name));
-      check.reach(name, method -> method.name.equals("<init>") && method.desc.equals("()V"));
-      check.reach(name, LibraryCheck::isCalledOnObjects);
-      while (!check.unread.isEmpty()) {
-        check.read(check.unread.remove());
+    try (JobClassLoader ofTasks = defining.fresh()) {
+      for (String type : JobClasses.names(job)) {
+        String name = type.replace('.', '/');
+        Optional<String> found = new LibraryCheck(ofTasks, authorOf(name)).follow(name);
+        warning = warning.or(() -> found);
       }
+    } catch (IOException e) {
+      throw new InvalidJobException("the job's jars cannot be read: " + e, e);
     }
+    return warning;
+  }
+
+  private Optional<String> follow(String name) {
+    reach(name, named("<init>", "()V"), true);
+    for (Method entry : ENTRIES) {
+      reach(name, named(entry.getName(), Type.getMethodDescriptor(entry)), true);
+    }
+    reach(name, LibraryCheck::isCalledOnObjects, false);
+    while (!unread.isEmpty()) {
+      read(unread.remove());
+    }
+    return warning;
+  }
+
+  private static Predicate<MethodNode> named(String name, String descriptor) {
+    return method -> method.name.equals(name) && method.desc.equals(descriptor);
   }
 
   /** The first two parts of the package, such as {@code com/example/}. */
@@ -91,19 +147,20 @@ final class LibraryCheck {
   }
 
   /** These methods of a class and of its supertypes may run, and so do their initializers. */
-  private void reach(String name, Predicate<MethodNode> which) {
+  private void reach(String name, Predicate<MethodNode> which, boolean sure) {
     Optional<ClassNode> found = classes.computeIfAbsent(name, this::parse);
     if (found.isEmpty()) {
       return;
     }
     ClassNode type = found.get();
     for (MethodNode method : type.methods) {
-      if ((which.test(method) || method.name.equals("<clinit>")) && reached.add(method)) {
-        unread.add(new Code(type, method));
+      Code code = new Code(type, method, sure);
+      if ((which.test(method) || method.name.equals("<clinit>")) && reached.add(code)) {
+        unread.add(code);
       }
     }
-    reach(type.superName, which);
-    type.interfaces.forEach(parent -> reach(parent, which));
+    reach(type.superName, which, sure && type.methods.stream().noneMatch(which));
+    type.interfaces.forEach(parent -> reach(parent, which, false));
   }
 
   private Optional<ClassNode> parse(String name) {
@@ -125,35 +182,63 @@ final class LibraryCheck {
   }
 
   private void read(Code code) {
-    if (code.method().tryCatchBlocks.stream()
-        .anyMatch(block -> block.type != null && OPTIONAL.contains(block.type))) {
+    load(code, Type.getObjectType(code.owner().name));
+    if (catches(code.method(), OPTIONAL)) {
       return;
     }
-    for (AbstractInsnNode step : code.method().instructions) {
+    Code perhaps = new Code(code.owner(), code.method(), false);
+    InsnList steps = code.method().instructions;
+    int sureFrom = catches(code.method(), PERHAPS_OPTIONAL) ? steps.size() : 0;
+    for (AbstractInsnNode step : steps) {
+      Code from = steps.indexOf(step) >= sureFrom ? code : perhaps;
       if (step instanceof MethodInsnNode call) {
-        call(code, call.owner, call.name, call.desc);
+        call(from, call.owner, call.name, call.desc);
       } else if (step instanceof FieldInsnNode field) {
-        call(code, field.owner, "<clinit>", "()V");
+        call(from, field.owner, "<clinit>", "()V");
       } else if (step instanceof TypeInsnNode type) {
-        load(code, Type.getObjectType(type.desc));
+        load(from, Type.getObjectType(type.desc));
       } else if (step instanceof LdcInsnNode constant && constant.cst instanceof Type type) {
-        load(code, type);
+        load(from, type);
       } else if (step instanceof InvokeDynamicInsnNode lambda) {
-        load(code, Type.getReturnType(lambda.desc));
+        load(from, Type.getReturnType(lambda.desc));
         for (Object argument : lambda.bsmArgs) {
           if (argument instanceof Handle body) {
-            call(code, body.getOwner(), body.getName(), body.getDesc());
+            call(perhaps, body.getOwner(), body.getName(), body.getDesc());
           }
         }
       }
+      sureFrom = Math.max(sureFrom, skipsTo(step, steps));
     }
+  }
+
+  private static boolean catches(MethodNode method, Set<String> types) {
+    return method.tryCatchBlocks.stream()
+        .anyMatch(block -> block.type != null && types.contains(block.type));
+  }
+
+  /** The furthest index to which this step may jump; the method's end if it may leave it. */
+  private static int skipsTo(AbstractInsnNode step, InsnList steps) {
+    if (step instanceof JumpInsnNode jump) {
+      return steps.indexOf(jump.label);
+    } else if (step instanceof TableSwitchInsnNode choice) {
+      return furthest(choice.labels, choice.dflt, steps);
+    } else if (step instanceof LookupSwitchInsnNode choice) {
+      return furthest(choice.labels, choice.dflt, steps);
+    }
+    boolean returns = step.getOpcode() >= Opcodes.IRETURN && step.getOpcode() <= Opcodes.RETURN;
+    boolean probes = step instanceof MethodInsnNode call && PROBES.contains(call.name);
+    return returns || probes ? steps.size() : 0;
+  }
+
+  private static int furthest(List<LabelNode> cases, LabelNode otherwise, InsnList steps) {
+    return cases.stream().mapToInt(steps::indexOf).reduce(steps.indexOf(otherwise), Math::max);
   }
 
   private void call(Code from, String owner, String name, String descriptor) {
     load(from, Type.getObjectType(owner));
-    reach(owner, method -> method.name.equals(name) && method.desc.equals(descriptor));
+    reach(owner, named(name, descriptor), from.sure());
     if (name.equals("<init>")) {
-      reach(owner, LibraryCheck::isCalledOnObjects);
+      reach(owner, LibraryCheck::isCalledOnObjects, false);
     }
   }
 
@@ -166,12 +251,18 @@ final class LibraryCheck {
       Class.forName(type.getClassName(), false, loader);
     } catch (ClassNotFoundException | NoClassDefFoundError e) {
       String user = from.owner().name.replace('/', '.') + "." + from.method().name;
-      throw new InvalidJobException(
-          lacks(user, e) + ". If no task runs that code, say -D " + PARAMETER + "=false", e);
+      found(from, lacks(user, e), e);
     } catch (LinkageError e) {
-      throw new InvalidJobException(
-          "the class " + type.getClassName() + " cannot be loaded: " + e, e);
+      found(from, "the class " + type.getClassName() + " cannot be loaded: " + e, e);
     }
+  }
+
+  private void found(Code from, String fault, Throwable cause) {
+    String text = fault + ". If no task runs that code, say -D " + PARAMETER + "=false";
+    if (from.sure()) {
+      throw new InvalidJobException(text, cause);
+    }
+    warning = warning.or(() -> Optional.of(text));
   }
 
   /** Tells people that some code needs the class that the JVM has missed. */

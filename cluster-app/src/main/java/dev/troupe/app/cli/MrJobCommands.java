@@ -101,11 +101,16 @@ final class MrJobCommands {
       if (json) {
         System.setOut(System.err); // for what the job's own code prints
       }
-      try (JobLoader loader = JobLoader.of(request.jars())) {
+      try (JobLoader loader = loaderOf(request)) {
         return told(noted(LocalJob.run(request, loader, sideFiles(), parameters)));
       } finally {
         System.setOut(stdout);
       }
+    }
+
+    private JobLoader loaderOf(JobRequest request) {
+      return JobLoader.of(request.jars())
+          .warningsTo(text -> err().append("warning: " + text + System.lineSeparator()).flush());
     }
 
     /** Says what the planner has left out of the input. */
@@ -135,7 +140,7 @@ final class MrJobCommands {
     @Override
     final int speak(MapReduceConnection connection) throws IOException, InterruptedException {
       JobRequest request = checkedRequest();
-      try (JobLoader loader = JobLoader.of(request.jars())) {
+      try (JobLoader loader = loaderOf(request)) {
         Optional<Chain> chain = loader.chain(request.job());
         return chain.isPresent()
             ? run(connection, chain.get(), request, loader)
