@@ -80,13 +80,12 @@ final class NodeHttp {
                 node.retirement(),
                 () -> node.status().thenCompose(others::all).thenApply(ClusterView::ofNodes)),
             node.settings().votes());
-    List<Panel> panels = new ArrayList<>(services.panels());
     String name = node.settings().name();
     Panel.Data nodes =
         query -> node.status().thenCompose(others::all).thenApply(all -> all.put("self", name));
-    panels.add(0, new Panel("cluster", "Cluster", PageRoutes.class, Map.of("nodes", nodes)));
-    boolean on = new SettingsReader(node.system().settings().config()).bool(PageRoutes.SETTING);
-    this.pageRoutes = new PageRoutes(name, on, panels);
+    Panel cluster = new Panel("cluster", "Cluster", PageRoutes.class, Map.of("nodes", nodes));
+    SettingsReader settings = new SettingsReader(node.system().settings().config());
+    this.pageRoutes = PageRoutes.of(name, settings, cluster, services.panels());
   }
 
   static NodeHttp start(NodeSystem node, NodeServices services, Duration limit) throws Exception {

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -41,7 +43,7 @@ import org.apache.pekko.http.scaladsl.model.IllegalUriException;
  */
 final class PageRoutes {
 
-  /** The key in {@code troupe.node} that switches it off. */
+  /** The key in {@code troupe.node}: on, off or auto. */
   static final String SETTING = "page";
 
   /** Clients of GFS and of jobs wait much longer for a master, and a person should not. */
@@ -83,6 +85,29 @@ final class PageRoutes {
     this.node = node;
     this.on = on;
     this.panels = List.copyOf(panels);
+  }
+
+  /**
+   * The page as the node's settings allow it. With TLS the data port shuts out the machine's other
+   * accounts, so the page shows them the services' data only if the operator says so.
+   */
+  static PageRoutes of(String node, SettingsReader settings, Panel cluster, List<Panel> services) {
+    boolean auto = settings.optionalText(SETTING).equals(Optional.of("auto"));
+    boolean closed = auto && settings.tls().isPresent();
+    List<Panel> panels = new ArrayList<>(List.of(cluster));
+    services.forEach(panel -> panels.add(closed ? withoutData(panel) : panel));
+    return new PageRoutes(node, auto || settings.bool(SETTING), panels);
+  }
+
+  private static Panel withoutData(Panel panel) {
+    Map<String, Panel.Data> data = new HashMap<>(panel.data());
+    String why = "the page has no password, so a node with tls shows this only with troupe.node.";
+    data.replaceAll(
+        (key, open) ->
+            query ->
+                CompletableFuture.failedFuture(
+                    new NoSuchElementException(why + SETTING + " = on")));
+    return new Panel(panel.name(), panel.title(), panel.owner(), data);
   }
 
   static boolean has(String path) {

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -14,7 +20,9 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets what of the page. {@link PageInBrowserTest} looks at it. */
@@ -48,6 +56,28 @@ class PageRoutesTest {
         .contains("default-src 'none'", "frame-ancestors 'none'", "require-trusted-types-for")
         .doesNotContain("unsafe");
     return body;
+  }
+
+  @ParameterizedTest
+  @CsvSource({",false,200,200", ",true,200,404", "on,true,200,200", "off,false,404,404"})
+  void tlsKeepsTheDataOfServicesOffThePage(
+      String setting, boolean tls, int ofCluster, int ofService, @TempDir Path folder)
+      throws IOException {
+    Map<String, String> given = new HashMap<>();
+    if (setting != null) {
+      given.put("troupe.node.page", setting);
+    }
+    for (String file : tls ? List.of("certificate", "key", "ca") : List.<String>of()) {
+      given.put("troupe.node.tls." + file, Files.createFile(folder.resolve(file)).toString());
+    }
+    Config config = ConfigFactory.parseMap(given).withFallback(ConfigFactory.defaultReference());
+    Panel cluster = panels.get(1);
+    Panel jobs = new Panel("jobs", "Jobs", PageRoutes.class, cluster.data());
+    page = PageRoutes.of("n1", new SettingsReader(config), cluster, List.of(jobs));
+
+    body(get("/page/cluster/echo?a=shown"), ofCluster);
+    assertThat(body(get("/page/jobs/echo?a=shown"), ofService))
+        .contains(ofService == 200 ? "shown" : "troupe.node.page");
   }
 
   @ParameterizedTest
