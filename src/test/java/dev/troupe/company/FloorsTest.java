@@ -85,8 +85,9 @@ class FloorsTest {
           .and(not(resideInAPackage("dev.troupe.testkit..")))
           .as("what simulations play");
 
-  /** The edge at which snapshots go to disk, from a dispatcher's threads. */
-  private static final String SHARED_WITH_A_WRITING_THREAD = "DirectorySnapshotFiles";
+  /** The edges at which snapshots and task logs go to disk, from threads outside any actor. */
+  private static final DescribedPredicate<JavaClass> SHARED_WITH_A_WRITING_THREAD =
+      simpleName("DirectorySnapshotFiles").or(simpleName("TaskLogFolder"));
 
   /**
    * A module.
@@ -319,7 +320,7 @@ class FloorsTest {
   void behavioursAndTheirRulesLockNothing() {
     noMethods()
         .that()
-        .areDeclaredInClassesThat(PLAYED.and(not(simpleName(SHARED_WITH_A_WRITING_THREAD))))
+        .areDeclaredInClassesThat(PLAYED.and(not(SHARED_WITH_A_WRITING_THREAD)))
         .should()
         .haveModifier(JavaModifier.SYNCHRONIZED)
         .check(HOUSE);
