@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.cluster.PortBinding;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.Raft;
@@ -15,7 +16,6 @@ import dev.troupe.raft.redis.RedisServer;
 import dev.troupe.raft.redis.RedisSettings;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +45,6 @@ public final class StoreNode implements Extension {
   private static final NodeExtensionId<StoreNode> ID =
       new NodeExtensionId<>(system -> configured(ClusterNode.get(system)));
 
-  private static final Duration BIND_LIMIT = Duration.ofSeconds(10);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
   /**
@@ -138,19 +137,14 @@ public final class StoreNode implements Extension {
             host::isRemoved,
             between,
             part::revision);
+    String where = redis.host() + ":" + redis.port() + " (troupe.redis.port)";
     try {
-      port.set(binding.toCompletableFuture().get(BIND_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (ExecutionException | TimeoutException e) {
+      port.set(PortBinding.await(binding, where));
+    } catch (BindException e) {
       if (e.getCause() instanceof RedisSettings.InvalidSetting invalid) {
         throw invalid;
       }
-      String where = redis.host() + ":" + redis.port();
-      var failure = new BindException("cannot listen at " + where + " (troupe.redis.port)");
-      failure.initCause(e.getCause());
-      throw failure;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
+      throw e;
     }
     node.atStop(this::closePort);
     return port.get();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
-import java.net.BindException;
+import dev.troupe.cluster.PortBinding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,30 +88,19 @@ final class NodeHttp {
     this.pageRoutes = PageRoutes.of(name, settings, cluster, services.panels());
   }
 
-  static NodeHttp start(NodeSystem node, NodeServices services, Duration limit) throws Exception {
+  static NodeHttp start(NodeSystem node, NodeServices services) throws Exception {
     NodeHttp http = new NodeHttp(node, services);
     int port = node.settings().httpPort();
     var own = Http.get(node.system()).newServerAt(HOST, port).bind(http::answer);
-    http.await(own, "port %s (troupe.node.ports.http)".formatted(port), limit);
+    http.bindings.add(PortBinding.await(own, "port %s (troupe.node.ports.http)".formatted(port)));
     var monitoring = MonitoringSettings.of(node.system().settings().config(), node.settings());
     if (monitoring.isPresent()) {
       String where = Member.withPort(monitoring.get().host(), monitoring.get().port());
       var open = MonitoringPort.bind(node.system(), monitoring.get(), http::answerMonitor);
-      http.await(open, where + " (troupe.node.monitoring)", limit);
+      http.bindings.add(PortBinding.await(open, where + " (troupe.node.monitoring)"));
       LOG.info("/health and /metrics are open at {}", where);
     }
     return http;
-  }
-
-  private void await(CompletionStage<ServerBinding> binding, String where, Duration limit)
-      throws BindException, InterruptedException, TimeoutException {
-    try {
-      bindings.add(binding.toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (ExecutionException e) {
-      BindException failure = new BindException("cannot listen at " + where);
-      failure.initCause(e.getCause());
-      throw failure;
-    }
   }
 
   void unbind(Duration limit) {

@@ -48,7 +48,7 @@ public final class NodeSystem {
     this.metrics = metrics;
     this.changes = changes;
     services.bindTo(metrics.registry());
-    this.http = NodeHttp.start(this, services, HTTP_LIMIT);
+    this.http = NodeHttp.start(this, services);
   }
 
   /**

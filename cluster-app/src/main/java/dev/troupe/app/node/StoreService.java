@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.cluster.PortBinding;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,8 +32,6 @@ final class StoreService implements NodeService {
 
   /** Its role. */
   static final String NAME = StoreNode.ROLE;
-
-  private static final Duration BIND_LIMIT = Duration.ofSeconds(10);
 
   /** After a node has come or gone, the others need two such steps to agree on the slots. */
   private static final Duration SLOTS_INTERVAL = Duration.ofMillis(200);
@@ -68,10 +65,10 @@ final class StoreService implements NodeService {
     try {
       RedisServer.Bound door = part.store.listen(part.shards, tls);
       opening = NodePort.SLOTS;
-      var slots = door.openSlotsPort(settings.ports().get(opening)).toCompletableFuture();
-      slots.get(BIND_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      int slots = settings.ports().get(opening);
+      PortBinding.await(door.openSlotsPort(slots), "port " + slots);
       return part;
-    } catch (BindException | ExecutionException e) {
+    } catch (BindException e) {
       part.close();
       BindException failure =
           new BindException(
