@@ -149,6 +149,11 @@ final class CoordinatorState {
     return maps;
   }
 
+  /** How many map tasks have ever finished, whether or not their output is still there. */
+  int countedMaps() {
+    return maps.size() + lost.size();
+  }
+
   /** Finished reduce tasks by number. */
   SortedMap<Integer, ReduceFinished> reduces() {
     return reduces;

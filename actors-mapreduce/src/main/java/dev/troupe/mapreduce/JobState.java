@@ -32,7 +32,9 @@ abstract sealed class JobState {
     if (setup.spec().isMapOnly()) {
       return mapped ? new Committing(progress, JobPhase.MAPPING) : new Mapping(progress);
     }
-    if (progress.reduces().size() == setup.spec().reducers()) {
+    // Reduce tasks may have read output that a restarted worker offered and no journal has counted.
+    boolean counted = progress.countedMaps() >= setup.splits().size();
+    if (counted && progress.reduces().size() == setup.spec().reducers()) {
       return new Committing(progress, mapped ? JobPhase.REDUCING : JobPhase.MAPPING);
     }
     return mapped ? new Reducing(progress) : new Mapping(progress);

@@ -41,4 +41,13 @@ class FoundSeedsTest {
   void aClientTakesNoAnswerToItsEarlierLife() throws Exception {
     MapReduceSimulationTest.run(70220);
   }
+
+  /**
+   * After a power failure a worker offered output of a map task that no journal knew as finished.
+   * All reduce tasks took it, and the job ended without that task's counts.
+   */
+  @Test
+  void aJobWaitsForAMapTaskThatOnlyItsReducersHaveSeen() throws Exception {
+    MapReduceSimulationTest.run(3300052);
+  }
 }
