@@ -200,6 +200,10 @@ public final class JobRegistry
         .onSignal(
             RecoveryCompleted.class,
             (state, signal) -> {
+              // Not with Recovered: the commands that have waited come first, and may spawn.
+              coordinators.clear();
+              standing.clear();
+              planning.clear();
               resumed =
                   state.jobs().keySet().stream()
                       .filter(job -> !state.jobs().get(job).waits())
@@ -362,9 +366,6 @@ public final class JobRegistry
   // ---- coordinators
 
   private Effect<OfRegistry, RegistryState> onRecovered(RegistryState state) {
-    coordinators.clear();
-    standing.clear();
-    planning.clear();
     spawnMissing(state);
     context.getSelf().tell(TidyUp.INSTANCE);
     return startNext(state);

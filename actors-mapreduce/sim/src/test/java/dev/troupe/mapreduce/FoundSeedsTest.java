@@ -50,4 +50,13 @@ class FoundSeedsTest {
   void aJobWaitsForAMapTaskThatOnlyItsReducersHaveSeen() throws Exception {
     MapReduceSimulationTest.run(3300052);
   }
+
+  /**
+   * After a failed write, the registry started a coordinator for a command that had waited, forgot
+   * it, and started another. Both wrote to one journal, which no later job could then replay.
+   */
+  @Test
+  void aRestartedRegistryStartsEachCoordinatorOnce() throws Exception {
+    MapReduceSimulationTest.run(3300338);
+  }
 }
