@@ -54,7 +54,9 @@ public final class TroupeCommand extends RootCommand implements Runnable {
   public static CommandLine commandLineFor(String... args) {
     for (Class<?> command : TroupeCommand.class.getAnnotation(Command.class).subcommands()) {
       if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])) {
-        return configured(new CommandLine(new RootCommand()).addSubcommand(command));
+        // Picocli applies a command's model transformer only if we make the CommandLine.
+        CommandLine named = new CommandLine(command);
+        return configured(new CommandLine(new RootCommand()).addSubcommand(named));
       }
     }
     return commandLine();

@@ -27,6 +27,8 @@ import picocli.CommandLine;
 
 class CommandLineTest {
 
+  private static final CommandLine ALL = TroupeCommand.commandLine();
+
   @TempDir Path folder;
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
@@ -60,17 +62,20 @@ class CommandLineTest {
     assertThat(err.toString()).isEmpty();
   }
 
-  @Test
-  void aCommandReadAloneIsTheSameAsAmongAll() {
-    TroupeCommand.commandLine()
-        .getSubcommands()
-        .forEach(
-            (name, amongAll) -> {
-              CommandLine root = TroupeCommand.commandLineFor(name);
-              assertThat(root.getSubcommands()).containsOnlyKeys(name);
-              assertThat(root.getSubcommands().get(name).getUsageMessage())
-                  .isEqualTo(amongAll.getUsageMessage());
-            });
+  @ParameterizedTest
+  @MethodSource("commands")
+  void aCommandReadAloneIsTheSameAsAmongAll(String words) {
+    String[] names = words.split(" ", -1);
+    CommandLine alone = TroupeCommand.commandLineFor(names);
+    CommandLine amongAll = ALL;
+    if (!words.isEmpty()) {
+      assertThat(alone.getSubcommands()).containsOnlyKeys(names[0]);
+      for (String name : names) {
+        alone = alone.getSubcommands().get(name);
+        amongAll = amongAll.getSubcommands().get(name);
+      }
+    }
+    assertThat(alone.getUsageMessage()).isEqualTo(amongAll.getUsageMessage());
   }
 
   @Test
