@@ -65,7 +65,16 @@ public interface Gfs extends AutoCloseable {
    * @param most at least 1; there are fewer only at the folder's end
    */
   default CompletionStage<List<FileStatus>> list(String path, String after, int most) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("list"));
+    return list(path)
+        .thenApply(
+            all ->
+                all.stream()
+                    .filter(
+                        file ->
+                            file.path().substring(file.path().lastIndexOf('/') + 1).compareTo(after)
+                                > 0)
+                    .limit(most)
+                    .toList());
   }
 
   /**
@@ -92,7 +101,7 @@ public interface Gfs extends AutoCloseable {
    * @param most at least 1; there are fewer only at the file's end
    */
   default CompletionStage<List<FileChunk>> locations(String path, int first, int most) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("locations"));
+    return locations(path).thenApply(all -> all.stream().skip(first).limit(most).toList());
   }
 
   /**
