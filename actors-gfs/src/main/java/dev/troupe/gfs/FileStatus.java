@@ -1,5 +1,7 @@
 package dev.troupe.gfs;
 
+import dev.troupe.kryo.Defaults;
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 
 /**
@@ -14,7 +16,9 @@ import dev.troupe.kryo.KryoMessage;
  * @param chunkSize of this file
  * @param replication how many replicas each of its chunks should have
  * @param modifiedMillis the master's time of day when it was published, or last got a chunk
+ * @param attributes owner, group, permission and time of access
  */
+@Growing
 public record FileStatus(
     String path,
     long fileId,
@@ -23,5 +27,34 @@ public record FileStatus(
     int chunks,
     long chunkSize,
     int replication,
-    long modifiedMillis)
-    implements KryoMessage {}
+    long modifiedMillis,
+    FileAttributes attributes)
+    implements KryoMessage {
+
+  /** Of a file or folder whose attributes were never set. */
+  public FileStatus(
+      String path,
+      long fileId,
+      FileKind kind,
+      long length,
+      int chunks,
+      long chunkSize,
+      int replication,
+      long modifiedMillis) {
+    this(
+        path,
+        fileId,
+        kind,
+        length,
+        chunks,
+        chunkSize,
+        replication,
+        modifiedMillis,
+        FileAttributes.NONE);
+  }
+
+  @Defaults
+  static FileStatus older() {
+    return new FileStatus("", 0, FileKind.FOLDER, 0, 0, 0, 0, 0);
+  }
+}

@@ -84,6 +84,61 @@ public interface Gfs extends AutoCloseable {
    */
   CompletionStage<Done> delete(String path, boolean recursive);
 
+  /** Deletes like {@link #delete}, but what is deleted cannot be undeleted and frees its room. */
+  default CompletionStage<Done> deleteForGood(String path, boolean recursive) {
+    return delete(path, recursive);
+  }
+
+  /** What was deleted at a path or below it, and can still be undeleted (§4.4). */
+  default Source<DeletedFile, NotUsed> listDeleted(String path) {
+    return Source.failed(new UnsupportedOperationException("listDeleted"));
+  }
+
+  /** Brings back what was last deleted at a path, which must be free. */
+  default CompletionStage<Done> undelete(String path) {
+    return unsupported("undelete");
+  }
+
+  /** Brings back one of {@link #listDeleted}, under a path that must be free. */
+  default CompletionStage<Done> undelete(DeletedFile deleted, String to) {
+    return unsupported("undelete");
+  }
+
+  /**
+   * Copies a file or a tree as it is at one moment, without copying its bytes (§3.4). The copy is a
+   * file or tree like any other: neither side sees what later happens to the other.
+   *
+   * @param to must not be there; folders above it that are missing are made
+   */
+  default CompletionStage<Done> snapshot(String from, String to) {
+    return unsupported("snapshot");
+  }
+
+  /** Counts the files, folders and bytes at a path and below it. */
+  default CompletionStage<ContentSummary> contentSummary(String path) {
+    return unsupported("contentSummary");
+  }
+
+  /** Sets how many replicas a file's chunks have. The master adds or removes them afterwards. */
+  default CompletionStage<Done> setReplication(String path, int replication) {
+    return unsupported("setReplication");
+  }
+
+  /** Sets the times of a file or folder, in milliseconds since 1970; -1 leaves one as it is. */
+  default CompletionStage<Done> setTimes(String path, long modifiedMillis, long accessedMillis) {
+    return unsupported("setTimes");
+  }
+
+  /** Sets two of the {@link FileAttributes} of a file or folder; null leaves one as it is. */
+  default CompletionStage<Done> setOwner(String path, String owner, String group) {
+    return unsupported("setOwner");
+  }
+
+  /** Sets the {@link FileAttributes#permission()} of a file or folder. */
+  default CompletionStage<Done> setPermission(String path, int permission) {
+    return unsupported("setPermission");
+  }
+
   /**
    * Gives a file or folder another path, at once.
    *
@@ -128,14 +183,44 @@ public interface Gfs extends AutoCloseable {
    */
   Sink<ByteString, CompletionStage<FileStatus>> write(String path, WriteOptions options);
 
+  /**
+   * Appends to a plain file that is there. The bytes appear at its end all at once, when the stream
+   * has ended and they are safe, and not at all if the stream fails.
+   *
+   * <p>A file has one such writer at a time. Another waits for it up to its time limit, and then
+   * fails with {@link Refusal#BUSY}.
+   */
+  default Sink<ByteString, CompletionStage<FileStatus>> appendTo(String path) {
+    return Sink.<ByteString>cancelled().mapMaterializedValue(none -> unsupported("appendTo"));
+  }
+
+  /**
+   * Shortens a plain file, at once. It waits for a writer as {@link #appendTo} does.
+   *
+   * @param length from 0 to that of the file, else it fails with {@link Refusal#BAD_REQUEST}
+   */
+  default CompletionStage<FileStatus> truncate(String path, long length) {
+    return unsupported("truncate");
+  }
+
+  /**
+   * Appends other plain files to one, in their order and all at once, and then deletes them. It
+   * copies their bytes.
+   *
+   * @param sources at least one, each once, and not the target; else {@link Refusal#BAD_REQUEST}
+   */
+  default CompletionStage<FileStatus> concat(String target, List<String> sources) {
+    return unsupported("concat");
+  }
+
   /** Writes a text as a plain file in UTF-8, in place of one that may be there. */
   default CompletionStage<FileStatus> writeString(String path, String text) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("writeString"));
+    return unsupported("writeString");
   }
 
   /** A whole plain file as text in UTF-8. It has to fit into memory. */
   default CompletionStage<String> readString(String path) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("readString"));
+    return unsupported("readString");
   }
 
   /**
@@ -171,7 +256,7 @@ public interface Gfs extends AutoCloseable {
    * @param node its name
    */
   default CompletionStage<Retirement> retire(String node) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("retire"));
+    return unsupported("retire");
   }
 
   /**
@@ -179,10 +264,14 @@ public interface Gfs extends AutoCloseable {
    * or is added anew. One that does not retire is fine.
    */
   default CompletionStage<Done> endRetirement(String node) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("endRetirement"));
+    return unsupported("endRetirement");
   }
 
   /** Ends what is under way with a failure; the ActorSystem and the network stay. */
   @Override
   void close();
+
+  private static <T> CompletionStage<T> unsupported(String method) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException(method));
+  }
 }

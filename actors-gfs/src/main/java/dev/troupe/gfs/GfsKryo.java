@@ -3,7 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
-/** The numbers of this module's messages and events. Each is for life. */
+/** The numbers of this module's messages and events, in two ranges. Each is for life. */
 public final class GfsKryo implements KryoModule {
 
   @Override
@@ -94,5 +94,10 @@ public final class GfsKryo implements KryoModule {
     table.add(377, MasterChunk.class);
     table.add(378, MasterAnswers.Given.class);
     table.add(379, MasterAnswers.Key.class);
+
+    table.continueIn(70_000, 70_199);
+    table.add(70_040, FileAttributes.class);
+    table.add(70_041, ContentSummary.class);
+    table.add(70_042, DeletedFile.class);
   }
 }

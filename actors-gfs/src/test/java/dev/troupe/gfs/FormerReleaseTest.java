@@ -24,6 +24,16 @@ class FormerReleaseTest {
 
   record Place(int index, long handle, long version, List<Address> replicas) {}
 
+  record Status(
+      String path,
+      long fileId,
+      FileKind kind,
+      long length,
+      int chunks,
+      long chunkSize,
+      int replication,
+      long modifiedMillis) {}
+
   record Checkpoint(
       List<MasterState.Checkpoint.Folder> folders,
       List<MasterFile> files,
@@ -46,6 +56,7 @@ class FormerReleaseTest {
 
     @Override
     public void register(KryoTable table) {
+      table.add(300, Status.class);
       table.add(301, FileKind.class);
       table.add(302, Place.class);
       table.add(360, Batch.class);
@@ -106,6 +117,17 @@ class FormerReleaseTest {
     ChunkPlace lost = new ChunkPlace(3, 70, 1, List.of(), true, List.of("n1"));
 
     assertThat(FORMER.fromBytes(CODEC.toBytes(lost))).isEqualTo(new Place(3, 70, 1, List.of()));
+  }
+
+  @Test
+  void aStatusGoesBothWaysWithoutItsAttributes() {
+    Status former = new Status("/a", 7, FileKind.PLAIN, 9, 1, 1024, 3, 5);
+    FileAttributes set = new FileAttributes("ann", "staff", 0640, 6);
+    FileStatus newer = new FileStatus("/a", 7, FileKind.PLAIN, 9, 1, 1024, 3, 5, set);
+
+    assertThat(FORMER.fromBytes(CODEC.toBytes(newer))).isEqualTo(former);
+    assertThat(CODEC.fromBytes(FORMER.toBytes(former)))
+        .isEqualTo(new FileStatus("/a", 7, FileKind.PLAIN, 9, 1, 1024, 3, 5));
   }
 
   @Test

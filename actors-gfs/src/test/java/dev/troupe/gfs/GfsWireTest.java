@@ -69,11 +69,8 @@ class GfsWireTest {
   }
 
   private static List<String> ids() {
-    GfsKryo module = new GfsKryo();
     return KryoTables.lines(
-        CODEC.rows().stream()
-            .filter(row -> row.id() >= module.firstId() && row.id() <= module.lastId())
-            .toList());
+        CODEC.rows().stream().filter(row -> row.module().equals(GfsKryo.class.getName())).toList());
   }
 
   private static void add(Path file, List<String> lines) throws IOException {

@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Which number stands for which class, once for all messages of an application.
@@ -54,7 +55,7 @@ public final class KryoTable {
 
   private final Map<Integer, Row> rows = new TreeMap<>();
   private final Map<Class<?>, Registration> byClass = new IdentityHashMap<>();
-  private final Map<String, Range> ranges = new HashMap<>();
+  private final Map<Range, String> ranges = new HashMap<>();
   private Registration[] byId = new Registration[FIRST_MODULE_ID];
   private String module;
   private Range range;
@@ -100,6 +101,16 @@ public final class KryoTable {
     put(id, type, serializer);
   }
 
+  /**
+   * Gives a module of Troupe whose range is full a further one, for what it adds from here on.
+   *
+   * @throws KryoTableException if the range overlaps another
+   */
+  @InternalApi
+  public void continueIn(int firstId, int lastId) {
+    enter(module, firstId, lastId);
+  }
+
   /** All rows so far, by id. */
   public List<Row> rows() {
     return List.copyOf(rows.values());
@@ -128,7 +139,7 @@ public final class KryoTable {
           "module " + name + " has no range of ids: " + first + " to " + last);
     }
     ranges.forEach(
-        (other, taken) -> {
+        (taken, other) -> {
           if (first <= taken.last() && taken.first() <= last) {
             throw new KryoTableException(
                 "the ids of module %s (%s to %s) overlap those of module %s (%s to %s); ids from %s on are for applications"
@@ -144,7 +155,7 @@ public final class KryoTable {
         });
     module = name;
     range = new Range(first, last);
-    ranges.put(name, range);
+    ranges.put(range, name);
   }
 
   /** Lets the record serializers find what their components need; nothing is added afterwards. */

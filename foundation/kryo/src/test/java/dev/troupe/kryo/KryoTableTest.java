@@ -119,6 +119,18 @@ class KryoTableTest {
   }
 
   @Test
+  void aModuleWithTwoRangesKeepsOthersOutOfBoth() {
+    KryoTable table = new KryoTable();
+    table.enter("grown", 300, 379);
+    table.continueIn(70_000, 70_199);
+    table.add(70_199, A.class);
+    for (int taken : new int[] {379, 70_000}) {
+      assertThatThrownBy(() -> table.enter("other", taken, taken))
+          .hasMessageContaining("overlap those of module grown");
+    }
+  }
+
+  @Test
   void overlappingRangesNameBothModules() {
     KryoModule one = new TestModule(9000, 9010, table -> {});
     KryoModule two = withName(new TestModule(9010, 9019, table -> {}));

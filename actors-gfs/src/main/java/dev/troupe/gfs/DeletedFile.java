@@ -1,0 +1,16 @@
+package dev.troupe.gfs;
+
+import dev.troupe.kryo.Growing;
+import dev.troupe.kryo.KryoMessage;
+
+/**
+ * A file or folder that was deleted and can still be undeleted (§4.4).
+ *
+ * @param id tells apart those that had the same path
+ * @param file as it was, with the path that it had
+ * @param deletedMillis the master's time of day when it was deleted
+ * @param untilMillis from when on the master may delete it for good
+ */
+@Growing
+public record DeletedFile(long id, FileStatus file, long deletedMillis, long untilMillis)
+    implements KryoMessage {}
