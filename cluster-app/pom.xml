@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-gfs-webhdfs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-mapreduce-cluster</artifactId>
     </dependency>
     <dependency>

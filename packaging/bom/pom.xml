@@ -87,6 +87,11 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-gfs-webhdfs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-mapreduce</artifactId>
         <version>${project.version}</version>
       </dependency>
