@@ -9,8 +9,8 @@ import dev.troupe.gfs.GfsMessage.MasterAt;
 import dev.troupe.gfs.GfsMessage.Push;
 import dev.troupe.gfs.GfsMessage.Read;
 import dev.troupe.gfs.GfsMessage.Refused;
-import dev.troupe.gfs.GfsMessage.Register;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
+import dev.troupe.gfs.GfsMessage.ReportWanted;
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import dev.troupe.gfs.GfsMessage.Write;
 import java.time.Duration;
@@ -22,9 +22,6 @@ import org.slf4j.LoggerFactory;
 /** What a chunkserver does in all of its states. */
 final class ChunkServerDuties {
 
-  /** Replicas in one part of a registration. */
-  private static final int PART = 2_000;
-
   /** Damaged replicas that one heartbeat tells of; the others follow when these are gone. */
   private static final int MOST_DAMAGED = 1_000;
 
@@ -33,6 +30,7 @@ final class ChunkServerDuties {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServerDuties.class);
 
+  final ChunkServerReports reports;
   private final ChunkServerWorld world;
   private final ReplicaReads reads;
   private final ReplicaWrites writes;
@@ -44,6 +42,7 @@ final class ChunkServerDuties {
 
   ChunkServerDuties(ChunkServerWorld world) {
     this.world = world;
+    this.reports = new ChunkServerReports(world);
     this.reads = new ReplicaReads(world);
     this.writes = new ReplicaWrites(world);
     this.copies = new ReplicaCopies(world);
@@ -68,6 +67,8 @@ final class ChunkServerDuties {
       copies.refused(answer);
     } else if (message instanceof ReplicaOrder order) {
       orders.order(order);
+    } else if (message instanceof ReportWanted ask) {
+      reports.wanted(ask);
     } else if (message instanceof FindMaster ask && world.master != null) {
       world.send(ask.replyTo(), new MasterAt(world.master));
     }
@@ -82,35 +83,6 @@ final class ChunkServerDuties {
     }
     copies.tick();
     world.buffer.expire(world.now());
-  }
-
-  /** Tells the master what is here (§2.6.2). */
-  void register() {
-    List<ReplicaReport> all = new ArrayList<>();
-    for (Replica replica : world.replicas.values()) {
-      // One whose log is damaged has version 0: stale for the master, who has it deleted.
-      if (replica.stored() != null && !replica.leaving) {
-        all.add(
-            new ReplicaReport(
-                replica.handle,
-                replica.stored().version(),
-                replica.stored().length(),
-                replica.isTorn()));
-      }
-    }
-    int parts = Math.max(1, (all.size() + PART - 1) / PART);
-    for (int part = 0; part < parts; part++) {
-      int end = Math.min(all.size(), (part + 1) * PART);
-      world.send(
-          world.master,
-          new Register(
-              world.self,
-              world.life,
-              world.settings.rack(),
-              part,
-              part == parts - 1,
-              List.copyOf(all.subList(part * PART, end))));
-    }
   }
 
   /** Shows the master that this chunkserver lives. */

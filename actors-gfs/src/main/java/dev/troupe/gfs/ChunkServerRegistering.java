@@ -14,10 +14,12 @@ final class ChunkServerRegistering extends ChunkServerState {
       ChunkServerDuties duties,
       Consumer<ChunkServerStatus> watcher) {
     super(context, world, duties, watcher);
+    duties.reports.begin();
   }
 
   ChunkServerRegistering(ChunkServerState before) {
     super(before);
+    duties.reports.begin();
   }
 
   @Override
@@ -27,7 +29,20 @@ final class ChunkServerRegistering extends ChunkServerState {
 
   @Override
   void tellMaster() {
-    duties.register();
+    if (duties.reports.offer()) {
+      duties.heartbeat();
+    }
+  }
+
+  @Override
+  void heartbeatAnswered() {
+    duties.reports.heartbeatAnswered();
+  }
+
+  @Override
+  Behavior<Command> unknown() {
+    heartbeatAnswered();
+    return this;
   }
 
   @Override

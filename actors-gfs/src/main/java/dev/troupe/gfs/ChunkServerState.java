@@ -74,10 +74,14 @@ abstract class ChunkServerState extends AbstractBehavior<Command> {
     } else if (message instanceof Registered answer && isOurs(answer.master(), answer.life())) {
       return registered();
     } else if (message instanceof Unknown answer && answer.life() == world.life) {
+      if (answer.master().equals(world.master)) {
+        return unknown();
+      }
       world.master = answer.master();
       return new ChunkServerRegistering(this).begin();
     } else if (message instanceof HeartbeatSeen answer && isOurs(answer.master(), answer.life())) {
       duties.seen(answer);
+      heartbeatAnswered();
       return this;
     }
     duties.take(message);
@@ -92,6 +96,13 @@ abstract class ChunkServerState extends AbstractBehavior<Command> {
   Behavior<Command> registered() {
     return this;
   }
+
+  /** The master does not know this life. */
+  Behavior<Command> unknown() {
+    return new ChunkServerRegistering(this).begin();
+  }
+
+  void heartbeatAnswered() {}
 
   private Behavior<Command> goOn(Continue next) {
     next.with().run();

@@ -99,5 +99,8 @@ public final class GfsKryo implements KryoModule {
     table.add(70_040, FileAttributes.class);
     table.add(70_041, ContentSummary.class);
     table.add(70_042, DeletedFile.class);
+
+    table.add(70_080, GfsMessage.ReportWanted.class);
+    table.add(70_081, GfsMessage.Report.class);
   }
 }

@@ -248,11 +248,30 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param server where it is reached
    * @param life drawn at each start of the chunkserver
-   * @param part counted from 0
+   * @param part counted from 0. A negative one has no replicas, and offers them: it is answered by
+   *     {@link ReportWanted}, and counts this life's registrations from -1 down
    * @param last whether it was the last part
    */
   record Register(
       Address server, long life, String rack, int part, boolean last, List<ReplicaReport> replicas)
+      implements ToMaster {}
+
+  /**
+   * The master wants the next part of a registration that was offered. Answer: {@link Report}.
+   *
+   * @param round which of this life's registrations, counted from 1
+   * @param after the handle behind which the part begins
+   * @param most replicas in it; 0 if the chunkserver is only to wait
+   */
+  record ReportWanted(Address master, long life, int round, long after, int most)
+      implements ToChunkServer {}
+
+  /**
+   * All replicas whose handles are above {@code after}, and at most {@code upTo}. Answer: {@link
+   * Registered} if that is {@code Long.MAX_VALUE}.
+   */
+  record Report(
+      String server, long life, int round, long after, long upTo, List<ReplicaReport> replicas)
       implements ToMaster {}
 
   /** The master knows this life of the chunkserver, which may serve now. */

@@ -36,7 +36,7 @@ final class LeaseRules {
 
   /** Whether a chunkserver that says so can hold a lease that this master did not grant. */
   static boolean isOfFormerMaster(MasterChunk chunk, MasterServer server) {
-    ReplicaReport replica = server.replicas.get(chunk.handle());
+    ReplicaReport replica = server.replica(chunk.handle());
     return replica != null
         && chunk.raised() == chunk.settled()
         && replica.version() == chunk.settled();

@@ -1,57 +1,87 @@
 package dev.troupe.gfs;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 
-/** What one pass over all chunks finds of those with too few replicas. */
+/** The chunks that had too few replicas when the master last looked at them. */
 final class MasterCensus {
-  private final NamedFiles lostFiles = new NamedFiles();
-  private int below;
-  private int lost;
-  private boolean awaitsReports;
+  private final HandleSet below = new HandleSet();
+  private final HandleSet lost = new HandleSet();
 
-  /** Before the first pass is over. */
-  static MasterCensus none() {
-    MasterCensus census = new MasterCensus();
-    census.awaitsReports = true;
-    return census;
-  }
+  /** Without a replica, but it was too early to take them for lost. */
+  private final HandleSet awaited = new HandleSet();
+
+  private NamedFiles naming = new NamedFiles();
+  private List<String> lostFiles = List.of();
+  private boolean whole;
 
   /**
    * Counts a chunk of a file that is not deleted.
    *
    * @param good chunkservers whose replica has every acknowledged byte
    */
-  void count(MasterTurn turn, MasterFile file, List<MasterServer> good, MasterLocations locations) {
-    if (locations.staying(turn, good).size() < file.replication()) {
-      below++;
-    }
+  void count(
+      MasterTurn turn,
+      MasterChunk chunk,
+      MasterFile file,
+      List<MasterServer> good,
+      MasterLocations locations) {
     // Nobody can read or delete a draft, so it raises no alarm.
-    if (!good.isEmpty() || file.isDraft()) {
-      return;
+    boolean none = good.isEmpty() && !file.isDraft();
+    boolean isLost = none && !locations.awaitsReports(turn);
+    below.set(chunk.handle(), locations.staying(turn, good).size() < file.replication());
+    awaited.set(chunk.handle(), none && !isLost);
+    lost.set(chunk.handle(), isLost);
+    if (isLost) {
+      naming.add(file);
     }
-    if (locations.awaitsReports(turn)) {
-      awaitsReports = true;
-    } else {
-      lost++;
-      lostFiles.add(file);
+  }
+
+  /** The chunk needs no replicas. */
+  void forget(long handle) {
+    below.remove(handle);
+    awaited.remove(handle);
+    lost.remove(handle);
+  }
+
+  /** Each chunk was looked at once. */
+  void isWhole() {
+    whole = true;
+  }
+
+  /** Has some of its chunks looked at again, others each time. */
+  void recheck(int most, LongConsumer look) {
+    for (int i = 0; i < most; i++) {
+      if (!below.isEmpty()) {
+        look.accept(below.next());
+      }
+      if (below.isAtEnd()) {
+        below.rewind();
+        lostFiles = naming.paths();
+        naming = new NamedFiles();
+        return;
+      }
     }
   }
 
   /** Chunks with too few replicas, the lost ones among them. */
   int below() {
-    return below;
+    return below.size();
   }
 
   int lost() {
-    return lost;
+    return lost.size();
   }
 
   List<String> lostFiles() {
-    return lostFiles.paths();
+    if (lost.isEmpty()) {
+      return List.of();
+    }
+    return lostFiles.isEmpty() ? naming.paths() : lostFiles;
   }
 
-  /** Whether chunks have no replica, and it is too early to take them for lost. */
+  /** Whether chunks may have no replica, and it is too early to take them for lost. */
   boolean awaitsReports() {
-    return awaitsReports;
+    return !whole || !awaited.isEmpty();
   }
 }

@@ -24,6 +24,9 @@ import java.util.random.RandomGenerator;
 /** Brings chunks to new versions, as {@link NewVersion} tells. */
 final class MasterChunks {
 
+  /** Versions under way beyond which no copy begins: their answers must fit the master's queue. */
+  private static final int MOST_MOVING = 2_000;
+
   private final GfsSettings settings;
   private final MasterServers servers;
   private final MasterLocations locations;
@@ -60,6 +63,34 @@ final class MasterChunks {
     return List.copyOf(moving.values());
   }
 
+  /** How many chunks are being copied. */
+  int copies() {
+    return (int) moving.values().stream().filter(next -> !next.joiners.isEmpty()).count();
+  }
+
+  /** Whether the master can look after one more version for which no client waits. */
+  boolean hasRoom() {
+    return moving.size() < MOST_MOVING;
+  }
+
+  /** In how many more copies a chunkserver may take part (§4.3). */
+  int freeCopies(MasterServer server) {
+    return Math.max(0, settings.master().copiesAtOnce() - server.copies);
+  }
+
+  /** Whether each of them may verify one more replica, which reads as much as a copy. */
+  boolean areFree(List<MasterServer> members) {
+    return members.stream().allMatch(server -> freeCopies(server) > 0);
+  }
+
+  private void end(long handle) {
+    NewVersion ended = moving.remove(handle);
+    if (ended != null) {
+      ended.release();
+      servers.changed(handle);
+    }
+  }
+
   /** Begins a new version of a chunk; false if there is nobody to have it. */
   boolean begin(MasterTurn turn, MasterChunk chunk, List<Address> joiners, boolean forLease) {
     return begin(turn, chunk, Set.of(), joiners, forLease);
@@ -81,8 +112,8 @@ final class MasterChunks {
     List<MasterServer> members = members(turn, chunk, failed, joiners);
     MasterFile file = turn.state().names().file(chunk.fileId());
     List<MasterServer> makers = chunk.isNew() ? makers(turn, file, members, failed) : List.of();
+    end(chunk.handle());
     if (members.isEmpty() && makers.isEmpty()) {
-      moving.remove(chunk.handle());
       return false;
     }
     long version = chunk.raised() + 1;
@@ -92,6 +123,7 @@ final class MasterChunks {
     leases.end(chunk.handle());
     NewVersion next = new NewVersion(turn.state().chunk(chunk.handle()), joiners, failed, forLease);
     moving.put(chunk.handle(), next);
+    occupy(next, members.isEmpty() ? makers : members);
     for (MasterServer server : members) {
       ask(turn, next, server.address, id -> new TakeVersion(self, id, chunk.handle(), version));
     }
@@ -106,6 +138,21 @@ final class MasterChunks {
     return true;
   }
 
+  /** Each joiner is to copy from the member that has the least to do. */
+  private void occupy(NewVersion next, List<MasterServer> members) {
+    for (Address joiner : next.joiners) {
+      int least = members.stream().mapToInt(server -> server.copies).min().orElseThrow();
+      List<MasterServer> idle = members.stream().filter(one -> one.copies == least).toList();
+      MasterServer source = idle.get(random.nextInt(idle.size()));
+      next.sources.put(joiner.node(), source.address);
+      next.occupy(source);
+      next.occupy(servers.get(joiner.node()));
+    }
+    if (next.joiners.isEmpty() && !next.forLease) {
+      members.forEach(next::occupy);
+    }
+  }
+
   /**
    * Retiring holders are left behind as soon as the others are enough. A torn replica is not, since
    * only the others can show that it has lost nothing.
@@ -117,7 +164,7 @@ final class MasterChunks {
     members.removeIf(server -> !turn.state().holders().mayBeMember(server.node(), chunk));
     List<MasterServer> staying = locations.staying(turn, members);
     List<MasterServer> whole = new ArrayList<>(staying);
-    whole.removeIf(server -> server.replicas.get(chunk.handle()).torn());
+    whole.removeIf(server -> server.replica(chunk.handle()).torn());
     return joiners.isEmpty() && locations.areEnough(turn, chunk, whole) ? staying : members;
   }
 
@@ -193,7 +240,7 @@ final class MasterChunks {
   private boolean isGone(MasterTurn turn, NewVersion next) {
     boolean gone = turn.state().chunk(next.handle()) == null;
     if (gone) {
-      moving.remove(next.handle());
+      end(next.handle());
     }
     return gone;
   }
@@ -210,7 +257,7 @@ final class MasterChunks {
       case COPY, VERIFY -> letGo(turn, next);
       case WAIT -> settle(turn, next);
       case GRANT -> {
-        moving.remove(next.handle());
+        end(next.handle());
         leases.granted(turn, next, last.server);
       }
     }
@@ -221,7 +268,7 @@ final class MasterChunks {
     if (!next.tooShort().isEmpty()) {
       leaveBehind(turn, next, next.tooShort());
     } else if (!known && isAnotherNeeded(turn, next)) {
-      moving.remove(next.handle()); // Tried again until that holder answers or is missing.
+      end(next.handle()); // Tried again until that holder answers or is missing.
     } else {
       cut(turn, next);
     }
@@ -269,9 +316,8 @@ final class MasterChunks {
     next.step = Step.COPY;
     long length = next.length();
     long rate = settings.master().copyBytesPerSecond();
-    List<Address> sources = next.addresses();
     for (Address joiner : next.joiners) {
-      Address from = sources.get(random.nextInt(sources.size()));
+      Address from = next.sources.get(joiner.node());
       ask(
           turn,
           next,
@@ -299,6 +345,7 @@ final class MasterChunks {
    */
   private void letGo(MasterTurn turn, NewVersion next) {
     next.step = Step.WAIT;
+    next.release();
     next.waitUntilNanos = turn.nanos();
     MasterFile file = turn.state().names().file(next.chunk.fileId());
     if (file.kind() == FileKind.RECORDS) {
@@ -325,7 +372,7 @@ final class MasterChunks {
     }
     turn.record(new GfsEvent.VersionSettled(next.handle(), next.version(), holders));
     if (!next.forLease || leases.isClosed(next.chunk.fileId())) {
-      moving.remove(next.handle());
+      end(next.handle());
       return;
     }
     next.step = Step.GRANT;
@@ -354,7 +401,7 @@ final class MasterChunks {
       leaveBehind(turn, next, alsoFailed);
     } else {
       // Nothing is won by it: those that are away now would be stale when they are back.
-      moving.remove(next.handle());
+      end(next.handle());
     }
   }
 

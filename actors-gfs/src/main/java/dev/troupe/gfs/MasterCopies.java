@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.ReReplicationRules.Need;
 import dev.troupe.net.Address;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -10,15 +11,16 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Gives chunks the replicas that they miss (§4.3): some at a time, those with the fewest first. A
- * replica joins through a new version, whether somebody writes to the chunk or not.
+ * Gives chunks the replicas that they miss, those with the fewest first, and takes away those that
+ * are too many (§4.3). A replica joins through a new version, whether somebody writes to the chunk
+ * or not. Each chunkserver takes part in a few copies at a time, so more of them repair faster.
+ *
+ * <p>The master looks at a chunk when its replicas have changed, and at all others in a slow sweep.
  */
 final class MasterCopies {
 
-  private static final int SWEEP = 5_000;
-
-  /** What is remembered of chunks that wait for their turn; the sweep finds the others again. */
-  private static final int MOST_NEEDS = 10_000;
+  /** Of each urgency after a version has ended; a tick tries a part of a sweep. */
+  private static final int TRIES = 64;
 
   /** Chunks whose holders are logged in one tick, so that clients hardly wait for it. */
   private static final int MOST_LEARNED = 500;
@@ -26,17 +28,33 @@ final class MasterCopies {
   /** Before a chunk whose copy may have failed is tried again. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
+  private enum Tried {
+    BEGUN,
+    NOTHING_TO_DO,
+    HOLDERS_BUSY,
+    JOINERS_BUSY,
+    NO_JOINER
+  }
+
   private final GfsSettings settings;
   private final MasterServers servers;
   private final MasterLocations locations;
   private final MasterLeases leases;
   private final MasterChunks chunks;
   private final RandomGenerator random;
-  private final Sweep sweep = new Sweep(SWEEP);
-  private final TreeSet<Need> needs = new TreeSet<>();
+  private final ChunkSweep sweep = new ChunkSweep();
+  private final MasterCensus census = new MasterCensus();
+  private final TreeMap<Need, HandleSet> needs = new TreeMap<>();
   private final TreeMap<Long, Long> triedNanos = new TreeMap<>();
-  private MasterCensus counting = new MasterCensus();
-  private MasterCensus counted = MasterCensus.none();
+
+  /** Of chunks that move, the node that is to lose its replica. */
+  private final TreeMap<Long, String> leaving = new TreeMap<>();
+
+  /** A new master does not know what is missing with a chunkserver that it has never heard of. */
+  private boolean hurries = true;
+
+  private boolean severalRacks;
+  private int learned;
 
   MasterCopies(
       GfsSettings settings,
@@ -53,132 +71,239 @@ final class MasterCopies {
     this.random = random;
   }
 
-  /** What was found when all chunks were last looked at. */
   MasterCensus census() {
-    return counted;
+    return census;
+  }
+
+  /** Whether chunks wait for replicas that they can get. */
+  boolean repairs() {
+    return !needs.headMap(Need.TIDYING).isEmpty();
   }
 
   /** Looks at some chunks, and begins copies. */
   void tick(MasterTurn turn) {
     triedNanos.values().removeIf(tried -> turn.nanos() - tried > PAUSE.toNanos());
-    int learned = 0;
-    for (MasterChunk chunk : sweep.next(turn.state().chunks())) {
-      MasterFile file = turn.state().names().file(chunk.fileId());
-      if (chunk.isNew() || file.isDeleted()) {
-        continue;
-      }
-      List<MasterServer> holders = servers.withGood(chunk);
-      if (learned < MOST_LEARNED && locations.learn(turn, chunk, file, holders)) {
-        learned++;
-      }
-      counting.count(turn, file, holders, locations);
-      look(turn, chunk, file, holders);
+    severalRacks = locations.hasSeveralRacks(turn);
+    learned = 0;
+    if (!locations.takesFirstReports(turn)) {
+      sweep(turn);
+      census.recheck(ChunkSweep.PART, handle -> look(turn, handle));
     }
-    if (sweep.isAtEnd()) {
-      counted = counting;
-      counting = new MasterCensus();
-    }
-    goOn(turn);
+    goOn(turn, ChunkSweep.PART);
   }
 
-  /** Begins as many copies as may be under way at a time. */
+  private void sweep(MasterTurn turn) {
+    int parts = hurries && !locations.hasJustBegun(turn) ? ChunkSweep.HURRIED : 1;
+    for (int i = 0; i < parts; i++) {
+      sweep.next(turn.state()).forEach(chunk -> look(turn, chunk));
+      if (sweep.isAtEnd()) {
+        census.isWhole();
+        hurries = false;
+        return;
+      }
+    }
+  }
+
+  /** Counts a chunk, and notes what it needs. */
+  void look(MasterTurn turn, long handle) {
+    MasterChunk chunk = turn.state().chunk(handle);
+    if (chunk == null) {
+      census.forget(handle);
+    } else {
+      look(turn, chunk);
+    }
+  }
+
+  private void look(MasterTurn turn, MasterChunk chunk) {
+    MasterFile file = turn.state().names().file(chunk.fileId());
+    if (chunk.isNew() || file.isDeleted()) {
+      census.forget(chunk.handle());
+      return;
+    }
+    List<MasterServer> good = servers.withGood(chunk);
+    if (learned < MOST_LEARNED && locations.learn(turn, chunk, file, good)) {
+      learned++;
+    }
+    census.count(turn, chunk, file, good, locations);
+    Need need = need(turn, chunk, file, good);
+    if (need != null) {
+      needs.computeIfAbsent(need, none -> new HandleSet()).add(chunk.handle());
+    }
+  }
+
+  /** Null if nothing is to be done now. */
+  private Need need(MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> good) {
+    if (good.isEmpty() || chunks.moving(chunk.handle()) != null) {
+      return null;
+    }
+    boolean pauses = triedNanos.containsKey(chunk.handle());
+    if (missing(turn, chunk, file, good) > 0) {
+      return pauses ? null : new Need(good.size(), leases.isInUse(chunk, file, turn.nanos()));
+    }
+    boolean untidy =
+        hasTooMany(turn, file, good)
+            || (!pauses && (canMendTorn(turn, chunk, good) || canSpread(turn, chunk, good)));
+    return untidy ? Need.TIDYING : null;
+  }
+
+  /** Begins more, since a version has ended. */
   void goOn(MasterTurn turn) {
-    int free = needs.isEmpty() ? 0 : settings.master().copiesAtOnce() - underWay();
-    while (free > 0 && !needs.isEmpty()) {
-      MasterChunk chunk = turn.state().chunk(needs.pollFirst().handle());
-      if (chunk != null && begin(turn, chunk)) {
-        free--;
-      }
+    goOn(turn, TRIES);
+  }
+
+  private void goOn(MasterTurn turn, int tries) {
+    needs.values().forEach(handles -> goOn(turn, handles, tries));
+    needs.values().removeIf(HandleSet::isEmpty);
+  }
+
+  private void goOn(MasterTurn turn, HandleSet handles, int tries) {
+    int placing = 1 + servers.all().size() / 16; // Looks at every chunkserver.
+    int left = tries;
+    for (int i = handles.size(); i > 0 && left > 0 && chunks.hasRoom(); i--) {
+      long handle = handles.next();
+      Tried tried = begin(turn, turn.state().chunk(handle));
+      handles.set(handle, tried == Tried.HOLDERS_BUSY || tried == Tried.JOINERS_BUSY);
+      left -= tried == Tried.JOINERS_BUSY || tried == Tried.NO_JOINER ? placing : 1;
     }
   }
 
-  /** How many chunks are being copied. */
-  int underWay() {
-    return (int) chunks.moving().stream().filter(next -> !next.joiners.isEmpty()).count();
-  }
-
-  private void look(
-      MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> holders) {
-    boolean mayStillCome = locations.awaitsReports(turn);
-    int good = holders.size();
-    boolean waits = chunks.moving(chunk.handle()) != null || triedNanos.containsKey(chunk.handle());
-    if (!waits && missing(turn, chunk, file, holders) > 0) {
-      needs.add(new Need(good, leases.isInUse(chunk, file, turn.nanos()), chunk.handle()));
-      if (needs.size() > MOST_NEEDS) {
-        needs.pollLast();
-      }
-    } else if (!waits && canMendTorn(turn, chunk, holders)) {
-      mendTorn(turn, chunk, file);
-    } else if (!waits && good > file.replication() && !mayStillCome) {
-      letGo(turn, chunk, file);
+  private Tried begin(MasterTurn turn, MasterChunk chunk) {
+    MasterFile file = chunk == null ? null : turn.state().names().file(chunk.fileId());
+    if (file == null || file.isDeleted()) {
+      return Tried.NOTHING_TO_DO;
     }
+    List<MasterServer> good = servers.withGood(chunk);
+    if (need(turn, chunk, file, good) == null) {
+      return Tried.NOTHING_TO_DO;
+    }
+    int missing = missing(turn, chunk, file, good);
+    if (missing > 0) {
+      Tried tried = copy(turn, chunk, file, good, missing);
+      // A copy's version would have mended it; with too few chunkservers none ever comes.
+      boolean mends = tried == Tried.NO_JOINER && canMendTorn(turn, chunk, good);
+      return mends ? mendTorn(turn, chunk, file, good) : tried;
+    } else if (canMendTorn(turn, chunk, good) && !triedNanos.containsKey(chunk.handle())) {
+      return mendTorn(turn, chunk, file, good);
+    }
+    return hasTooMany(turn, file, good)
+        ? letGo(turn, chunk, file, good)
+        : copy(turn, chunk, file, good, 0);
   }
 
   /** A new version of all holders shows whether a torn replica has lost anything. */
   private boolean canMendTorn(MasterTurn turn, MasterChunk chunk, List<MasterServer> holders) {
     return !locations.awaitsReports(turn)
-        && holders.stream().anyMatch(server -> server.replicas.get(chunk.handle()).torn())
-        && holders.stream().noneMatch(server -> servers.isSuspected(server, turn.nanos()));
+        && holders.stream().anyMatch(server -> server.replica(chunk.handle()).torn())
+        && servers.areHeard(holders, turn.nanos());
   }
 
-  private void mendTorn(MasterTurn turn, MasterChunk chunk, MasterFile file) {
+  private Tried mendTorn(
+      MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> good) {
+    if (!chunks.areFree(good)) {
+      return Tried.HOLDERS_BUSY;
+    }
     triedNanos.put(chunk.handle(), turn.nanos());
     chunks.begin(turn, chunk, List.of(), leases.isInUse(chunk, file, turn.nanos()));
+    return Tried.BEGUN;
   }
 
-  /** Goes on without what is too much: whoever was missing is back, or has joined unexpectedly. */
-  private void letGo(MasterTurn turn, MasterChunk chunk, MasterFile file) {
-    List<MasterServer> good = locations.staying(turn, servers.withGood(chunk));
+  /** A chunk that one rack has alone gets a replica in another, and then has one too many. */
+  private boolean canSpread(MasterTurn turn, MasterChunk chunk, List<MasterServer> good) {
+    return severalRacks && PlacementRules.isMisplaced(good) && mayMove(turn, chunk, good);
+  }
+
+  /** Whether nobody would wait for a move, or be left behind by it. */
+  boolean mayMove(MasterTurn turn, MasterChunk chunk, List<MasterServer> good) {
+    return !locations.awaitsReports(turn)
+        && leases.of(chunk.handle()) == null
+        && chunks.moving(chunk.handle()) == null
+        && servers.areHeard(good, turn.nanos())
+        && locations.staying(turn, good).size() == good.size();
+  }
+
+  /** Copies a chunk; the replica on {@code from} is then the one too many. */
+  void move(MasterTurn turn, MasterChunk chunk, MasterServer from, MasterServer to) {
+    leaving.put(chunk.handle(), from.node());
+    to.placed++;
+    chunks.begin(turn, chunk, List.of(to.address), false);
+  }
+
+  void moveEnded(long handle) {
+    leaving.remove(handle);
+  }
+
+  private boolean hasTooMany(MasterTurn turn, MasterFile file, List<MasterServer> good) {
+    return good.size() > file.replication() && !locations.awaitsReports(turn);
+  }
+
+  /** Goes on without what is too much: whoever was missing is back, or the chunk moves. */
+  private Tried letGo(MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> all) {
+    List<MasterServer> good = locations.staying(turn, all);
     good.removeIf(server -> servers.isSuspected(server, turn.nanos()));
-    Set<String> others = new TreeSet<>();
-    ReReplicationRules.superfluous(good, file.replication())
-        .forEach(server -> others.add(server.node()));
-    if (!others.isEmpty() && !leases.isInUse(chunk, file, turn.nanos())) {
-      chunks.begin(turn, chunk, others, List.of(), false);
+    List<MasterServer> others =
+        ReReplicationRules.superfluous(good, file.replication(), leaving.get(chunk.handle()));
+    if (others.isEmpty() || leases.isInUse(chunk, file, turn.nanos())) {
+      return Tried.NOTHING_TO_DO;
     }
+    good.removeAll(others);
+    if (!chunks.areFree(good)) {
+      return Tried.HOLDERS_BUSY;
+    }
+    Set<String> nodes = new TreeSet<>();
+    others.forEach(server -> nodes.add(server.node()));
+    chunks.begin(turn, chunk, nodes, List.of(), false);
+    return Tried.BEGUN;
   }
 
   /** The replicas of retiring chunkservers do not count, once the chunk may be handed over. */
   private int missing(
       MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> good) {
     int staying = locations.staying(turn, good).size();
+    if (staying >= file.replication()) {
+      return 0;
+    }
     return ReReplicationRules.missing(
         file.replication(),
-        servers.holders(chunk.handle()),
+        servers.holders(chunk.handle()).size(),
         staying < good.size() && locations.mayHandOver(turn, chunk) ? staying : good.size(),
         locations.awaitsReports(turn));
   }
 
-  private boolean begin(MasterTurn turn, MasterChunk chunk) {
-    MasterFile file = turn.state().names().file(chunk.fileId());
-    List<MasterServer> good = servers.withGood(chunk);
-    int missing = missing(turn, chunk, file, good);
-    List<MasterServer> alive =
-        servers.all().stream().filter(one -> !servers.isSuspected(one, turn.nanos())).toList();
-    if (missing == 0
-        || file.isDeleted()
-        || chunks.moving(chunk.handle()) != null
-        || good.stream().noneMatch(alive::contains)) {
-      return false;
+  /**
+   * @param missing 0 for one copy into another rack
+   */
+  private Tried copy(
+      MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> good, int missing) {
+    List<MasterServer> sources = new ArrayList<>(good);
+    sources.removeIf(server -> servers.isSuspected(server, turn.nanos()));
+    int free = sources.stream().mapToInt(chunks::freeCopies).sum();
+    if (free == 0) {
+      return sources.isEmpty() ? Tried.NOTHING_TO_DO : Tried.HOLDERS_BUSY;
     }
-    List<MasterServer> joiners =
+    List<MasterServer> others = locations.staying(turn);
+    others.removeIf(
+        server ->
+            servers.isSuspected(server, turn.nanos())
+                || (missing == 0 && server.rack.equals(good.get(0).rack)));
+    List<MasterServer> chosen =
         ReReplicationRules.joiners(
-            chunk,
-            file,
+            file.chunkSize(),
             locations.staying(turn, good),
-            locations.staying(turn, alive),
-            missing,
+            servers.holders(chunk.handle()),
+            others,
+            Math.min(Math.max(1, missing), free),
+            settings.master().copiesAtOnce(),
             random);
+    // Rather later than into a worse place.
+    List<MasterServer> joiners =
+        chosen.stream().takeWhile(server -> chunks.freeCopies(server) > 0).toList();
     if (joiners.isEmpty()) {
-      // A copy's version would have mended it; with too few chunkservers none ever comes.
-      if (canMendTorn(turn, chunk, good)) {
-        mendTorn(turn, chunk, file);
-      }
-      return false;
+      return chosen.isEmpty() ? Tried.NO_JOINER : Tried.JOINERS_BUSY;
     }
     joiners.forEach(server -> server.placed++);
     triedNanos.put(chunk.handle(), turn.nanos());
     List<Address> addresses = joiners.stream().map(server -> server.address).toList();
-    return chunks.begin(turn, chunk, addresses, leases.isInUse(chunk, file, turn.nanos()));
+    chunks.begin(turn, chunk, addresses, leases.isInUse(chunk, file, turn.nanos()));
+    return Tried.BEGUN;
   }
 }

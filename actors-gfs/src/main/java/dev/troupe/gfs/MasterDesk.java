@@ -17,11 +17,11 @@ import dev.troupe.gfs.GfsMessage.OpenDraft;
 import dev.troupe.gfs.GfsMessage.Publish;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Register;
-import dev.troupe.gfs.GfsMessage.Registered;
 import dev.troupe.gfs.GfsMessage.Rename;
 import dev.troupe.gfs.GfsMessage.RenewDraft;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaLost;
+import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.Retire;
 import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Unknown;
@@ -47,6 +47,7 @@ final class MasterDesk {
   private final MasterArrivals arrivals;
   private final MasterLocations locations;
   private final MasterLeases leases;
+  private final MasterRegistrations registrations;
   private final MasterChunks chunks;
   private final MasterCopies copies;
   private final MasterRetirements retirements;
@@ -65,6 +66,7 @@ final class MasterDesk {
     this.arrivals = new MasterArrivals(settings);
     this.locations = new MasterLocations(settings, servers, arrivals, sinceNanos);
     this.leases = new MasterLeases(settings, servers, locations);
+    this.registrations = new MasterRegistrations(settings, servers, locations, leases, self);
     this.chunks = new MasterChunks(settings, servers, locations, leases, self, random);
     this.copies = new MasterCopies(settings, servers, locations, leases, chunks, random);
     this.retirements = new MasterRetirements(settings, servers, locations, leases, chunks);
@@ -80,7 +82,9 @@ final class MasterDesk {
     } else if (message instanceof Heartbeat beat) {
       heartbeat(turn, beat);
     } else if (message instanceof Register part) {
-      register(turn, part);
+      registrations.register(turn, part);
+    } else if (message instanceof Report part) {
+      registrations.report(turn, part);
     } else if (message instanceof ReplicaDone done) {
       replicaDone(turn, done);
     } else if (message instanceof ReplicaLost lost) {
@@ -244,32 +248,6 @@ final class MasterDesk {
 
   // ---- Chunkservers ----
 
-  private void register(MasterTurn turn, Register part) {
-    boolean newLife = servers.get(part.server().node(), part.life()) == null;
-    MasterServer server = servers.register(part, turn.nanos());
-    if (server != null) {
-      if (newLife) {
-        leases.endAllOf(server.node());
-        server.replicas.replaceAll((handle, replica) -> tornIfShort(turn.state(), replica));
-      }
-      turn.send(server.address, new Registered(self, server.life));
-    }
-  }
-
-  /**
-   * A replica whose two files have lost the same end looks whole to its chunkserver. Taken for
-   * torn, it gets a new version, which leaves it behind if it still lacks bytes of its file.
-   */
-  private static ReplicaReport tornIfShort(MasterState state, ReplicaReport replica) {
-    MasterChunk chunk = state.chunk(replica.handle());
-    boolean isShort =
-        chunk != null
-            && replica.length() < state.names().file(chunk.fileId()).leastLength(chunk.index());
-    return isShort
-        ? new ReplicaReport(replica.handle(), replica.version(), replica.length(), true)
-        : replica;
-  }
-
   private void heartbeat(MasterTurn turn, Heartbeat beat) {
     MasterServer server = servers.heard(beat, turn.nanos());
     if (server == null) {
@@ -296,11 +274,13 @@ final class MasterDesk {
     if (done.refusal() == null) {
       server.keep(new ReplicaReport(done.handle(), done.version(), done.length(), done.torn()));
     } else if (done.refusal() == Refusal.NOT_FOUND) {
-      server.replicas.remove(done.handle());
+      server.forget(done.handle());
     }
     chunks.done(turn, done);
     if (chunks.moving(done.handle()) == null) {
       // Small chunks take far less than a tick.
+      servers.changed(done.handle());
+      copies.look(turn, done.handle());
       copies.goOn(turn);
       retirements.goOn(turn);
     }
@@ -326,7 +306,7 @@ final class MasterDesk {
         names.folders(),
         turn.state().chunks().size(),
         census.below(),
-        copies.underWay(),
+        chunks.copies(),
         0,
         servers.all().stream().map(server -> status(server, turn.nanos())).toList(),
         census.below() - census.lost(),
@@ -341,14 +321,15 @@ final class MasterDesk {
         server.node(),
         server.rack,
         !servers.isSuspected(server, nanos),
-        server.replicas.size(),
+        server.replicas(),
         server.usedBytes,
         server.freeBytes);
   }
 
   void tick(MasterTurn turn) {
     locations.tick(turn.nanos());
-    servers.dropMissing(turn.nanos());
+    servers.dropMissing(turn.nanos()).forEach(registrations::dropped);
+    registrations.tick(turn);
     chunks.tick(turn);
     revocations.tick(turn, (request, untilNanos) -> change(turn, request, untilNanos));
     leases.tick(turn);
@@ -357,6 +338,10 @@ final class MasterDesk {
       if (chunk != null && chunks.moving(handle) == null && !leases.isClosed(chunk.fileId())) {
         beginForLease(turn, chunk, turn.state().names().file(chunk.fileId()));
       }
+    }
+    for (long handle : servers.takeChanged(ChunkSweep.PART)) {
+      copies.look(turn, handle);
+      garbage.look(turn.state(), handle);
     }
     copies.tick(turn);
     retirements.tick(turn);

@@ -17,7 +17,7 @@ final class MasterGarbage {
   private final MasterServers servers;
   private final MasterChunks chunks;
   private final Sweep files = new Sweep(SWEEP);
-  private final TreeMap<String, Sweep> replicas = new TreeMap<>();
+  private long swept = Long.MIN_VALUE;
 
   /** When somebody last worked on a draft, as far as this life of the master knows. */
   private final TreeMap<Long, Long> drafts = new TreeMap<>();
@@ -35,15 +35,9 @@ final class MasterGarbage {
 
   void tick(MasterTurn turn) {
     collectFiles(turn);
-    replicas.keySet().removeIf(node -> servers.get(node) == null);
-    for (MasterServer server : servers.all()) {
-      Sweep sweep = replicas.computeIfAbsent(server.node(), node -> new Sweep(SWEEP));
-      for (ReplicaReport replica : sweep.next(server.replicas)) {
-        if (isGarbage(turn.state(), server, replica.handle())) {
-          server.discard(replica.handle());
-        }
-      }
-    }
+    List<Long> handles = servers.handlesAfter(swept, ChunkSweep.PART);
+    swept = handles.size() < ChunkSweep.PART ? Long.MIN_VALUE : handles.get(handles.size() - 1);
+    handles.forEach(handle -> look(turn.state(), handle));
   }
 
   private void collectFiles(MasterTurn turn) {
@@ -66,15 +60,25 @@ final class MasterGarbage {
     }
   }
 
-  private boolean isGarbage(MasterState state, MasterServer server, long handle) {
+  /** Has those replicas of a chunk deleted that nobody needs. */
+  void look(MasterState state, long handle) {
     MasterChunk chunk = state.chunk(handle);
+    List<MasterServer> holders = servers.holders(handle);
     if (chunk == null) {
-      return state.hasGiven(handle);
+      if (state.hasGiven(handle)) {
+        holders.forEach(server -> server.discard(handle));
+      }
+      return;
     }
-    return chunks.moving(handle) == null
-        && GarbageRules.isSuperfluous(
-            server.hasGood(chunk),
-            servers.withGood(chunk).size(),
-            state.names().file(chunk.fileId()).replication());
+    int good = servers.withGood(chunk).size();
+    if (good == holders.size() || chunks.moving(handle) != null) {
+      return;
+    }
+    int replication = state.names().file(chunk.fileId()).replication();
+    for (MasterServer server : holders) {
+      if (GarbageRules.isSuperfluous(server.hasGood(chunk), good, replication)) {
+        server.discard(handle);
+      }
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -18,6 +19,9 @@ final class MasterLocations {
   private long tickNanos;
   private long awaitsUntilNanos;
 
+  /** Until when the first registrations of this life of the master count as under way. */
+  private long reportsUntilNanos;
+
   /**
    * @param sinceNanos when this life of the master began
    */
@@ -28,6 +32,7 @@ final class MasterLocations {
     this.arrivals = arrivals;
     this.sinceNanos = sinceNanos;
     this.tickNanos = sinceNanos;
+    this.reportsUntilNanos = sinceNanos;
     this.awaitsUntilNanos = sinceNanos + settings.master().missingAfter().toNanos();
   }
 
@@ -42,12 +47,28 @@ final class MasterLocations {
 
   /** Whether even chunkservers that run may not have registered yet. */
   boolean hasJustBegun(MasterTurn turn) {
-    return turn.nanos() - sinceNanos < settings.master().startWait().toNanos();
+    return turn.nanos() - sinceNanos < settings.master().startWait().toNanos()
+        || takesFirstReports(turn);
+  }
+
+  /**
+   * A part of a registration has come, and more follow. Millions of replicas take longer than
+   * {@code start-wait} and {@code missing-after}, so a new master's waiting lasts while they come.
+   */
+  void reportsGoOn(MasterTurn turn) {
+    if (hasJustBegun(turn)) {
+      reportsUntilNanos = turn.nanos() + settings.master().suspectAfter().toNanos();
+    }
+  }
+
+  /** Whether a new master is still being told where the chunks are. */
+  boolean takesFirstReports(MasterTurn turn) {
+    return turn.nanos() - reportsUntilNanos < 0;
   }
 
   /** Whether a chunkserver that is not registered may only be starting again. */
   boolean awaitsReports(MasterTurn turn) {
-    return turn.nanos() - awaitsUntilNanos < 0;
+    return turn.nanos() - awaitsUntilNanos < 0 || takesFirstReports(turn);
   }
 
   /** Whether no chunkserver has the chunk, or has had it within {@code missing-after}. */
@@ -70,13 +91,29 @@ final class MasterLocations {
 
   /** The registered chunkservers that do not retire. */
   List<MasterServer> staying(MasterTurn turn) {
-    return staying(turn, List.copyOf(servers.all()));
+    return staying(turn, servers.all());
+  }
+
+  /** How many they are. */
+  int countStaying(MasterTurn turn) {
+    long retiring =
+        turn.state().holders().retiring().stream().filter(one -> servers.get(one) != null).count();
+    return servers.all().size() - (int) retiring;
+  }
+
+  /** Whether they stand in more than one rack. */
+  boolean hasSeveralRacks(MasterTurn turn) {
+    List<MasterServer> all = staying(turn);
+    return all.size() > 1 && !PlacementRules.isMisplaced(all);
   }
 
   /** Those of them that do not retire. */
-  List<MasterServer> staying(MasterTurn turn, List<MasterServer> all) {
+  List<MasterServer> staying(MasterTurn turn, Collection<MasterServer> all) {
     List<MasterServer> staying = new ArrayList<>(all);
-    staying.removeIf(server -> turn.state().holders().isRetiring(server.node()));
+    ChunkHolders holders = turn.state().holders();
+    if (!holders.retiring().isEmpty()) {
+      staying.removeIf(server -> holders.isRetiring(server.node()));
+    }
     return staying;
   }
 
@@ -106,7 +143,7 @@ final class MasterLocations {
   boolean areEnough(MasterTurn turn, MasterChunk chunk, List<MasterServer> kept) {
     int replication = turn.state().names().file(chunk.fileId()).replication();
     return mayHandOver(turn, chunk)
-        && kept.size() >= RetirementRules.needed(replication, staying(turn).size());
+        && kept.size() >= RetirementRules.needed(replication, countStaying(turn));
   }
 
   /**
@@ -122,6 +159,9 @@ final class MasterLocations {
       return false;
     }
     List<String> known = holders.of(chunk);
+    if (good.stream().allMatch(server -> known.contains(server.node()))) {
+      return false;
+    }
     SortedSet<String> nodes = new TreeSet<>(known);
     for (MasterServer server : good) {
       if (holders.mayBeMember(server.node(), chunk)) {

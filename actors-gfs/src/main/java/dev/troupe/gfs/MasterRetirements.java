@@ -2,7 +2,9 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.AskRetirement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,10 +20,9 @@ import java.util.TreeSet;
  * one again.
  */
 final class MasterRetirements {
-  private static final int SWEEP = 5_000;
 
-  /** What is remembered of chunks that wait for their turn; the sweep finds the others again. */
-  private static final int MOST_READY = 10_000;
+  /** Chunks that are tried after a version has ended; a tick tries a part of a sweep. */
+  private static final int TRIES = 64;
 
   /** Before a chunk that was not handed over is tried again. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
@@ -29,7 +30,7 @@ final class MasterRetirements {
   /** One chunkserver; its passes begin after its retirement has. */
   private static final class Retiring {
     final String node;
-    final Sweep sweep = new Sweep(SWEEP);
+    final ChunkSweep sweep = new ChunkSweep();
     RetirementCount counting = new RetirementCount();
 
     /** Of the last whole pass; null before it. */
@@ -56,10 +57,10 @@ final class MasterRetirements {
   private final TreeMap<String, Retiring> retiring = new TreeMap<>();
 
   /** Chunks that have enough replicas on staying chunkservers, by handle. */
-  private final TreeSet<Long> ready = new TreeSet<>();
+  private final HandleSet ready = new HandleSet();
 
-  private final TreeSet<Long> underWay = new TreeSet<>();
   private final TreeMap<Long, Long> triedNanos = new TreeMap<>();
+  private int parts;
 
   MasterRetirements(
       GfsSettings settings,
@@ -108,7 +109,7 @@ final class MasterRetirements {
         count.chunks,
         count.bytes,
         one.mayLeave() ? "" : count.obstacle(one.node, down, stalled(turn, one)),
-        count.remark(locations.hasJustBegun(turn) ? -1 : locations.staying(turn).size()));
+        count.remark(locations.hasJustBegun(turn) ? -1 : locations.countStaying(turn)));
   }
 
   /** Longer than a silent chunkserver is waited for, and than a copy of the largest chunk takes. */
@@ -125,18 +126,31 @@ final class MasterRetirements {
 
   void tick(MasterTurn turn) {
     triedNanos.values().removeIf(tried -> turn.nanos() - tried > PAUSE.toNanos());
-    turn.state().holders().retiring().forEach(node -> count(turn, node));
-    goOn(turn);
+    List<String> nodes = new ArrayList<>(turn.state().holders().retiring());
+    nodes.removeIf(node -> retiring.containsKey(node) && retiring.get(node).mayLeave());
+    // The parts of a tick go round the chunkservers, however many retire.
+    Set<String> through = new TreeSet<>();
+    int held = 0;
+    for (int i = 0; i < ChunkSweep.HURRIED && !nodes.isEmpty() && held < ChunkSweep.PART; i++) {
+      String node = nodes.get(Math.floorMod(parts++, nodes.size()));
+      if (!through.contains(node)) {
+        held += count(turn, node);
+        if (retiring.get(node).sweep.isAtEnd()) {
+          through.add(node);
+        }
+      }
+    }
+    goOn(turn, ChunkSweep.PART);
   }
 
-  private void count(MasterTurn turn, String node) {
+  /** Looks at the next part of the chunks, and returns how many of them the node holds. */
+  private int count(MasterTurn turn, String node) {
     Retiring one = retiring.computeIfAbsent(node, name -> new Retiring(name, turn.nanos()));
-    if (one.mayLeave()) {
-      return;
-    }
-    for (MasterChunk chunk : one.sweep.next(turn.state().chunks())) {
+    int before = one.counting.chunks;
+    for (MasterChunk chunk : one.sweep.next(turn.state())) {
       look(turn, one, chunk);
     }
+    int held = one.counting.chunks - before;
     if (one.sweep.isAtEnd()) {
       boolean fewer = one.counted == null || one.counting.chunks < one.counted.chunks;
       if (fewer || !one.counting.obstacle(node, false, Duration.ZERO).isEmpty()) {
@@ -145,6 +159,7 @@ final class MasterRetirements {
       one.counted = one.counting;
       one.counting = new RetirementCount();
     }
+    return held;
   }
 
   private void look(MasterTurn turn, Retiring one, MasterChunk chunk) {
@@ -177,8 +192,9 @@ final class MasterRetirements {
       count.awaited.addAll(away);
       count.awaitsReports |= away.isEmpty();
     } else if (!locations.areEnough(turn, chunk, locations.staying(turn, good))) {
+      servers.changed(chunk.handle());
       lookForRoom(turn, count, file, good);
-    } else if (ready.size() < MOST_READY) {
+    } else {
       ready.add(chunk.handle());
     }
   }
@@ -187,7 +203,7 @@ final class MasterRetirements {
   private static long length(MasterChunk chunk, MasterFile file, List<MasterServer> good) {
     long length = file.leastLength(chunk.index());
     for (MasterServer server : good) {
-      length = Math.max(length, server.replicas.get(chunk.handle()).length());
+      length = Math.max(length, server.replica(chunk.handle()).length());
     }
     return length;
   }
@@ -195,13 +211,17 @@ final class MasterRetirements {
   /** Notes why the chunk cannot be copied, if it cannot. */
   private void lookForRoom(
       MasterTurn turn, RetirementCount count, MasterFile file, List<MasterServer> good) {
+    for (MasterServer server : servers.all()) {
+      if (server.freeBytes >= file.chunkSize()
+          && !good.contains(server)
+          && !turn.state().holders().isRetiring(server.node())
+          && !isAwaited(turn, server)) {
+        return;
+      }
+    }
     List<MasterServer> others = locations.staying(turn);
     others.removeAll(good);
     List<MasterServer> awaited = others.stream().filter(one -> isAwaited(turn, one)).toList();
-    others.removeAll(awaited);
-    if (others.stream().anyMatch(server -> server.freeBytes >= file.chunkSize())) {
-      return;
-    }
     if (!awaited.isEmpty()) {
       awaited.forEach(server -> count.awaited.add(server.node()));
     } else if (!others.isEmpty()) {
@@ -222,23 +242,24 @@ final class MasterRetirements {
         || (isNew && server.freeBytes == 0);
   }
 
-  /** Hands over as many chunks as may be under way at a time. */
+  /** Hands over more chunks, since a version has ended. */
   void goOn(MasterTurn turn) {
-    underWay.removeIf(handle -> !isBusy(chunks.moving(handle)));
-    while (underWay.size() < settings.master().copiesAtOnce() && !ready.isEmpty()) {
-      MasterChunk chunk = turn.state().chunk(ready.pollFirst());
-      if (chunk != null && isReady(turn, chunk)) {
+    goOn(turn, TRIES);
+  }
+
+  private void goOn(MasterTurn turn, int tries) {
+    for (int i = Math.min(tries, ready.size()); i > 0 && chunks.hasRoom(); i--) {
+      long handle = ready.next();
+      MasterChunk chunk = turn.state().chunk(handle);
+      if (chunk == null || !isReady(turn, chunk)) {
+        ready.remove(handle);
+      } else if (chunks.areFree(locations.staying(turn, servers.withGood(chunk)))) {
         MasterFile file = turn.state().names().file(chunk.fileId());
-        triedNanos.put(chunk.handle(), turn.nanos());
-        underWay.add(chunk.handle());
+        ready.remove(handle);
+        triedNanos.put(handle, turn.nanos());
         chunks.begin(turn, chunk, List.of(), leases.isInUse(chunk, file, turn.nanos()));
       }
     }
-  }
-
-  /** One that only waits for a server lease to end keeps no disk busy. */
-  private static boolean isBusy(NewVersion next) {
-    return next != null && next.step != NewVersion.Step.WAIT;
   }
 
   private boolean isReady(MasterTurn turn, MasterChunk chunk) {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 /** What one chunkserver has told the master of itself. */
 final class MasterServer {
@@ -29,10 +30,18 @@ final class MasterServer {
   final long life;
   final String rack;
 
-  /** What it holds, by handle. */
-  final TreeMap<Long, ReplicaReport> replicas = new TreeMap<>();
+  private final ReplicaTable table;
+  private final int number;
+  private int replicas;
+  private boolean dropped;
 
   private final TreeMap<Long, Garbage> garbage = new TreeMap<>();
+
+  /** Whether it has told of all its replicas. Until then none of them counts. */
+  boolean registered;
+
+  /** The last of this life's registrations that the master has asked for to its end. */
+  int round;
 
   /** Whether a heartbeat has told its free space. Until then it gets no new chunk. */
   boolean hasReported;
@@ -47,7 +56,7 @@ final class MasterServer {
   Set<Long> damaged = Set.of();
 
   /** When it registered. */
-  final long sinceNanos;
+  long sinceNanos;
 
   /** When it was heard of last, and answered: it may serve reads for the server lease from then. */
   long heardNanos;
@@ -58,36 +67,90 @@ final class MasterServer {
   /** Chunks that were placed here since its last heartbeat, which does not count them yet. */
   int placed;
 
-  MasterServer(Address address, long life, String rack, long nanos) {
+  /** Copies that it reads or writes, and replicas that it verifies while no client waits. */
+  int copies;
+
+  MasterServer(Address address, long life, String rack, ReplicaTable table) {
     this.address = address;
     this.life = life;
     this.rack = rack;
-    this.sinceNanos = nanos;
-    this.heardNanos = nanos;
+    this.table = table;
+    this.number = table.enter(this);
   }
 
   String node() {
     return address.node();
   }
 
-  void heard(GfsMessage.Heartbeat beat, long nanos) {
+  /** How many replicas it has. */
+  int replicas() {
+    return replicas;
+  }
+
+  /** Null if it has none. */
+  ReplicaReport replica(long handle) {
+    return dropped ? null : table.get(number, handle);
+  }
+
+  /** The part of its room that replicas take, from 0 to 1. */
+  double fullness() {
+    return usedBytes / Math.max(1.0, (double) usedBytes + freeBytes);
+  }
+
+  /** The master forgets it, with its replicas. */
+  void drop() {
+    if (!dropped) {
+      dropped = true;
+      registered = false;
+      table.drop(number);
+    }
+  }
+
+  /**
+   * @param changed is told the handles of replicas that the master did not know, or not as damaged
+   */
+  void heard(GfsMessage.Heartbeat beat, long nanos, LongConsumer changed) {
     heardNanos = nanos;
     unreachable = false;
     hasReported = true;
     freeBytes = beat.freeBytes();
     usedBytes = beat.usedBytes();
     draining = beat.draining();
+    beat.damaged().stream().filter(handle -> !damaged.contains(handle)).forEach(changed::accept);
     damaged = Set.copyOf(beat.damaged());
     // Of one whose version is lost nobody has told at the registration.
-    damaged.forEach(handle -> replicas.putIfAbsent(handle, new ReplicaReport(handle, 0, 0)));
+    beat.damaged().forEach(this::addUnknown);
     // An answer that was lost leaves a replica unknown here. It counts as stale until the order to
     // delete it brings its version.
     for (long handle : beat.held()) {
-      if (!garbage.containsKey(handle)) {
-        replicas.putIfAbsent(handle, new ReplicaReport(handle, 0, 0));
+      if (!garbage.containsKey(handle) && addUnknown(handle)) {
+        changed.accept(handle);
       }
     }
     placed = 0;
+  }
+
+  private boolean addUnknown(long handle) {
+    boolean unknown = replica(handle) == null;
+    if (unknown) {
+      put(new ReplicaReport(handle, 0, 0));
+    }
+    return unknown;
+  }
+
+  private void put(ReplicaReport replica) {
+    if (!dropped && table.put(number, replica)) {
+      replicas++;
+    }
+  }
+
+  /** It has no such replica. Returns what the master took it to have, or null. */
+  ReplicaReport forget(long handle) {
+    ReplicaReport replica = dropped ? null : table.remove(number, handle);
+    if (replica != null) {
+      replicas--;
+    }
+    return replica;
   }
 
   /** Somebody else has found its replica damaged; its heartbeats will say so, too. */
@@ -97,9 +160,13 @@ final class MasterServer {
     damaged = Set.copyOf(more);
   }
 
+  boolean isDamaged(long handle) {
+    return !damaged.isEmpty() && damaged.contains(handle);
+  }
+
   /** Whether its replica has every byte that was acknowledged, and can be read. */
   boolean hasGood(MasterChunk chunk) {
-    ReplicaReport replica = replicas.get(chunk.handle());
+    ReplicaReport replica = replica(chunk.handle());
     return replica != null
         && replica.version() >= chunk.settled()
         && !damaged.contains(chunk.handle());
@@ -107,7 +174,7 @@ final class MasterServer {
 
   /** Whether its replica is damaged, but not stale. */
   boolean hasDamaged(MasterChunk chunk) {
-    ReplicaReport replica = replicas.get(chunk.handle());
+    ReplicaReport replica = replica(chunk.handle());
     return replica != null
         && damaged.contains(chunk.handle())
         && chunk.settled() <= replica.version();
@@ -115,10 +182,14 @@ final class MasterServer {
 
   /** Has it told to delete this replica; forgets it at once. */
   void discard(long handle) {
-    ReplicaReport replica = replicas.remove(handle);
+    ReplicaReport replica = forget(handle);
     if (replica != null) {
       garbage.put(handle, new Garbage(replica));
     }
+  }
+
+  boolean hasGarbage() {
+    return !garbage.isEmpty();
   }
 
   /** What it is to delete, for the answer to a heartbeat. */
@@ -137,9 +208,6 @@ final class MasterServer {
   /** A replica is (again) to stay. Versions only grow, so a report of a lower one is late. */
   void keep(ReplicaReport replica) {
     garbage.remove(replica.handle());
-    replicas.merge(
-        replica.handle(),
-        replica,
-        (known, told) -> told.version() < known.version() ? known : told);
+    put(replica);
   }
 }

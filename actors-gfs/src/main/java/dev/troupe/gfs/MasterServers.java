@@ -2,8 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Heartbeat;
 import dev.troupe.gfs.GfsMessage.NodeReachable;
-import dev.troupe.gfs.GfsMessage.Register;
-import java.time.Duration;
+import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -13,23 +12,22 @@ import java.util.TreeMap;
 /** The chunkservers, and where chunks are: asked from them, never stored (§2.6.2). */
 final class MasterServers {
 
-  /** A registration of which parts are still to come. */
-  private static final class Joining {
-    final long life;
-    final List<ReplicaReport> replicas = new ArrayList<>();
-    int parts;
-
-    Joining(long life) {
-      this.life = life;
-    }
-  }
+  /** Pages of the table that a tick searches for replicas of dropped chunkservers: some ms. */
+  private static final int PURGED = 4_000;
 
   private final GfsSettings settings;
+  private final long suspectNanos;
+  private final long hintedNanos;
   private final TreeMap<String, MasterServer> servers = new TreeMap<>();
-  private final TreeMap<String, Joining> joining = new TreeMap<>();
+  private final ReplicaTable table = new ReplicaTable();
+
+  /** Chunks to look at before the sweeps come to them. */
+  private final HandleSet changed = new HandleSet();
 
   MasterServers(GfsSettings settings) {
     this.settings = settings;
+    this.suspectNanos = settings.master().suspectAfter().toNanos();
+    this.hintedNanos = settings.heartbeat().toNanos() * 3 / 2;
   }
 
   /** All that are registered, by name. */
@@ -48,42 +46,48 @@ final class MasterServers {
     return server == null || server.life != life ? null : server;
   }
 
-  /**
-   * Takes one part of a registration. One that does not follow the part before is dropped: the
-   * chunkserver begins again when it is not answered.
-   *
-   * @return the chunkserver, once it is registered; else null
-   */
-  MasterServer register(Register part, long nanos) {
-    String node = part.server().node();
-    Joining known = joining.get(node);
-    if (part.part() == 0) {
-      known = new Joining(part.life());
-      joining.put(node, known);
-    } else if (known == null || known.life != part.life() || known.parts != part.part()) {
-      return null;
+  /** One that begins to register; null while the table has no number for it. */
+  MasterServer create(Address address, long life, String rack) {
+    return table.hasNumberLeft() ? new MasterServer(address, life, rack, table) : null;
+  }
+
+  /** It has told of all its replicas, and takes the place of its former life. */
+  void admit(MasterServer server, long nanos) {
+    server.registered = true;
+    server.sinceNanos = nanos;
+    server.heardNanos = nanos;
+    MasterServer former = servers.put(server.node(), server);
+    if (former != null) {
+      former.drop();
     }
-    known.parts++;
-    known.replicas.addAll(part.replicas());
-    if (!part.last()) {
-      return null;
+  }
+
+  /** The chunk's replicas, or what it needs, may have changed. */
+  void changed(long handle) {
+    changed.add(handle);
+  }
+
+  void changed(HandleSet handles) {
+    changed.addAll(handles);
+  }
+
+  /** Some of the chunks that have changed; the others stay for the next call. */
+  List<Long> takeChanged(int most) {
+    table.purge(PURGED, changed::add);
+    List<Long> some = new ArrayList<>();
+    while (some.size() < most && !changed.isEmpty()) {
+      long handle = changed.next();
+      changed.remove(handle);
+      some.add(handle);
     }
-    joining.remove(node);
-    // A registration may come again and late: it adds to what this life has told since.
-    MasterServer server = get(node, part.life());
-    if (server == null) {
-      server = new MasterServer(part.server(), part.life(), part.rack(), nanos);
-      servers.put(node, server);
-    }
-    known.replicas.forEach(server::keep);
-    return server;
+    return some;
   }
 
   /** Null if it has to register first. */
   MasterServer heard(Heartbeat beat, long nanos) {
     MasterServer server = get(beat.server().node(), beat.life());
     if (server != null) {
-      server.heard(beat, nanos);
+      server.heard(beat, nanos, changed::add);
     }
     return server;
   }
@@ -99,12 +103,12 @@ final class MasterServers {
    * Whether it has missed heartbeats. One is enough where the cluster's failure detector agrees.
    */
   boolean isSuspected(MasterServer server, long nanos) {
-    Duration silence = Duration.ofNanos(nanos - server.heardNanos);
-    Duration patience =
-        server.unreachable
-            ? settings.heartbeat().multipliedBy(3).dividedBy(2)
-            : settings.master().suspectAfter();
-    return silence.compareTo(patience) > 0;
+    return nanos - server.heardNanos > (server.unreachable ? hintedNanos : suspectNanos);
+  }
+
+  /** Whether none of them is suspected. */
+  boolean areHeard(List<MasterServer> some, long nanos) {
+    return some.stream().noneMatch(server -> isSuspected(server, nanos));
   }
 
   /** Forgets those that have been silent for too long; they register when they are back. */
@@ -115,30 +119,26 @@ final class MasterServers {
       if (nanos - server.heardNanos > settings.master().missingAfter().toNanos()) {
         dropped.add(server);
         all.remove();
+        server.drop();
       }
     }
     return dropped;
   }
 
-  /** How many have any replica of a chunk, a stale or damaged one too. */
-  int holders(long handle) {
-    int holders = 0;
-    for (MasterServer server : servers.values()) {
-      if (server.replicas.containsKey(handle)) {
-        holders++;
-      }
-    }
-    return holders;
+  /** Those with any replica of a chunk, a stale or damaged one too; by name. */
+  List<MasterServer> holders(long handle) {
+    return table.holders(handle, 0);
   }
 
-  /** Those with a replica that has every acknowledged byte. */
+  /** The next handles of which there are replicas, in order. */
+  List<Long> handlesAfter(long handle, int most) {
+    return table.handlesAfter(handle, most);
+  }
+
+  /** Those with a replica that has every acknowledged byte, by name. */
   List<MasterServer> withGood(MasterChunk chunk) {
-    List<MasterServer> good = new ArrayList<>();
-    for (MasterServer server : servers.values()) {
-      if (server.hasGood(chunk)) {
-        good.add(server);
-      }
-    }
+    List<MasterServer> good = table.holders(chunk.handle(), chunk.settled());
+    good.removeIf(server -> server.isDamaged(chunk.handle()));
     return good;
   }
 
@@ -154,9 +154,9 @@ final class MasterServers {
    * where its records end, and no good one is left to tell.
    */
   List<MasterServer> salvageable(MasterChunk chunk, FileKind kind) {
-    return servers.values().stream()
+    return holders(chunk.handle()).stream()
         .filter(server -> server.hasDamaged(chunk))
-        .filter(server -> kind == FileKind.PLAIN || !server.replicas.get(chunk.handle()).torn())
+        .filter(server -> kind == FileKind.PLAIN || !server.replica(chunk.handle()).torn())
         .toList();
   }
 }

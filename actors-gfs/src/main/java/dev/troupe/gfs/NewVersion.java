@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.net.Address;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -85,6 +86,9 @@ final class NewVersion {
   /** By the names of their nodes. */
   final TreeMap<String, Member> members = new TreeMap<>();
 
+  /** Whose replica each joiner copies, by the joiner's node. */
+  final TreeMap<String, Address> sources = new TreeMap<>();
+
   Step step = Step.TAKE;
 
   /** Whether somebody wants to write. */
@@ -94,6 +98,7 @@ final class NewVersion {
   long waitUntilNanos;
 
   private final TreeMap<String, Open> open = new TreeMap<>();
+  private final List<MasterServer> occupied = new ArrayList<>();
 
   /**
    * @param chunk raised to the version
@@ -139,13 +144,26 @@ final class NewVersion {
     if (members.containsKey(holder.node()) || lengths(false).getCount() > 0) {
       return false;
     }
-    ReplicaReport replica = holder.replicas.get(handle());
+    ReplicaReport replica = holder.replica(handle());
     // In the settled version it may have grown since its report.
     return replica.version() == chunk.settled() || replica.length() > length();
   }
 
   List<Address> addresses() {
     return members.values().stream().map(Member::server).toList();
+  }
+
+  /** Counts as one of this chunkserver's copies until it is released; null for one that is gone. */
+  void occupy(MasterServer server) {
+    if (server != null) {
+      server.copies++;
+      occupied.add(server);
+    }
+  }
+
+  void release() {
+    occupied.forEach(server -> server.copies--);
+    occupied.clear();
   }
 
   void ask(Open order) {

@@ -1,14 +1,18 @@
 package dev.troupe.gfs;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** Where new replicas go (§4.2). */
 final class PlacementRules {
+
+  /** Costs of a place, each above all that follow it, and above any load. */
+  private static final long SAME_RACK = 1L << 34;
+
+  private static final long BUSY = 1L << 33;
 
   private PlacementRules() {}
 
@@ -27,16 +31,27 @@ final class PlacementRules {
       int count,
       long chunkSize,
       RandomGenerator random) {
-    List<MasterServer> free = new ArrayList<>();
-    for (MasterServer server : candidates) {
-      if (!server.draining && server.freeBytes >= chunkSize) {
-        free.add(server);
-      }
-    }
-    Set<String> used = new TreeSet<>(racks);
+    return choose(candidates, racks, count, chunkSize, Integer.MAX_VALUE, random);
+  }
+
+  /**
+   * The same for copies.
+   *
+   * @param mostCopies a chunkserver that is busy with so many comes after the others of its rack
+   */
+  static List<MasterServer> choose(
+      List<MasterServer> candidates,
+      Set<String> racks,
+      int count,
+      long chunkSize,
+      int mostCopies,
+      RandomGenerator random) {
+    List<MasterServer> free = new ArrayList<>(candidates);
+    free.removeIf(server -> server.draining || server.freeBytes < chunkSize);
+    Set<String> used = new HashSet<>(racks);
     List<MasterServer> chosen = new ArrayList<>();
     while (chosen.size() < count && !free.isEmpty()) {
-      MasterServer next = best(free, used, random);
+      MasterServer next = best(free, used, mostCopies, random);
       free.remove(next);
       used.add(next.rack);
       chosen.add(next);
@@ -45,30 +60,41 @@ final class PlacementRules {
   }
 
   private static MasterServer best(
-      List<MasterServer> free, Set<String> used, RandomGenerator random) {
-    // Chance decides among equals, so that not all new chunks meet on one node.
-    MasterServer best = null;
-    int equals = 0;
-    Comparator<MasterServer> order =
-        Comparator.comparing((MasterServer server) -> used.contains(server.rack))
-            .thenComparing(PlacementRules::fullness);
+      List<MasterServer> free, Set<String> used, int mostCopies, RandomGenerator random) {
+    List<MasterServer> best = new ArrayList<>();
+    long least = Long.MAX_VALUE;
     for (MasterServer server : free) {
-      int compared = best == null ? -1 : order.compare(server, best);
-      equals = compared < 0 ? 1 : compared == 0 ? equals + 1 : equals;
-      if (compared < 0 || (compared == 0 && random.nextInt(equals) == 0)) {
-        best = server;
+      long cost =
+          (used.contains(server.rack) ? SAME_RACK : 0)
+              + (server.copies >= mostCopies ? BUSY : 0)
+              + load(server);
+      if (cost < least) {
+        least = cost;
+        best.clear();
+      }
+      if (cost == least) {
+        best.add(server);
       }
     }
-    return best;
+    // Chance decides among equals, so that not all new chunks meet on one node.
+    return best.get(random.nextInt(best.size()));
   }
 
   /**
-   * How full the disk is, in steps of a twentieth, so that recent creations decide among disks that
-   * are about as full: a new chunk is written at once, and many on one node are slow (§4.2).
+   * A recent creation weighs as much as a twentieth of the disk: a new chunk is written at once, so
+   * an empty node that got them all would be slow (§4.3).
    */
-  private static long fullness(MasterServer server) {
-    long all = Math.max(1, server.freeBytes + server.usedBytes);
-    long twentieth = Math.round(20.0 * server.usedBytes / all);
-    return twentieth * 1_000 + Math.min(999, server.placed);
+  private static long load(MasterServer server) {
+    return Math.round(20 * server.fullness()) + server.placed;
+  }
+
+  /** Whether several replicas would be lost with one rack, and no other be left (§4.2). */
+  static boolean isMisplaced(List<MasterServer> holders) {
+    for (MasterServer server : holders) {
+      if (!server.rack.equals(holders.get(0).rack)) {
+        return false;
+      }
+    }
+    return holders.size() > 1;
   }
 }

@@ -12,18 +12,19 @@ import java.util.random.RandomGenerator;
 final class ReReplicationRules {
 
   /**
-   * A chunk with too few replicas.
+   * How urgently a chunk needs more replicas.
    *
    * @param good how many it has
    * @param inUse whether somebody writes to it
    */
-  record Need(int good, boolean inUse, long handle) implements Comparable<Need> {
+  record Need(int good, boolean inUse) implements Comparable<Need> {
+
+    /** Of a chunk that has enough replicas, but too many, torn ones, or all in one rack. */
+    static final Need TIDYING = new Need(Integer.MAX_VALUE, false);
 
     /** The fewest copies first, then those that clients work with. */
     private static final Comparator<Need> ORDER =
-        Comparator.comparingInt(Need::good)
-            .thenComparing(Need::inUse, Comparator.reverseOrder())
-            .thenComparingLong(Need::handle);
+        Comparator.comparingInt(Need::good).thenComparing(Need::inUse, Comparator.reverseOrder());
 
     @Override
     public int compareTo(Need other) {
@@ -49,48 +50,55 @@ final class ReReplicationRules {
    * Who copies a chunk: others than those that have it. One with a stale or damaged replica is
    * taken only if there is no other; the copy takes its place.
    *
+   * @param holders chunkservers that have any replica
    * @param alive chunkservers that are not suspected
+   * @param mostCopies that a chunkserver takes part in
    */
   static List<MasterServer> joiners(
-      MasterChunk chunk,
-      MasterFile file,
+      long chunkSize,
       List<MasterServer> good,
+      List<MasterServer> holders,
       List<MasterServer> alive,
       int missing,
+      int mostCopies,
       RandomGenerator random) {
-    List<MasterServer> others = new ArrayList<>(alive);
-    others.removeAll(good);
-    List<MasterServer> empty = new ArrayList<>(others);
-    empty.removeIf(server -> server.replicas.containsKey(chunk.handle()));
+    List<MasterServer> empty = new ArrayList<>(alive);
+    empty.removeAll(holders);
     Set<String> racks = new TreeSet<>();
     good.forEach(server -> racks.add(server.rack));
     List<MasterServer> chosen =
-        PlacementRules.choose(empty, racks, missing, file.chunkSize(), random);
-    others.removeAll(empty);
+        PlacementRules.choose(empty, racks, missing, chunkSize, mostCopies, random);
+    List<MasterServer> bad = new ArrayList<>(holders);
+    bad.removeIf(server -> good.contains(server) || !alive.contains(server));
     chosen.forEach(server -> racks.add(server.rack));
     chosen.addAll(
-        PlacementRules.choose(others, racks, missing - chosen.size(), file.chunkSize(), random));
+        PlacementRules.choose(bad, racks, missing - chosen.size(), chunkSize, mostCopies, random));
     return chosen;
   }
 
   /**
-   * Which replicas a chunk can do without, as there are more than it should have: those that share
-   * a rack with most others first, and of these the ones on the fullest disks.
+   * Which replicas a chunk can do without, as there are more than it should have. It keeps as many
+   * racks as it can, and leaves the fullest disks.
    *
    * @param good those whose replica has every acknowledged byte
+   * @param leaving the node that the chunk moves away from; null if there is none
    */
-  static List<MasterServer> superfluous(List<MasterServer> good, int replication) {
+  static List<MasterServer> superfluous(List<MasterServer> good, int replication, String leaving) {
     List<MasterServer> kept = new ArrayList<>(good);
     List<MasterServer> others = new ArrayList<>();
+    Comparator<MasterServer> order =
+        Comparator.comparing((MasterServer server) -> sharesRack(server, kept))
+            .thenComparing(server -> server.node().equals(leaving))
+            .thenComparingDouble(MasterServer::fullness);
     while (kept.size() > replication) {
-      Comparator<MasterServer> order =
-          Comparator.comparingLong(
-              server -> kept.stream().filter(one -> one.rack.equals(server.rack)).count());
-      MasterServer next =
-          Collections.max(kept, order.thenComparingLong(server -> server.usedBytes));
+      MasterServer next = Collections.max(kept, order);
       kept.remove(next);
       others.add(next);
     }
     return others;
+  }
+
+  private static boolean sharesRack(MasterServer server, List<MasterServer> holders) {
+    return holders.stream().filter(one -> one.rack.equals(server.rack)).count() > 1;
   }
 }

@@ -22,8 +22,10 @@ class MasterRulesTest {
 
   private final Random random = new Random(7);
 
-  private static MasterServer server(String node, String rack, long free, long used) {
-    MasterServer server = new MasterServer(new Address(node, "", 0, "chunks"), 1, rack, 0);
+  private final ReplicaTable table = new ReplicaTable();
+
+  private MasterServer server(String node, String rack, long free, long used) {
+    MasterServer server = new MasterServer(new Address(node, "", 0, "chunks"), 1, rack, table);
     server.freeBytes = free;
     server.usedBytes = used;
     return server;
@@ -73,6 +75,16 @@ class MasterRulesTest {
   }
 
   @Test
+  void anEmptyNodeDoesNotGetAllNewChunks() {
+    List<MasterServer> servers =
+        List.of(server("a", "r", GIGABYTE, GIGABYTE), server("new", "r", 2 * GIGABYTE, 0));
+    for (int i = 0; i < 40; i++) {
+      PlacementRules.choose(servers, Set.of(), 1, CHUNK, random).get(0).placed++;
+    }
+    assertThat(servers).extracting(server -> server.placed).containsExactly(15, 25);
+  }
+
+  @Test
   void nothingGoesToAFullDiskNorToANodeThatIsAboutToGo() {
     MasterServer going = server("b", "r", GIGABYTE, 0);
     going.draining = true;
@@ -83,12 +95,9 @@ class MasterRulesTest {
   void theFewestCopiesComeFirstThenWhatIsWritten() {
     TreeSet<Need> needs =
         new TreeSet<>(
-            List.of(
-                new Need(2, false, 1),
-                new Need(2, true, 2),
-                new Need(1, false, 4),
-                new Need(1, false, 3)));
-    assertThat(needs).extracting(Need::handle).containsExactly(3L, 4L, 2L, 1L);
+            List.of(Need.TIDYING, new Need(2, false), new Need(2, true), new Need(1, false)));
+    assertThat(needs)
+        .containsExactly(new Need(1, false), new Need(2, true), new Need(2, false), Need.TIDYING);
   }
 
   @Test
@@ -104,17 +113,11 @@ class MasterRulesTest {
     MasterServer good = server("a", "r", GIGABYTE, 0);
     MasterServer bad = server("b", "r", GIGABYTE, 0);
     MasterServer free = server("c", "r", GIGABYTE, 0);
-    MasterChunk chunk = new MasterChunk(5, 1, 0, 4, 4);
-    good.keep(new ReplicaReport(5, 4, 10));
-    bad.keep(new ReplicaReport(5, 3, 10));
-    MasterFile file = MasterFile.created(1, FileKind.RECORDS, null, CHUNK, 3, 0);
-    assertThat(
-            ReReplicationRules.joiners(
-                chunk, file, List.of(good), List.of(good, bad, free), 1, random))
+    List<MasterServer> holders = List.of(good, bad);
+    List<MasterServer> all = List.of(good, bad, free);
+    assertThat(ReReplicationRules.joiners(CHUNK, List.of(good), holders, all, 1, 4, random))
         .containsExactly(free);
-    assertThat(
-            ReReplicationRules.joiners(
-                chunk, file, List.of(good), List.of(good, bad, free), 2, random))
+    assertThat(ReReplicationRules.joiners(CHUNK, List.of(good), holders, all, 2, 4, random))
         .containsExactly(free, bad);
   }
 
@@ -131,7 +134,7 @@ class MasterRulesTest {
     ReplicaReport old = new ReplicaReport(5, 3, 10);
     server.keep(old);
     server.discard(5);
-    assertThat(server.replicas).isEmpty();
+    assertThat(server.replicas()).isZero();
     assertThat(server.garbage()).containsExactly(old);
     assertThat(server.garbage()).containsExactly(old);
     assertThat(server.garbage()).containsExactly(old);

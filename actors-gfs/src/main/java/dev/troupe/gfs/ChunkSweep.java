@@ -1,0 +1,24 @@
+package dev.troupe.gfs;
+
+import java.util.List;
+
+/** Goes through all chunks a part at a time, again and again. */
+final class ChunkSweep {
+
+  /** Chunks in a part: clients wait a few milliseconds for it. */
+  static final int PART = 5_000;
+
+  /** Parts in a tick, where somebody waits for the result: ten million chunks take a minute. */
+  static final int HURRIED = 10;
+
+  private final Sweep sweep = new Sweep(PART);
+
+  /** The next part, in the order of the handles; at the end it is shorter. */
+  List<MasterChunk> next(MasterState state) {
+    return sweep.next(state.chunks());
+  }
+
+  boolean isAtEnd() {
+    return sweep.isAtEnd();
+  }
+}
