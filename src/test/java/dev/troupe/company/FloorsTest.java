@@ -182,6 +182,7 @@ class FloorsTest {
               "journal",
               "app",
               "cluster",
+              "gfs",
               "zookeeper",
               "frangipani",
               "raft",

@@ -58,6 +58,17 @@ public final class SimFiles {
     this.point = point;
   }
 
+  /** Files without a node, for a test that calls them itself; the seed decides their crashes. */
+  public static SimFiles standalone(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    return new SimFiles(new DiskFaults(random.split()), random, () -> {});
+  }
+
+  /** What a node's crash does to its files; for those that are {@link #standalone}. */
+  public void losePower() {
+    crash();
+  }
+
   /**
    * Creates the file, or replaces it by a new one, and writes the bytes; nothing of it is durable
    * yet.
