@@ -33,6 +33,7 @@ public final class DataLane implements Network, AutoCloseable {
   private final LaneLimits limits;
   private final long maxWaitingBytes; // for all processes together
   private final Optional<LaneTls> tls;
+  private final FrameBuffers buffers = new FrameBuffers();
   private final LaneMessages messages;
   private final LaneReceivers receivers = new LaneReceivers();
   private final LaneMeter meter = new LaneMeter();
@@ -54,12 +55,12 @@ public final class DataLane implements Network, AutoCloseable {
         settings
             .tls()
             .map(files -> new LaneTls(system.classicSystem(), files, limits.connectWithin()));
-    messages = new LaneMessages(KryoCodec.of(system), limits.maxMessageBytes());
+    messages = new LaneMessages(KryoCodec.of(system), buffers, limits.maxMessageBytes());
     conditions = LinkConditions.of(system);
     conditions.ifPresent(test -> test.speaksAs(settings.name()));
     scheduler = system.scheduler();
     blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
-    sockets = new LaneSockets(limits, tls, calling -> new LaneConnection(this, calling));
+    sockets = new LaneSockets(limits, tls, calling -> new LaneConnection(this, buffers, calling));
     self =
         settings
             .listen()

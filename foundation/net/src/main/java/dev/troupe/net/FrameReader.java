@@ -1,8 +1,11 @@
 package dev.troupe.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
+import io.netty.channel.RecvByteBufAllocator;
 
 /**
  * Cuts what comes out of a socket into frames: four bytes for the length, then so many bytes. An
@@ -11,10 +14,48 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  */
 abstract class FrameReader extends ChannelInboundHandlerAdapter {
 
+  /** Most bytes of one read between frames, and most reads before other sockets are served. */
+  private static final int READ = 16 << 10;
+
+  private static final int READS = 16;
+
+  private final FrameBuffers buffers;
+  private ByteBuf rest; // of the frame, into which the socket reads just now; else null
   private int lengthBytes; // of the next frame's length, that have been read
   private int length;
   private ByteBuf frame; // null while a length is being read
   private boolean ended;
+
+  FrameReader(FrameBuffers buffers) {
+    this.buffers = buffers;
+  }
+
+  /**
+   * Has the socket read the rest of a frame into that frame's buffer, which saves a copy. No
+   * handler before this one may keep or change what is read.
+   */
+  final RecvByteBufAllocator readingInPlace() {
+    return new DefaultMaxMessagesRecvByteBufAllocator(READS) {
+      @Override
+      public MaxMessageHandle newHandle() {
+        return new MaxMessageHandle() {
+          @Override
+          public int guess() {
+            return READ;
+          }
+
+          @Override
+          public ByteBuf allocate(ByteBufAllocator allocator) {
+            rest =
+                frame == null
+                    ? null
+                    : frame.retainedSlice(frame.writerIndex(), frame.writableBytes()).clear();
+            return rest == null ? super.allocate(allocator) : rest;
+          }
+        };
+      }
+    };
+  }
 
   /** Most bytes of the next frame. */
   abstract int mostBytes();
@@ -71,12 +112,18 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
     } else if (in.readableBytes() >= size) {
       onFrame(context, in.readSlice(size));
     } else {
-      frame = context.alloc().buffer(size, size);
+      frame = buffers.take(size);
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // equals would compare the bytes
   private void fill(ChannelHandlerContext context, ByteBuf in) {
-    in.readBytes(frame, Math.min(in.readableBytes(), frame.writableBytes()));
+    if (in == rest) {
+      frame.writerIndex(frame.writerIndex() + in.readableBytes());
+      in.skipBytes(in.readableBytes());
+    } else {
+      in.readBytes(frame, Math.min(in.readableBytes(), frame.writableBytes()));
+    }
     if (!frame.isWritable()) {
       ByteBuf whole = frame;
       frame = null;

@@ -31,7 +31,8 @@ final class LaneConnection extends FrameReader {
   private ScheduledFuture<?> limit;
   private String end = "the other side has closed it before a word";
 
-  LaneConnection(DataLane lane, LaneLink called) {
+  LaneConnection(DataLane lane, FrameBuffers buffers, LaneLink called) {
+    super(buffers);
     this.lane = lane;
     this.called = called;
   }

@@ -4,10 +4,11 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoFormatException;
 import dev.troupe.kryo.KryoMessage;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
+import java.nio.BufferOverflowException;
+import java.nio.ByteBuffer;
 
 /** Messages as frames: the length, the name of the receiver, and what Kryo makes of the message. */
-record LaneMessages(KryoCodec codec, int mostBytes) {
+record LaneMessages(KryoCodec codec, FrameBuffers buffers, int mostBytes) {
 
   /**
    * A frame, with its length before it.
@@ -16,6 +17,33 @@ record LaneMessages(KryoCodec codec, int mostBytes) {
    */
   ByteBuf encode(String actor, KryoMessage message) {
     byte[] name = LaneText.bytes(actor);
+    ByteBuf frame = Bulk.is(message) ? encodeInPlace(name, message) : null;
+    return frame != null ? frame : encodeAndCopy(name, message);
+  }
+
+  /** Saves a copy of the data; null if no kept buffer is free, or the message does not fit. */
+  private ByteBuf encodeInPlace(byte[] name, KryoMessage message) {
+    ByteBuf frame =
+        buffers.kept((int) Math.min(FrameBuffers.LARGE, Integer.BYTES + (long) mostBytes));
+    if (frame == null) {
+      return null;
+    }
+    try {
+      int header = begin(frame, name, 0).writerIndex();
+      ByteBuffer body = frame.nioBuffer(header, frame.writableBytes());
+      codec.write(message, body);
+      int size = header + body.position();
+      frame.writerIndex(size).setInt(0, size - Integer.BYTES);
+      // A small frame must not hold a large buffer while it waits for the socket.
+      return size > FrameBuffers.SMALL ? frame.retain() : buffers.take(size).writeBytes(frame);
+    } catch (BufferOverflowException tooLarge) {
+      return null;
+    } finally {
+      frame.release();
+    }
+  }
+
+  private ByteBuf encodeAndCopy(byte[] name, KryoMessage message) {
     return codec.write(
         message,
         (body, bodyLength) -> {
@@ -25,13 +53,13 @@ record LaneMessages(KryoCodec codec, int mostBytes) {
                 "%s takes %s bytes, more than %s.max-message-bytes"
                     .formatted(message.getClass().getName(), length, LaneLimits.PATH));
           }
-          return PooledByteBufAllocator.DEFAULT
-              .directBuffer(Integer.BYTES + length)
-              .writeInt(length)
-              .writeByte(name.length)
-              .writeBytes(name)
+          return begin(buffers.take(Integer.BYTES + length), name, length)
               .writeBytes(body, 0, bodyLength);
         });
+  }
+
+  private static ByteBuf begin(ByteBuf frame, byte[] name, int length) {
+    return frame.writeInt(length).writeByte(name.length).writeBytes(name);
   }
 
   /**

@@ -116,9 +116,14 @@ final class LaneSockets {
       protected void initChannel(Channel channel) {
         open.add(channel);
         ChannelPipeline pipeline = channel.pipeline();
-        tls.ifPresent(with -> pipeline.addLast(with.handler(calling != null)));
+        LaneConnection connection = connections.apply(calling);
+        if (tls.isPresent()) {
+          pipeline.addLast(tls.get().handler(calling != null));
+        } else {
+          channel.config().setRecvByteBufAllocator(connection.readingInPlace());
+        }
         pipeline.addLast(new FlushConsolidationHandler(FLUSH_AFTER, true));
-        pipeline.addLast(connections.apply(calling));
+        pipeline.addLast(connection);
       }
     };
   }

@@ -5,6 +5,8 @@ import static dev.troupe.net.Lanes.parcel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,24 @@ class DataLaneTest {
       Parcel parcel = lanes.next();
       assertThat(parcel.number()).isEqualTo(i);
       assertThat(parcel.content()).isEqualTo(content);
+    }
+  }
+
+  @Test
+  void framesOfAllSizesStayApartWhenMoreWaitThanBuffersAreKept() {
+    Address to = lanes.inboxOf(lanes.server("a"));
+    DataLane from = lanes.server("b");
+    Random random = new Random(11);
+    int[] sizes = {100, FrameBuffers.SMALL, 100_000, 200_000, 300_000, FrameBuffers.LARGE};
+    for (int round = 0; round < 3; round++) {
+      List<byte[]> sent = new ArrayList<>();
+      for (int i = 0; i < 3 * FrameBuffers.MOST_KEPT; i++) {
+        byte[] content = new byte[sizes[random.nextInt(sizes.length)] - random.nextInt(80)];
+        random.nextBytes(content);
+        sent.add(content);
+        from.send(to, new Parcel(i, content, to));
+      }
+      sent.forEach(content -> assertThat(lanes.next().content()).isEqualTo(content));
     }
   }
 

@@ -5,7 +5,13 @@ import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
 /** What the tests send. */
-record Parcel(int number, byte[] content, Address replyTo) implements KryoMessage {
+record Parcel(int number, byte[] content, Address replyTo) implements KryoMessage, Bulk {
+
+  /** So both ways of making a frame are taken. */
+  @Override
+  public boolean carriesData() {
+    return number % 2 == 0;
+  }
 
   /** Registered in {@code application.conf}. */
   public static final class Kryo implements KryoModule {
