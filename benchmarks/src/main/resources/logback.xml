@@ -17,6 +17,7 @@
   <logger name="dev.troupe.net" level="WARN" />
   <logger name="org.apache.pekko.event.slf4j.Slf4jLogger" level="WARN" />
   <logger name="org.apache.sshd" level="WARN" />
+  <logger name="org.apache.hadoop" level="ERROR" />
   <root level="INFO">
     <appender-ref ref="ERR" />
   </root>

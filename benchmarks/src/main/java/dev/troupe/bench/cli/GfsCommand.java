@@ -1,25 +1,35 @@
 package dev.troupe.bench.cli;
 
+import dev.troupe.bench.gfs.FileSystems;
+import dev.troupe.bench.gfs.FileWork;
 import dev.troupe.bench.gfs.GfsBench;
 import dev.troupe.bench.gfs.GfsPlan;
+import dev.troupe.bench.gfs.Hdfs;
 import dev.troupe.bench.gfs.PlainDisk;
 import dev.troupe.bench.gfs.TroupeGfs;
 import dev.troupe.bench.work.Stints;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** GFS beside plain files. */
+/** GFS beside HDFS and plain files. */
 @Command(
     name = GfsCommand.NAME,
     description = {
-      "Measures GFS beside plain files.",
-      "The loads are a large file, appended records and many small files. Three nodes "
-          + "take turns with one program that writes and syncs local files."
+      "Measures GFS beside HDFS and plain files.",
+      "The loads are large files, appended records and many small files. All systems sync what "
+          + "they write. Maven fetches HDFS when it is first needed."
     })
 final class GfsCommand implements Callable<Integer> {
 
@@ -29,6 +39,9 @@ final class GfsCommand implements Callable<Integer> {
   private static final int MOST_MEGABYTES = 16_000;
   private static final int MOST_RECORDS = 10_000_000;
   private static final int MOST_FILES = 100_000;
+  private static final int MOST_CLIENTS = 16;
+  private static final int MOST_APPENDING = 10_000;
+  private static final String SYSTEMS = "troupe,hdfs,plain";
 
   @Spec private CommandSpec spec;
 
@@ -37,8 +50,9 @@ final class GfsCommand implements Callable<Integer> {
   @Option(
       names = "--megabytes",
       paramLabel = "N",
-      defaultValue = "256",
-      description = "Size of the large file (default: ${DEFAULT-VALUE}).")
+      defaultValue = "512",
+      description =
+          "Size of the large file, or of those of all clients together (default: ${DEFAULT-VALUE}).")
   private int megabytes;
 
   @Option(
@@ -70,26 +84,103 @@ final class GfsCommand implements Callable<Integer> {
       description = "Runs, each with nodes started anew (default: ${DEFAULT-VALUE}).")
   private int runs;
 
+  @Option(
+      names = "--works",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = "write,read,random,append,create,fetch,stat,list,rename,delete",
+      description = "The rows (default: ${DEFAULT-VALUE}).")
+  private Set<FileWork> works;
+
+  @Option(
+      names = "--systems",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = SYSTEMS,
+      description = "The systems; ratios are those of the first (default: ${DEFAULT-VALUE}).")
+  private Set<String> systems;
+
+  @Option(
+      names = "--clients",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "1,3",
+      description = "Clients that write and read large files at once (default: ${DEFAULT-VALUE}).")
+  private Set<Integer> clients;
+
+  @Option(
+      names = "--appending",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "64,1024",
+      description = "Records that are under way at once (default: ${DEFAULT-VALUE}).")
+  private Set<Integer> appending;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "Least time of each work that only reads (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
   @Override
   public Integer call() throws Exception {
+    check();
+    GfsPlan plan =
+        new GfsPlan(
+            works,
+            List.copyOf(clients),
+            List.copyOf(appending),
+            new GfsPlan.Amounts(
+                (long) megabytes * MEGABYTE, records, files, Duration.ofSeconds(seconds)),
+            runs,
+            Duration.ofSeconds(warmUp),
+            reporting.data(NAME));
+    List<FileSystems> measured = new ArrayList<>();
+    for (String system : systems) {
+      measured.add(prepare(system));
+    }
+    reporting.begin();
+    Map<String, String> versions = new LinkedHashMap<>();
+    for (FileSystems system : measured) {
+      reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
+      versions.put(system.name(), system.version());
+    }
+    Stints stints = new GfsBench(plan, measured, reporting::progress).run();
+    Map<String, Object> figures = plan.figures();
+    figures.put("systems", versions);
+    List<String> names = List.copyOf(systems);
+    reporting.end(
+        NAME,
+        stints.table(stints.works(), names),
+        figures,
+        stints.summary(names),
+        stints.samples());
+    return 0;
+  }
+
+  private void check() {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
     reporting.within("--records", records, 1, MOST_RECORDS);
     reporting.within("--files", files, 1, MOST_FILES);
     reporting.within("--warm-up", warmUp, 0, Bounds.MAX_SECONDS);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    GfsPlan plan =
-        new GfsPlan(
-            (long) megabytes * MEGABYTE,
-            records,
-            files,
-            runs,
-            Duration.ofSeconds(warmUp),
-            reporting.data(NAME));
-    TroupeGfs ours = TroupeGfs.asDelivered(Launcher.path(spec));
-    reporting.begin();
-    Stints stints = new GfsBench(plan, ours, new PlainDisk(), reporting::progress).run();
-    reporting.end(
-        NAME, stints.table(GfsBench.works()), plan.figures(), stints.summary(), stints.samples());
-    return 0;
+    reporting.within("--seconds", seconds, 0, Bounds.MAX_SECONDS);
+    clients.forEach(count -> reporting.within("--clients", count, 1, MOST_CLIENTS));
+    appending.forEach(count -> reporting.within("--appending", count, 1, MOST_APPENDING));
+    for (String system : systems) {
+      if (!List.of(SYSTEMS.split(",")).contains(system)) {
+        throw new ParameterException(
+            spec.commandLine(), "--systems takes " + SYSTEMS + ", not " + system);
+      }
+    }
+  }
+
+  private FileSystems prepare(String system) throws IOException, InterruptedException {
+    return switch (system) {
+      case TroupeGfs.NAME -> TroupeGfs.asDelivered(Launcher.path(spec));
+      case Hdfs.NAME -> Hdfs.prepare(reporting.programs(NAME), reporting::progress);
+      default -> new PlainDisk();
+    };
   }
 }

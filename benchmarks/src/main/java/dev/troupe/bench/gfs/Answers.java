@@ -1,5 +1,7 @@
 package dev.troupe.bench.gfs;
 
+import java.nio.ByteBuffer;
+
 /** A fast wrong answer is no result. */
 final class Answers {
 
@@ -17,6 +19,13 @@ final class Answers {
     if (count != files.together(number)) {
       throw new IllegalStateException(
           "%s has %s files, not %s".formatted(files.folder(number), count, files.together(number)));
+    }
+  }
+
+  /** Checks the bytes of a small file. */
+  static void content(byte[] read, int number) {
+    if (!ByteBuffer.wrap(read).equals(SmallFiles.content(number).buffer())) {
+      throw new IllegalStateException("small file " + number + " is not what was written");
     }
   }
 

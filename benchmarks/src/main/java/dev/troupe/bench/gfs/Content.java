@@ -47,9 +47,18 @@ record Content(long length) {
 
   /** Of all bytes. */
   long checksum() {
+    return checksum(0, length);
+  }
+
+  /** Of so many from an offset on. */
+  long checksum(long offset, long count) {
     CRC32C sum = new CRC32C();
-    for (int i = 0; i < parts(BLOCK); i++) {
-      sum.update(part(i, BLOCK).buffer());
+    for (long at = offset; at < offset + count; ) {
+      Part block = part((int) (at / BLOCK), BLOCK);
+      int skipped = (int) (at % BLOCK);
+      int taken = (int) Math.min(BLOCK - skipped, offset + count - at);
+      sum.update(block.array(), block.offset() + skipped, taken);
+      at += taken;
     }
     return sum.getValue();
   }

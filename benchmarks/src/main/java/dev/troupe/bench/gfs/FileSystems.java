@@ -7,8 +7,8 @@ import java.nio.file.Path;
 /** What can hold files. */
 public interface FileSystems extends Measured {
 
-  /** Begins a turn; all that it writes is in this folder. */
-  MeasuredFiles start(Path folder) throws IOException, InterruptedException;
+  /** Begins a turn with so many clients; all that it writes is in this folder. */
+  MeasuredFiles start(Path folder, int clients) throws IOException, InterruptedException;
 
   /** Files have no leader. */
   @Override

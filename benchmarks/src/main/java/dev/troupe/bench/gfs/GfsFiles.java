@@ -7,6 +7,7 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
@@ -25,6 +26,7 @@ final class GfsFiles implements MeasuredFiles {
 
   private final TroupeNodes nodes;
   private final TroupeClient client;
+  private final List<GfsConnection> clients = new ArrayList<>();
   private final Gfs gfs;
   private final ActorSystem<?> system;
 
@@ -33,10 +35,20 @@ final class GfsFiles implements MeasuredFiles {
     this.client = client;
     this.gfs = client.connection().files().gfs();
     this.system = client.connection().files().system();
+    clients.add(client.connection().files());
   }
 
-  static GfsFiles start(TroupeNodes nodes) throws IOException, InterruptedException {
-    return new GfsFiles(nodes, TroupeClient.start(nodes));
+  static GfsFiles start(TroupeNodes nodes, int clients) throws IOException, InterruptedException {
+    GfsFiles files = new GfsFiles(nodes, TroupeClient.start(nodes));
+    try {
+      while (files.clients.size() < clients) {
+        files.clients.add(GfsConnection.open(files.client.cluster()));
+      }
+    } catch (RuntimeException e) {
+      files.close();
+      throw e;
+    }
+    return files;
   }
 
   private static ByteString bytes(Content.Part part) {
@@ -44,38 +56,49 @@ final class GfsFiles implements MeasuredFiles {
   }
 
   @Override
-  public void write(String name, Content content) {
+  public void write(int number, String name, Content content) {
+    GfsConnection own = clients.get(number);
     FileStatus written =
         GfsConnection.await(
             Source.range(0, content.parts(PIECE) - 1)
                 .map(i -> bytes(content.part(i, PIECE)))
-                .runWith(gfs.write(name, WriteOptions.create()), system));
+                .runWith(own.gfs().write(name, WriteOptions.create()), own.system()));
     if (written.length() != content.length()) {
       throw new IllegalStateException(written + " does not have " + content.length() + " bytes");
     }
   }
 
   @Override
-  public long read(String name, int copy) {
+  public long read(int number, String name, int copy) {
+    GfsConnection own = clients.get(number);
     return GfsConnection.await(
-            gfs.read(name)
-                .runWith(
-                    Sink.fold(
-                        new CRC32C(),
-                        (sum, piece) -> {
-                          piece.getByteBuffers().forEach(sum::update);
-                          return sum;
-                        }),
-                    system))
+            own.gfs().read(name).runWith(Sink.fold(new CRC32C(), GfsFiles::add), own.system()))
         .getValue();
   }
 
+  /** By its array: CRC32C would copy the read-only buffers of a ByteString. */
+  private static CRC32C add(CRC32C sum, ByteString piece) {
+    sum.update(piece.toArrayUnsafe());
+    return sum;
+  }
+
   @Override
-  public void append(String name, Records records, Histogram latencies)
+  public OpenFile open(int number, String name) {
+    GfsConnection own = clients.get(number);
+    return (offset, length) ->
+        GfsConnection.await(
+                own.gfs()
+                    .read(name, offset, length)
+                    .runWith(Sink.fold(new CRC32C(), GfsFiles::add), own.system()))
+            .getValue();
+  }
+
+  @Override
+  public void append(String name, Records records, int most, Histogram latencies)
       throws IOException, InterruptedException {
     InFlight.run(
         records.count(),
-        TOGETHER,
+        most,
         i -> gfs.append(name, ByteString.fromArrayUnsafe(Records.record(i))),
         latencies);
   }
@@ -87,14 +110,19 @@ final class GfsFiles implements MeasuredFiles {
   }
 
   @Override
-  public void each(SmallWork work, SmallFiles files, Histogram latencies)
+  public void each(FileWork work, SmallFiles files, Histogram latencies)
       throws IOException, InterruptedException {
     InFlight.run(files.count(), TOGETHER, requests(work, files), latencies);
   }
 
-  private IntFunction<CompletionStage<?>> requests(SmallWork work, SmallFiles files) {
+  private IntFunction<CompletionStage<?>> requests(FileWork work, SmallFiles files) {
     return switch (work) {
       case CREATE -> i -> create(files, i);
+      case FETCH ->
+          i ->
+              gfs.read(files.name(i))
+                  .runFold(ByteString.emptyByteString(), ByteString::concat, system)
+                  .thenAcceptAsync(read -> Answers.content(read.toArray(), i), Runnable::run);
       case STAT -> i -> gfs.stat(files.name(i)).thenAccept(file -> Answers.length(file.length()));
       case LIST ->
           i ->
@@ -102,6 +130,7 @@ final class GfsFiles implements MeasuredFiles {
                   .thenAccept(inside -> Answers.together(inside.size(), files, i));
       case RENAME -> i -> gfs.rename(files.name(i), files.renamed(i), false);
       case DELETE -> i -> gfs.delete(files.renamed(i), false);
+      default -> throw new IllegalArgumentException(work.name());
     };
   }
 
@@ -122,6 +151,7 @@ final class GfsFiles implements MeasuredFiles {
 
   @Override
   public void close() throws IOException {
+    clients.subList(1, clients.size()).forEach(GfsConnection::close);
     client.close();
   }
 }

@@ -10,11 +10,21 @@ interface MeasuredFiles extends AutoCloseable {
   /** Copies of each file, all of which are written. */
   int COPIES = 3;
 
-  /** Requests under way at a time, or what shares a sync. */
+  /** Requests about small files under way at a time, or what shares a sync. */
   int TOGETHER = 64;
 
-  /** Writes one large file. */
-  void write(String name, Content content) throws IOException, InterruptedException;
+  /** A large file that one client reads here and there. */
+  interface OpenFile extends AutoCloseable {
+
+    /** Returns the checksum of what was read. */
+    long read(long offset, int length) throws IOException;
+
+    @Override
+    default void close() throws IOException {}
+  }
+
+  /** Writes one large file. Clients are counted from 0; the first does all that names none. */
+  void write(int client, String name, Content content) throws IOException, InterruptedException;
 
   /**
    * Reads it.
@@ -22,17 +32,20 @@ interface MeasuredFiles extends AutoCloseable {
    * @param copy which of them, where one can choose
    * @return the checksum of what was read
    */
-  long read(String name, int copy) throws IOException, InterruptedException;
+  long read(int client, String name, int copy) throws IOException, InterruptedException;
 
-  /** Appends all records to one file, which is made. */
-  void append(String name, Records records, Histogram latencies)
+  /** Opens it. */
+  OpenFile open(int client, String name) throws IOException;
+
+  /** Appends all records to one file, which is made, with so many under way at a time. */
+  void append(String name, Records records, int most, Histogram latencies)
       throws IOException, InterruptedException;
 
   /** Reads them all. */
   void check(String name, Records.Check check) throws IOException, InterruptedException;
 
   /** Does something with each of many small files, and looks at what it is told of them. */
-  void each(SmallWork work, SmallFiles files, Histogram latencies)
+  void each(FileWork work, SmallFiles files, Histogram latencies)
       throws IOException, InterruptedException;
 
   /** Deletes a large file, or one of records. */

@@ -6,9 +6,12 @@ import java.nio.file.Path;
 /** Plain files on this machine's disk, written by this program. */
 public class PlainDisk implements FileSystems {
 
+  /** As on the command line. */
+  public static final String NAME = "plain";
+
   @Override
   public String name() {
-    return "plain";
+    return NAME;
   }
 
   @Override
@@ -18,11 +21,11 @@ public class PlainDisk implements FileSystems {
 
   @Override
   public String setup() {
-    return "one thread that writes plain files, large ones thrice, and syncs them";
+    return "a thread for each client that writes plain files, large ones thrice, and syncs them";
   }
 
   @Override
-  public MeasuredFiles start(Path folder) throws IOException {
+  public MeasuredFiles start(Path folder, int clients) throws IOException {
     return new PlainFiles(folder);
   }
 }

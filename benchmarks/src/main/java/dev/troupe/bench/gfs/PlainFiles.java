@@ -38,7 +38,7 @@ class PlainFiles implements MeasuredFiles {
   }
 
   @Override
-  public void write(String name, Content content) throws IOException {
+  public void write(int client, String name, Content content) throws IOException {
     List<FileChannel> copies = new ArrayList<>();
     try {
       for (int copy = 0; copy < COPIES; copy++) {
@@ -78,7 +78,7 @@ class PlainFiles implements MeasuredFiles {
   }
 
   @Override
-  public long read(String name, int copy) throws IOException {
+  public long read(int client, String name, int copy) throws IOException {
     CRC32C sum = new CRC32C();
     ByteBuffer buffer = ByteBuffer.allocateDirect(Content.BLOCK);
     try (FileChannel file = FileChannel.open(path(name, copy), StandardOpenOption.READ)) {
@@ -91,11 +91,33 @@ class PlainFiles implements MeasuredFiles {
   }
 
   @Override
-  public void append(String name, Records records, Histogram latencies) throws IOException {
+  public OpenFile open(int client, String name) throws IOException {
+    FileChannel file = FileChannel.open(path(name, 0), StandardOpenOption.READ);
+    ByteBuffer buffer = ByteBuffer.allocate(Content.BLOCK);
+    return new OpenFile() {
+      @Override
+      public long read(long offset, int length) throws IOException {
+        buffer.clear().limit(length);
+        while (buffer.hasRemaining() && file.read(buffer, offset + buffer.position()) >= 0) {}
+        CRC32C sum = new CRC32C();
+        sum.update(buffer.flip());
+        return sum.getValue();
+      }
+
+      @Override
+      public void close() throws IOException {
+        file.close();
+      }
+    };
+  }
+
+  @Override
+  public void append(String name, Records records, int most, Histogram latencies)
+      throws IOException {
     try (FileChannel log = create(path(name))) {
-      for (int first = 0; first < records.count(); first += TOGETHER) {
+      for (int first = 0; first < records.count(); first += most) {
         long begin = System.nanoTime();
-        int next = Math.min(records.count(), first + TOGETHER);
+        int next = Math.min(records.count(), first + most);
         ByteBuffer[] group = new ByteBuffer[next - first];
         for (int i = first; i < next; i++) {
           group[i - first] = ByteBuffer.wrap(Records.record(i));
@@ -117,32 +139,29 @@ class PlainFiles implements MeasuredFiles {
   @Override
   public void check(String name, Records.Check check) throws IOException {
     try (InputStream log = new BufferedInputStream(Files.newInputStream(path(name)))) {
-      byte[] record = log.readNBytes(Records.length(0));
-      for (int next = 1; record.length > 0; next++) {
-        check.accept(record);
-        record = log.readNBytes(Records.length(next));
-      }
+      check.acceptAll(log);
     }
   }
 
   @Override
-  public void each(SmallWork work, SmallFiles files, Histogram latencies) throws IOException {
+  public void each(FileWork work, SmallFiles files, Histogram latencies) throws IOException {
     for (int first = 0; first < files.count(); first += TOGETHER) {
       long begin = System.nanoTime();
       int next = Math.min(files.count(), first + TOGETHER);
       for (int i = first; i < next; i++) {
         one(work, files, i);
       }
-      if (work != SmallWork.STAT && work != SmallWork.LIST) {
+      if (!work.onlyReads()) {
         sync(path(files.folder(first))); // they are all in one
       }
       took(begin, next - first, latencies);
     }
   }
 
-  private void one(SmallWork work, SmallFiles files, int number) throws IOException {
+  private void one(FileWork work, SmallFiles files, int number) throws IOException {
     switch (work) {
       case CREATE -> create(files, number);
+      case FETCH -> Answers.content(Files.readAllBytes(path(files.name(number))), number);
       case STAT -> Answers.length(Files.size(path(files.name(number))));
       case LIST -> {
         try (var inside = Files.list(path(files.folder(number)))) {

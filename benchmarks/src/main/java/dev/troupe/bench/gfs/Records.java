@@ -1,5 +1,7 @@
 package dev.troupe.bench.gfs;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -49,6 +51,15 @@ record Records(int count) {
         throw new IllegalStateException("record " + number + " is there twice");
       }
       seen.set(number);
+    }
+
+    /** Takes all of a stream that has them in their order, with nothing between them. */
+    void acceptAll(InputStream log) throws IOException {
+      byte[] record = log.readNBytes(length(0));
+      for (int next = 1; record.length > 0; next++) {
+        accept(record);
+        record = log.readNBytes(length(next));
+      }
     }
 
     /**

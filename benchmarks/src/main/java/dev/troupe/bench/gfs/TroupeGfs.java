@@ -7,6 +7,9 @@ import java.nio.file.Path;
 /** Ours: three nodes on this machine as {@code ./troupe up} starts them. */
 public final class TroupeGfs implements FileSystems {
 
+  /** As on the command line. */
+  public static final String NAME = "troupe";
+
   private final Path launcher;
   private final String version;
 
@@ -22,7 +25,7 @@ public final class TroupeGfs implements FileSystems {
 
   @Override
   public String name() {
-    return "troupe";
+    return NAME;
   }
 
   @Override
@@ -32,7 +35,8 @@ public final class TroupeGfs implements FileSystems {
 
   @Override
   public String setup() {
-    return "three nodes by ./troupe up, settings as they are delivered";
+    return "three nodes by ./troupe up, settings as they are delivered; troupe.gfs.sync = ack, so"
+        + " three replicas sync each write, and two of three nodes the master's log";
   }
 
   @Override
@@ -41,7 +45,7 @@ public final class TroupeGfs implements FileSystems {
   }
 
   @Override
-  public MeasuredFiles start(Path folder) throws IOException, InterruptedException {
-    return GfsFiles.start(new TroupeNodes(launcher, folder, ""));
+  public MeasuredFiles start(Path folder, int clients) throws IOException, InterruptedException {
+    return GfsFiles.start(new TroupeNodes(launcher, folder, ""), clients);
   }
 }

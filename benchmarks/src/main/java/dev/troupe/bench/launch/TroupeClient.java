@@ -9,11 +9,13 @@ import java.io.IOException;
 public final class TroupeClient implements AutoCloseable {
 
   private final AtExit nodesEnd;
+  private final KnownCluster cluster;
   private final MapReduceConnection connection;
 
-  private TroupeClient(AtExit nodesEnd, MapReduceConnection connection) {
+  private TroupeClient(AtExit nodesEnd, KnownCluster cluster) {
     this.nodesEnd = nodesEnd;
-    this.connection = connection;
+    this.cluster = cluster;
+    this.connection = MapReduceConnection.open(cluster);
   }
 
   /** Starts nodes, which end with the client, and at the latest with this JVM. */
@@ -24,11 +26,16 @@ public final class TroupeClient implements AutoCloseable {
       ClusterFile cluster =
           ClusterFile.read(nodes.folder())
               .orElseThrow(() -> new IOException("no cluster in " + nodes.folder()));
-      return new TroupeClient(end, MapReduceConnection.open(KnownCluster.of(cluster)));
+      return new TroupeClient(end, KnownCluster.of(cluster));
     } catch (IOException | InterruptedException | RuntimeException e) {
       end.close();
       throw e;
     }
+  }
+
+  /** Where further clients find the nodes. */
+  public KnownCluster cluster() {
+    return cluster;
   }
 
   /** Its files and its jobs. */

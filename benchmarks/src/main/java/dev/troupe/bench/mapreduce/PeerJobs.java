@@ -1,13 +1,12 @@
 package dev.troupe.bench.mapreduce;
 
+import dev.troupe.bench.launch.PeerLibraries;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Spark or Hadoop, in a JVM whose class path has only that peer and the user's program. */
@@ -41,8 +40,6 @@ public final class PeerJobs implements JobSystem {
   }
 
   private static final int HEAP_MEGABYTES_OF_CORE = 2048;
-  private static final Pattern VERSION =
-      Pattern.compile("<dependency>.*?<version>(.*?)<", Pattern.DOTALL);
 
   /** The packages of the JDK that spark-submit opens and these jobs need. */
   private static final List<String> OPENED =
@@ -76,13 +73,11 @@ public final class PeerJobs implements JobSystem {
   /** Fetches the peer if necessary, and compiles its program into a subfolder of programs. */
   public static PeerJobs prepare(Kind kind, Path programs, Consumer<String> progress)
       throws IOException, InterruptedException {
-    String pom = JobSources.text(kind.libraries + ".pom");
+    String pom = JobSources.ALL.text(kind.libraries + ".pom");
     Path folder = programs.resolve(kind.libraries);
     String libraries = PeerLibraries.classPath(pom, folder, progress);
-    Path classes = JobSources.compile(folder, libraries, kind.main, "Requests", "Tokens");
-    Matcher version = VERSION.matcher(pom);
-    return new PeerJobs(
-        kind, version.find() ? version.group(1) : "", classes + File.pathSeparator + libraries);
+    Path classes = JobSources.ALL.compile(folder, libraries, kind.main, "Requests", "Tokens");
+    return new PeerJobs(kind, PeerLibraries.version(pom), classes + File.pathSeparator + libraries);
   }
 
   @Override

@@ -25,6 +25,9 @@ public final class Stints {
     pairs.add(new Pair(ours, floor));
   }
 
+  /** Of any number of systems, for {@link #table(List, List)}. */
+  public Stints() {}
+
   /** Adds a pair to the table and the samples; the summary is of the first. */
   public Stints and(String ours, String floor) {
     pairs.add(new Pair(ours, floor));
@@ -65,22 +68,7 @@ public final class Stints {
 
   /** For people: a row for each work and system. */
   public String table(List<Work> works) {
-    TextTable table =
-        new TextTable(
-            "work",
-            "system",
-            "unit",
-            "median/s",
-            "least",
-            "most",
-            "p50 ms",
-            "p99 ms",
-            "seconds",
-            "cpu s",
-            "cpu ms/unit",
-            "ratio",
-            "least",
-            "most");
+    TextTable table = emptyTable();
     for (Work work : works) {
       for (Pair pair : pairs) {
         row(table, work, pair.ours(), ratio(work, pair));
@@ -88,6 +76,40 @@ public final class Stints {
       }
     }
     return table.toString();
+  }
+
+  /** The same, where a row's ratio says how many times as much the first system does. */
+  public String table(List<Work> works, List<String> systems) {
+    TextTable table = emptyTable();
+    String first = systems.get(0);
+    for (Work work : works) {
+      for (String system : systems) {
+        row(
+            table,
+            work,
+            system,
+            system.equals(first) ? null : ratio(work, new Pair(first, system)));
+      }
+    }
+    return table.toString();
+  }
+
+  private static TextTable emptyTable() {
+    return new TextTable(
+        "work",
+        "system",
+        "unit",
+        "median/s",
+        "least",
+        "most",
+        "p50 ms",
+        "p99 ms",
+        "seconds",
+        "cpu s",
+        "cpu ms/unit",
+        "ratio",
+        "least",
+        "most");
   }
 
   private void row(TextTable table, Work work, String system, Spread ratio) {
@@ -136,6 +158,19 @@ public final class Stints {
   public Map<String, Object> summary() {
     Map<String, Object> summary = new LinkedHashMap<>();
     works().forEach(work -> summary.put(work.name(), Map.of("ratio", ratio(work))));
+    return summary;
+  }
+
+  /** Likewise for {@link #table(List, List)}: the ratios by work and system. */
+  public Map<String, Object> summary(List<String> systems) {
+    Map<String, Object> summary = new LinkedHashMap<>();
+    for (Work work : works()) {
+      Map<String, Object> ratios = new LinkedHashMap<>();
+      for (String other : systems.subList(1, systems.size())) {
+        ratios.put(other, ratio(work, new Pair(systems.get(0), other)));
+      }
+      summary.put(work.name(), Map.of("ratios", ratios));
+    }
     return summary;
   }
 

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +24,12 @@ class GfsBenchTest {
   private final List<String> progress = new ArrayList<>();
 
   private GfsPlan plan() {
-    return new GfsPlan(Content.BLOCK + 17, 150, 130, 2, Duration.ofMillis(1), folder);
+    return plan(EnumSet.allOf(FileWork.class));
+  }
+
+  private GfsPlan plan(Set<FileWork> works) {
+    GfsPlan.Amounts amounts = new GfsPlan.Amounts(2 * Content.BLOCK + 17, 150, 130, Duration.ZERO);
+    return new GfsPlan(works, List.of(1, 3), List.of(64), amounts, 2, Duration.ofMillis(1), folder);
   }
 
   /** Plain files under another name. */
@@ -35,14 +42,36 @@ class GfsBenchTest {
 
   @Test
   void measuresEachWorkOfBothInEachRun() throws Exception {
-    Stints stints = new GfsBench(plan(), new Other(), new PlainDisk(), progress::add).run();
-    List<String> works = GfsBench.works().stream().map(Work::name).toList();
+    Stints stints =
+        new GfsBench(plan(), List.of(new Other(), new PlainDisk()), progress::add).run();
+    List<String> works = stints.works().stream().map(Work::name).toList();
     assertThat(works)
-        .containsExactly("write", "read", "append", "create", "stat", "list", "rename", "delete");
-    assertThat(stints.summary()).containsOnlyKeys(works);
+        .containsExactly(
+            "write x1",
+            "read x1",
+            "random x1",
+            "write x3",
+            "read x3",
+            "random x3",
+            "append x64",
+            "create",
+            "fetch",
+            "stat",
+            "list",
+            "rename",
+            "delete");
+    assertThat(stints.summary(List.of("other", "plain"))).containsOnlyKeys(works);
     assertThat(stints.samples()).hasSize(2 * 2 * works.size());
     assertThat(progress).hasSize(2 * 2 * works.size());
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void singleWorksGetTheFilesThatTheyNeed() throws Exception {
+    GfsPlan plan = plan(EnumSet.of(FileWork.RANDOM, FileWork.DELETE));
+    Stints stints = new GfsBench(plan, List.of(new PlainDisk()), progress::add).run();
+    assertThat(stints.works()).map(Work::name).containsExactly("random x1", "random x3", "delete");
+    assertThat(stints.table(stints.works(), List.of("plain")).lines()).hasSize(1 + 3);
   }
 
   @Test
@@ -50,17 +79,17 @@ class GfsBenchTest {
     FileSystems damaging =
         new Other() {
           @Override
-          public MeasuredFiles start(Path own) throws IOException {
+          public MeasuredFiles start(Path own, int clients) throws IOException {
             return new PlainFiles(own) {
               @Override
-              public void write(String name, Content content) throws IOException {
-                super.write(name, content);
+              public void write(int client, String name, Content content) throws IOException {
+                super.write(client, name, content);
                 Files.writeString(own.resolve(name.substring(1) + "-2"), "something else");
               }
             };
           }
         };
-    GfsBench bench = new GfsBench(plan(), damaging, new PlainDisk(), progress::add);
+    GfsBench bench = new GfsBench(plan(), List.of(damaging), progress::add);
     assertThatIllegalStateException().isThrownBy(bench::run).withMessageContaining("was written");
   }
 }

@@ -1,6 +1,5 @@
-package dev.troupe.bench.mapreduce;
+package dev.troupe.bench.launch;
 
-import dev.troupe.bench.launch.Program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,17 +8,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Has Maven fetch a peer's jars, so that they come by the user's mirrors into the user's cache. */
-final class PeerLibraries {
+public final class PeerLibraries {
   private static final Duration LIMIT = Duration.ofMinutes(30);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+  private static final Pattern VERSION =
+      Pattern.compile("<dependency>.*?<version>(.*?)<", Pattern.DOTALL);
 
   private PeerLibraries() {}
 
+  /** The version of a POM's first dependency. */
+  public static String version(String pomText) {
+    Matcher version = VERSION.matcher(pomText);
+    return version.find() ? version.group(1) : "";
+  }
+
   /** The class path of a POM. Maven runs only if the folder has no complete one for this POM. */
-  static String classPath(String pomText, Path folder, Consumer<String> progress)
+  public static String classPath(String pomText, Path folder, Consumer<String> progress)
       throws IOException, InterruptedException {
     Path pom = Files.createDirectories(folder).resolve("pom.xml");
     Path list = folder.resolve("class-path");

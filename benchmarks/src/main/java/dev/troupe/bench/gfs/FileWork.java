@@ -1,0 +1,59 @@
+package dev.troupe.bench.gfs;
+
+import dev.troupe.bench.work.Work;
+import java.util.Locale;
+
+/** What can be measured, in this order. */
+public enum FileWork {
+  /** Each client writes a large file. */
+  WRITE("MB"),
+  /** It reads the file from end to end. */
+  READ("MB"),
+  /** It reads parts from anywhere in the file, one at a time. */
+  RANDOM("MB"),
+  /** Records are appended to one file. */
+  APPEND("record"),
+  /** Each of many small files is created with its content. */
+  CREATE("file"),
+  /** It is read. */
+  FETCH("file"),
+  /** It is asked for its length. */
+  STAT("file"),
+  /** Its folder is listed. */
+  LIST("file"),
+  /** It gets another name in its folder. */
+  RENAME("file"),
+  /** It is deleted. */
+  DELETE("file");
+
+  private final String unit;
+
+  FileWork(String unit) {
+    this.unit = unit;
+  }
+
+  boolean isOfSmallFiles() {
+    return compareTo(CREATE) >= 0;
+  }
+
+  /** Whether it changes nothing, and so can be repeated. */
+  boolean onlyReads() {
+    return this == READ || this == RANDOM || this == FETCH || this == STAT || this == LIST;
+  }
+
+  /** As tables speak of it. */
+  Work work() {
+    return new Work(toString(), unit);
+  }
+
+  /** The same, with so many clients or records at once. */
+  Work work(int atOnce) {
+    return new Work(this + " x" + atOnce, unit);
+  }
+
+  /** As on the command line. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,116 @@
+package dev.troupe.bench.gfs;
+
+import dev.troupe.bench.launch.PeerLibraries;
+import dev.troupe.bench.launch.Sources;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** HDFS from Maven Central. Its client runs in this JVM, as ours does. */
+public final class Hdfs implements FileSystems {
+
+  /** As on the command line. */
+  public static final String NAME = "hdfs";
+
+  private static final Sources SOURCES = new Sources("/hdfs");
+  private static final String CLIENT = "HdfsClient";
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  private final String version;
+  private final String serverClassPath;
+  private final ClassLoader loader;
+
+  private Hdfs(String version, String serverClassPath, ClassLoader loader) {
+    this.version = version;
+    this.serverClassPath = serverClassPath;
+    this.loader = loader;
+  }
+
+  /** Fetches it if necessary, and compiles its client into a subfolder of programs. */
+  public static Hdfs prepare(Path programs, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    String pom = SOURCES.text("servers.pom");
+    String servers = PeerLibraries.classPath(pom, programs.resolve("hdfs-servers"), progress);
+    Path folder = programs.resolve("hdfs-client");
+    String libraries = PeerLibraries.classPath(SOURCES.text("client.pom"), folder, progress);
+    String classPath = System.getProperty("java.class.path") + File.pathSeparator + libraries;
+    List<URL> urls = new ArrayList<>();
+    urls.add(SOURCES.compile(folder, classPath, CLIENT).toUri().toURL());
+    for (String jar : libraries.split(File.pathSeparator, -1)) {
+      urls.add(Path.of(jar).toUri().toURL());
+    }
+    return new Hdfs(
+        PeerLibraries.version(pom),
+        servers,
+        new URLClassLoader(urls.toArray(URL[]::new), Hdfs.class.getClassLoader()));
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public String version() {
+    return version;
+  }
+
+  @Override
+  public String setup() {
+    return "a name node and three data nodes, without native libraries; SYNC_BLOCK and hsync, so"
+        + " three replicas sync each file or group of records, and one name node its log";
+  }
+
+  @Override
+  public MeasuredFiles start(Path folder, int clients) throws IOException, InterruptedException {
+    HdfsServers servers = new HdfsServers(serverClassPath, folder);
+    try {
+      servers.start();
+      List<BlockingClient> all = new ArrayList<>();
+      while (all.size() < clients) {
+        all.add(connect(servers.address()));
+      }
+      await(servers, all.get(0));
+      return new HdfsFiles(servers, all);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      servers.close();
+      throw e;
+    }
+  }
+
+  private BlockingClient connect(String address) throws IOException {
+    try {
+      return loader
+          .loadClass(CLIENT)
+          .asSubclass(BlockingClient.class)
+          .getConstructor(String.class)
+          .newInstance(address);
+    } catch (ReflectiveOperationException e) {
+      throw new IOException("the client of HDFS does not start", e);
+    }
+  }
+
+  private static void await(HdfsServers servers, BlockingClient client)
+      throws IOException, InterruptedException {
+    long end = System.nanoTime() + HdfsServers.START_LIMIT.toNanos();
+    IOException last = null;
+    while (System.nanoTime() - end < 0
+        && servers.processes().stream().allMatch(ProcessHandle::isAlive)) {
+      try {
+        if (client.servers() == MeasuredFiles.COPIES) {
+          return;
+        }
+      } catch (IOException notYet) {
+        last = notYet;
+      }
+      Thread.sleep(PAUSE.toMillis());
+    }
+    throw new IOException("the servers of HDFS do not start", last);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.troupe.bench.gfs;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+/** Does several things that block at the same time. */
+final class Threads {
+
+  /** Kept between works, as libraries keep buffers for each thread. */
+  private static final ExecutorService POOL =
+      Executors.newCachedThreadPool(
+          work -> {
+            Thread thread = new Thread(work, "bench-client");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  /** One of them. */
+  interface Task {
+    void run(int number) throws IOException, InterruptedException;
+  }
+
+  private Threads() {}
+
+  /** Runs the task with each number below the count, and returns when all have ended. */
+  static void run(int count, Task task) throws IOException, InterruptedException {
+    for (Future<?> ended :
+        POOL.invokeAll(IntStream.range(0, count).mapToObj(i -> call(task, i)).toList())) {
+      try {
+        ended.get();
+      } catch (ExecutionException failed) {
+        if (failed.getCause() instanceof RuntimeException wrong) {
+          throw wrong;
+        }
+        throw new IOException("a request has failed: " + failed.getCause(), failed);
+      }
+    }
+  }
+
+  private static Callable<Void> call(Task task, int number) {
+    return () -> {
+      task.run(number);
+      return null;
+    };
+  }
+}
