@@ -5,7 +5,6 @@ import dev.troupe.mapreduce.api.Partitioner;
 import dev.troupe.mapreduce.jobs.RangePartitioner;
 import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.Lines;
-import dev.troupe.mapreduce.task.sort.KeyHash;
 import dev.troupe.mapreduce.task.sort.PairSorter;
 import dev.troupe.mapreduce.task.sort.Run;
 import dev.troupe.mapreduce.task.sort.SortSettings;
@@ -21,12 +20,20 @@ final class MapOutput implements MapSink {
   private final ByteSink valueBytes;
   private final int partitions;
   private final Partitioner<Object> partitioner;
+
+  /** Null if the key's hash decides. */
   private final PairSorter.KeyPartition partition;
+
   private final CombinerCalls combiner;
   private final PairSorter sorter;
   private final MapTask task;
   private final Tally tally;
   private Object key;
+
+  /** The number that the sorter counts pairs of, and its size in bytes; null if there is none. */
+  private Object counted;
+
+  private int countedBytes;
   private RuntimeException broken;
   private long records;
   private long bytes;
@@ -51,7 +58,7 @@ final class MapOutput implements MapSink {
     if (partitioner instanceof RangePartitioner<?> ranges) {
       partition = hash -> ranges.partitionOfBytes(keyBytes, partitions);
     } else {
-      partition = partitioner == null ? this::byHash : this::byPartitioner;
+      partition = partitioner == null ? null : this::byPartitioner;
     }
     if (partitioner != null) {
       partitioner.begin(parameters);
@@ -83,12 +90,35 @@ final class MapOutput implements MapSink {
 
   @Override
   public void emit(Object newKey, Object value) {
+    if (!(value == counted && newKey instanceof String text && count(text))) {
+      emitAsBytes(newKey, value);
+    }
+  }
+
+  private boolean count(String text) {
+    try {
+      if (!sorter.addWithSameValue(text)) {
+        return false;
+      }
+    } catch (RuntimeException e) {
+      throw lost(e);
+    }
+    records++;
+    bytes += text.length() + countedBytes;
+    return true;
+  }
+
+  private void emitAsBytes(Object newKey, Object value) {
     keyBytes.clear();
     keys.write(newKey, keyBytes);
     valueBytes.clear();
     values.write(value, valueBytes);
     key = newKey;
-    add();
+    // Only for a value that cannot change does the same object mean the same bytes.
+    if (add() && newKey instanceof String && (value instanceof Long || value instanceof Integer)) {
+      counted = value;
+      countedBytes = valueBytes.length();
+    }
   }
 
   /** Whether {@link #emitLine} may be called: the job's own partitioner would need the key. */
@@ -104,16 +134,27 @@ final class MapOutput implements MapSink {
     add();
   }
 
-  private void add() {
+  /** Whether the sorter counts pairs with this value. */
+  private boolean add() {
+    boolean counts = false;
     try {
-      sorter.add(keyBytes, valueBytes, partition);
+      if (partition == null) {
+        counts = sorter.add(keyBytes, valueBytes);
+      } else {
+        sorter.add(keyBytes, valueBytes, partition);
+      }
     } catch (RuntimeException e) {
-      // Pairs may be lost by now, and a mapper may catch what it likes.
-      broken = e;
-      throw e;
+      throw lost(e);
     }
     records++;
     bytes += keyBytes.length() + valueBytes.length();
+    return counts;
+  }
+
+  /** Pairs may be lost by now, and a mapper may catch what it likes. */
+  private RuntimeException lost(RuntimeException failure) {
+    broken = failure;
+    return failure;
   }
 
   @Override
@@ -121,10 +162,6 @@ final class MapOutput implements MapSink {
     if (broken != null) {
       throw broken;
     }
-  }
-
-  private int byHash(int hash) {
-    return KeyHash.partition(hash, partitions);
   }
 
   private int byPartitioner(int hash) {

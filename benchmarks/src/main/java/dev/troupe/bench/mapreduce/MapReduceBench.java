@@ -82,6 +82,7 @@ public final class MapReduceBench {
   private Stint checked(JobKind kind, JobSystem system, JobRunner runner, Path input)
       throws IOException, InterruptedException {
     runner.put(input);
+    settleDisk();
     Stint stint = timed(kind, runner, Files.size(input) / MEGABYTE);
     Path output = runner.output();
     String result = Result.digest(kind, output);
@@ -92,6 +93,11 @@ public final class MapReduceBench {
     }
     Folders.delete(output);
     return stint;
+  }
+
+  /** Else a job that syncs would wait for what the generator or another system left unwritten. */
+  private static void settleDisk() throws IOException, InterruptedException {
+    new ProcessBuilder("sync").inheritIO().start().waitFor();
   }
 
   /** The processor time of this JVM's descendants covers the peers and Troupe's command. */

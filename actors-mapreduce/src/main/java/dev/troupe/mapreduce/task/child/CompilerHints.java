@@ -12,10 +12,14 @@ final class CompilerHints {
 
   static final List<String> NOT_INLINED =
       Stream.of(
-              "TaskContext::emit",
+              "MapOutput::emitAsBytes",
+              "ReduceRun$Emitter::emit",
               "CombinerCalls::combine",
               "input.LineReader::next",
+              "sort.PairSorter::addByHash",
               "sort.PairSorter::storeBatch",
+              "sort.RepeatCounts::countWaiting",
+              "sort.RepeatCounts::countAnew",
               "sort.CombiningBuffer::addGroup",
               "sort.CombiningBuffer::makeRoom",
               "sort.KeyIndex::sort",

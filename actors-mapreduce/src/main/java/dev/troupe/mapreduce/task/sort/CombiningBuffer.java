@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.function.IntSupplier;
 
 /**
  * The buffer of a job with a combiner (§4.3): a hash table that has each key once, with room for
@@ -41,6 +42,7 @@ final class CombiningBuffer implements PairBuffer {
 
   private final SortSettings settings;
   private final Combiner combiner;
+  private final IntSupplier limit;
   private final Arena arena;
 
   /** A group that outgrows this is spilled, as combining it takes a copy beside the buffer. */
@@ -59,7 +61,9 @@ final class CombiningBuffer implements PairBuffer {
 
   private int groups;
 
-  CombiningBuffer(SortSettings settings, Combiner combiner) {
+  /** The limit says how many bytes it may take at the moment. */
+  CombiningBuffer(SortSettings settings, Combiner combiner, IntSupplier limit) {
+    this.limit = limit;
     this.settings = settings;
     this.combiner = combiner;
     arena = new Arena(settings.bufferBytes());
@@ -169,7 +173,7 @@ final class CombiningBuffer implements PairBuffer {
   private boolean fits(int size) {
     long table = (long) Long.BYTES * slots.length * (isCrowded() ? 3 : 1);
     long index = (groups + 1L) * KeyIndex.ENTRY_BYTES;
-    return arena.bytesWith(size) + table + index <= settings.bufferBytes();
+    return arena.bytesWith(size) + table + index <= limit.getAsInt();
   }
 
   private static long entry(int hash, int place) {

@@ -11,10 +11,15 @@ import java.util.List;
  */
 public final class PairSorter {
 
+  /** The counts may take one part in so many of the memory. */
+  private static final int COUNTS_SHARE = 4;
+
   private final SortSettings settings;
   private final Combiner combiner;
   private final List<Run> runs = new ArrayList<>();
   private final PairBatch batch = new PairBatch();
+  private final KeyPartition byHash;
+  private final RepeatCounts counts;
   private PairBuffer buffer;
   private long spilledBytes;
 
@@ -22,12 +27,38 @@ public final class PairSorter {
   public PairSorter(SortSettings settings, Combiner combiner) {
     this.settings = settings;
     this.combiner = combiner;
+    byHash = hash -> KeyHash.partition(hash, settings.partitions());
+    counts =
+        new RepeatCounts(
+            settings.bufferBytes() / COUNTS_SHARE, new RepeatCombiner(combiner, this::addByHash));
     buffer = newBuffer();
   }
 
   /** Decides about the partition of the key that is being added. */
   public interface KeyPartition {
     int of(int hash);
+  }
+
+  /**
+   * Takes a pair whose partition is {@code hash(key) mod R}. Use one kind of add for a task.
+   *
+   * @return whether {@link #addWithSameValue} may be called for this value
+   */
+  public boolean add(ByteSink key, ByteSink value) {
+    if (combiner != null && counts.add(key, value)) {
+      return true;
+    }
+    addByHash(key, value);
+    return false;
+  }
+
+  /** A shorter way for a key whose bytes are its UTF-8. False if the pair is not taken. */
+  public boolean addWithSameValue(String key) {
+    return counts.addAscii(key);
+  }
+
+  private void addByHash(ByteSink key, ByteSink value) {
+    add(key, value, byHash);
   }
 
   /** Takes a pair, of which it copies the bytes. */
@@ -61,7 +92,14 @@ public final class PairSorter {
   }
 
   private PairBuffer newBuffer() {
-    return combiner == null ? new PlainBuffer(settings) : new CombiningBuffer(settings, combiner);
+    return combiner == null
+        ? new PlainBuffer(settings)
+        : new CombiningBuffer(settings, combiner, this::room);
+  }
+
+  private int room() {
+    int all = settings.bufferBytes();
+    return counts.isCounting() ? all - all / COUNTS_SHARE : all;
   }
 
   private void spill() {
@@ -81,6 +119,7 @@ public final class PairSorter {
 
   /** Writes all pairs to this file, sorted by partition and key. */
   public Run finish(Path output) {
+    counts.end();
     storeBatch();
     if (runs.isEmpty()) {
       return write(output);
