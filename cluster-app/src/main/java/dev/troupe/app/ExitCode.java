@@ -20,5 +20,8 @@ public final class ExitCode {
   /** Nobody answers. */
   public static final int NOBODY = 4;
 
+  /** All data can be read, but replicas are missing or badly placed. */
+  public static final int AT_RISK = 5;
+
   private ExitCode() {}
 }
