@@ -40,7 +40,15 @@ public interface Masters {
   /** The node that has the role's participant now, where known. */
   Optional<String> node(String role);
 
-  /** Calls back when that may have changed; the listener must not block. */
+  /**
+   * Whether no voter that is down can come back with fd3f04f6, as far as this voter knows. The
+   * {@link Directory} tells it of those that are up.
+   */
+  default boolean areVotersUpgraded() {
+    return false;
+  }
+
+  /** Calls back when {@link #node} may have changed; the listener must not block. */
   void onChange(Runnable listener);
 
   /**

@@ -70,6 +70,11 @@ final class ReplicatedMasters implements Masters {
   }
 
   @Override
+  public boolean areVotersUpgraded() {
+    return member.filter(ReplicatedGroup::areMembersUpgraded).isPresent();
+  }
+
+  @Override
   public void onChange(Runnable listener) {
     listeners.add(listener);
     listener.run();

@@ -1,15 +1,8 @@
 package dev.troupe.gfs;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
  * What the operation log says of chunkservers: which hold each chunk, and which retire. The holders
@@ -20,27 +13,17 @@ import org.pcollections.TreePSet;
  * chunkserver that is down reports nothing, and the master must know what is missing with it.
  */
 final class ChunkHolders {
-  static final ChunkHolders EMPTY = new ChunkHolders(TreePMap.empty(), TreePSet.empty());
+  private final MasterTables tables;
+  private final SortedSet<String> retiring;
 
-  /**
-   * For a checkpoint. Few sets of nodes serve many chunks, so each is written once.
-   *
-   * @param setOfChunk an index into the sets for each chunk, in the order of the handles; empty if
-   *     the holders of no chunk are known
-   */
-  record Table(List<List<String>> sets, List<Integer> setOfChunk) {}
-
-  private final TreePMap<Long, List<String>> byHandle;
-  private final TreePSet<String> retiring;
-
-  private ChunkHolders(TreePMap<Long, List<String>> byHandle, TreePSet<String> retiring) {
-    this.byHandle = byHandle;
+  ChunkHolders(MasterTables tables, SortedSet<String> retiring) {
+    this.tables = tables;
     this.retiring = retiring;
   }
 
   /** Names of nodes; none for a new chunk, and for one that an older master has settled. */
   List<String> of(MasterChunk chunk) {
-    return byHandle.getOrDefault(chunk.handle(), List.of());
+    return ChunkTable.holders(tables, chunk.handle());
   }
 
   /** Whether this node holds the chunk, or it is not known who does. */
@@ -62,52 +45,14 @@ final class ChunkHolders {
     return retiring;
   }
 
-  ChunkHolders with(long handle, List<String> nodes) {
-    // Each event that is read has strings of its own.
-    List<String> shared = List.copyOf(nodes.stream().map(String::intern).toList());
-    return new ChunkHolders(
-        nodes.isEmpty() ? byHandle.minus(handle) : byHandle.plus(handle, shared), retiring);
-  }
-
-  /** Their copies may succeed though the version is never settled. */
-  ChunkHolders withJoiners(long handle, List<String> joiners) {
-    if (joiners.isEmpty() || !byHandle.containsKey(handle)) {
-      return this;
+  /** The joiners' copies may succeed though the version is never settled. */
+  List<String> withJoiners(MasterChunk chunk, List<String> joiners) {
+    List<String> holders = of(chunk);
+    if (joiners.isEmpty() || holders.isEmpty()) {
+      return holders;
     }
-    SortedSet<String> nodes = new TreeSet<>(byHandle.get(handle));
+    SortedSet<String> nodes = new TreeSet<>(holders);
     nodes.addAll(joiners);
-    return with(handle, List.copyOf(nodes));
-  }
-
-  ChunkHolders without(Collection<Long> handles) {
-    return new ChunkHolders(byHandle.minusAll(handles), retiring);
-  }
-
-  ChunkHolders withRetiring(String node) {
-    return new ChunkHolders(byHandle, retiring.plus(node));
-  }
-
-  ChunkHolders withoutRetiring(String node) {
-    return new ChunkHolders(byHandle, retiring.minus(node));
-  }
-
-  Table table(List<MasterChunk> chunks) {
-    Map<List<String>, Integer> sets = new LinkedHashMap<>();
-    List<Integer> setOfChunk = new ArrayList<>();
-    if (!byHandle.isEmpty()) {
-      chunks.forEach(chunk -> setOfChunk.add(sets.computeIfAbsent(of(chunk), set -> sets.size())));
-    }
-    return new Table(List.copyOf(sets.keySet()), setOfChunk);
-  }
-
-  static ChunkHolders read(MasterState.Checkpoint checkpoint) {
-    TreeMap<Long, List<String>> byHandle = new TreeMap<>();
-    for (int i = 0; i < checkpoint.holdersOfChunks().size(); i++) {
-      List<String> nodes = checkpoint.holders().get(checkpoint.holdersOfChunks().get(i));
-      if (!nodes.isEmpty()) {
-        byHandle.put(checkpoint.chunks().get(i).handle(), nodes);
-      }
-    }
-    return new ChunkHolders(TreePMap.fromSortedMap(byHandle), TreePSet.from(checkpoint.retiring()));
+    return List.copyOf(nodes);
   }
 }

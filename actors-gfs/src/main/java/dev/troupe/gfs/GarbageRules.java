@@ -1,13 +1,31 @@
 package dev.troupe.gfs;
 
+import java.util.Collection;
+
 /** What nobody needs any more (§4.4). */
 final class GarbageRules {
 
   private GarbageRules() {}
 
   /** Whether a deleted file's chunks can go: those who were just reading it are done. */
-  static boolean isForgotten(MasterFile file, GfsSettings settings, long millis) {
-    return millis - file.deletedMillis() > settings.master().garbageDelay().toMillis();
+  static boolean isForgotten(long deletedMillis, GfsSettings settings, long millis) {
+    return millis - deletedMillis > settings.master().garbageDelay().toMillis();
+  }
+
+  /** Whether it is too late to undelete. */
+  static boolean hasExpired(HiddenName name, GfsSettings settings, long millis) {
+    return millis - name.millis() >= settings.names().keepDeleted().toMillis();
+  }
+
+  /** Whether too few chunkservers have room for a new chunk, or soon will. */
+  static boolean lackRoom(Collection<MasterServer> servers, GfsSettings settings) {
+    // One that has sent no heartbeat yet seems to have neither data nor room.
+    long full =
+        servers.stream()
+            .filter(one -> one.usedBytes > 0)
+            .filter(one -> one.freeBytes < Math.max(one.usedBytes / 20, settings.chunkSize()))
+            .count();
+    return servers.size() - full < Math.min(servers.size(), settings.replication());
   }
 
   /** Whether nobody will finish a draft. */

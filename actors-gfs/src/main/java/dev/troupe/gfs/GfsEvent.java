@@ -97,4 +97,38 @@ public sealed interface GfsEvent extends KryoMessage {
   /** What a client was told, to be told again when it repeats its request. */
   record Answered(String node, String actor, long id, GfsMessage.Answer answer)
       implements GfsEvent {}
+
+  /** No node of fd3f04f6 is left. Those cannot read this event, nor the ones below. */
+  record Upgraded() implements GfsEvent {}
+
+  /**
+   * A file, or a folder with all below it, has a hidden name in place of its path (§4.4).
+   *
+   * @param id counted with the ids of files
+   */
+  record Hidden(long id, String path) implements GfsEvent {}
+
+  /**
+   * What was hidden has a path again, and all folders above that are there.
+   *
+   * @param below empty for all of it; else the path, within a hidden folder, of a part
+   */
+  record Undeleted(long id, String below, String to) implements GfsEvent {}
+
+  /**
+   * What was hidden is deleted for good.
+   *
+   * @param atOnce whether its chunks go without the time that its readers would get
+   */
+  record Expired(List<Long> ids, boolean atOnce) implements GfsEvent {}
+
+  /** The first so many names in folders that have expired are gone, and their files are garbage. */
+  record Collected(int most) implements GfsEvent {}
+
+  /** A file's chunks are to have so many replicas. */
+  record ReplicationSet(long fileId, int replication) implements GfsEvent {}
+
+  /** A file or folder has these attributes, and this time. */
+  record AttributesSet(String path, FileAttributes attributes, long modifiedMillis)
+      implements GfsEvent {}
 }

@@ -87,15 +87,35 @@ public final class GfsKryo implements KryoModule {
     table.add(370, GfsEvent.VersionRaised.class);
     table.add(371, GfsEvent.VersionSettled.class);
     table.add(372, GfsEvent.Answered.class);
-    table.add(373, MasterState.Checkpoint.class);
-    table.add(374, MasterState.Checkpoint.Folder.class);
+    table.add(373, WholeCheckpoint.class);
+    table.add(374, WholeCheckpoint.Folder.class);
     table.add(375, NamespacePath.class);
-    table.add(376, MasterFile.class);
+    table.add(376, WholeCheckpoint.File.class);
     table.add(377, MasterChunk.class);
     table.add(378, MasterAnswers.Given.class);
     table.add(379, MasterAnswers.Key.class);
 
     table.continueIn(70_000, 70_199);
+    table.add(70_000, GfsEvent.Upgraded.class);
+    table.add(70_001, Checkpoint.class);
+    table.add(70_002, Checkpoint.Piece.class);
+    table.add(70_003, Checkpoint.Mark.class);
+    table.add(70_004, GfsEvent.Hidden.class);
+    table.add(70_005, GfsEvent.Undeleted.class);
+    table.add(70_006, GfsEvent.Expired.class);
+    table.add(70_007, GfsEvent.Collected.class);
+    table.add(70_008, GfsEvent.ReplicationSet.class);
+    table.add(70_009, GfsEvent.AttributesSet.class);
+    table.add(70_010, GfsMessage.ListDeleted.class);
+    table.add(70_011, GfsMessage.DeletedListing.class);
+    table.add(70_012, GfsMessage.Undelete.class);
+    table.add(70_013, GfsMessage.Purge.class);
+    table.add(70_014, GfsMessage.Purged.class);
+    table.add(70_015, GfsMessage.Summarize.class);
+    table.add(70_016, GfsMessage.Summary.class);
+    table.add(70_017, GfsMessage.SetReplication.class);
+    table.add(70_018, GfsMessage.SetAttributes.class);
+
     table.add(70_040, FileAttributes.class);
     table.add(70_041, ContentSummary.class);
     table.add(70_042, DeletedFile.class);

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
@@ -37,6 +38,9 @@ public sealed interface GfsMessage extends KryoMessage {
     /** Counted by the client; the answer has the same. */
     long id();
   }
+
+  /** One that the master refuses while nodes of fd3f04f6 are left. */
+  sealed interface NewRequest extends MasterRequest {}
 
   /** Makes a folder, and those above it that are missing. Answer: {@link Done}. */
   record MakeFolder(Address replyTo, long id, String path) implements MasterRequest {}
@@ -83,9 +87,19 @@ public sealed interface GfsMessage extends KryoMessage {
   record ListFolder(Address replyTo, long id, String path, String after, int most)
       implements MasterRequest {}
 
-  /** Answer: {@link Done}. Without {@code recursive} a folder must be empty. */
-  record Delete(Address replyTo, long id, String path, boolean recursive)
-      implements MasterRequest {}
+  /**
+   * Answer: {@link Done}. Without {@code recursive} a folder must be empty.
+   *
+   * @param forGood whether it cannot be undeleted, as with any master of fd3f04f6
+   */
+  @Growing
+  record Delete(Address replyTo, long id, String path, boolean recursive, boolean forGood)
+      implements MasterRequest {
+    /** One that can be undeleted. */
+    public Delete(Address replyTo, long id, String path, boolean recursive) {
+      this(replyTo, id, path, recursive, false);
+    }
+  }
 
   /**
    * Gives a file or folder another path. Answer: {@link Done}.
@@ -135,6 +149,56 @@ public sealed interface GfsMessage extends KryoMessage {
 
   /** Not done, by whoever was asked. */
   record Refused(long id, Refusal why, String text) implements Answer, ToChunkServer {}
+
+  // ---- Clients and the master: hidden names (§4.4), and what describes a file ----
+
+  /**
+   * What was deleted at a path or below it, by path and then by age. Answer: {@link
+   * DeletedListing}.
+   *
+   * @param afterPath with {@code afterId} the one behind which to begin; empty for the first page
+   */
+  record ListDeleted(Address replyTo, long id, String path, String afterPath, long afterId)
+      implements MasterRequest {}
+
+  /** One page; {@code more} if there is another one. */
+  record DeletedListing(long id, List<DeletedFile> files, boolean more) implements Answer {}
+
+  /**
+   * Brings back what had a path, and makes the folders above it. Answer: {@link Done}.
+   *
+   * @param deletion a {@link DeletedFile#id()}; 0 for the last one that took the path
+   */
+  record Undelete(Address replyTo, long id, String path, long deletion, String to)
+      implements NewRequest {}
+
+  /** Frees the room of some of what {@link ListDeleted} lists. Answer: {@link Purged}. */
+  record Purge(Address replyTo, long id, String path) implements NewRequest {}
+
+  /** So many deletions are final; {@code more} if others are left. */
+  record Purged(long id, int count, boolean more) implements Answer {}
+
+  /** Answer: {@link Summary}. */
+  record Summarize(Address replyTo, long id, String path) implements MasterRequest {}
+
+  /** Of a path and all below it. */
+  record Summary(long id, ContentSummary content) implements Answer {}
+
+  /** Of one file. Answer: {@link Done}, before any replica is made or deleted. */
+  record SetReplication(Address replyTo, long id, String path, int replication)
+      implements NewRequest {}
+
+  /** Null, or -1 for a time, leaves that part as it is. Answer: {@link Done}. */
+  record SetAttributes(
+      Address replyTo,
+      long id,
+      String path,
+      String owner,
+      String group,
+      Integer permission,
+      long modifiedMillis,
+      long accessedMillis)
+      implements NewRequest {}
 
   // ---- Operators and the master: chunkservers that leave for good ----
 

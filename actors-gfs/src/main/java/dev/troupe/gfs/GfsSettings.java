@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code troupe.gfs}, read once and checked; {@code reference.conf} tells what each key means.
@@ -21,7 +22,36 @@ public record GfsSettings(
     Duration lease,
     Duration heartbeat,
     Duration serverLease,
-    Master master) {
+    Master master,
+    Names names) {
+
+  /** With {@link Names#RELEASED}. */
+  public GfsSettings(
+      long chunkSize,
+      int replication,
+      Duration lease,
+      Duration heartbeat,
+      Duration serverLease,
+      Master master) {
+    this(chunkSize, replication, lease, heartbeat, serverLease, master, Names.RELEASED);
+  }
+
+  /**
+   * Further keys of {@code troupe.gfs.master}.
+   *
+   * @param filesFollowHeap whether {@code files} is {@code auto}
+   * @param upgraded empty for {@code auto}
+   */
+  public record Names(
+      Duration keepDeleted,
+      int checkpointPiece,
+      boolean filesFollowHeap,
+      Optional<Boolean> upgraded) {
+
+    /** For programs that make their settings by hand: nothing can be undeleted. */
+    public static final Names RELEASED =
+        new Names(Duration.ZERO, 256 << 10, false, Optional.empty());
+  }
 
   /** {@code troupe.gfs.master}. */
   public record Master(
@@ -40,14 +70,17 @@ public record GfsSettings(
       int snapshotEvents,
       int files) {
 
-    /** What a file with a chunk takes of the master's heap, and as much again for its changes. */
-    private static final long FILE_BYTES = 1 << 10;
+    /** What a file with a chunk takes of the master's heap, with room for longer names. */
+    static final long FILE_BYTES = 150;
 
     /** What the metadata may take of the heap of the master's node. */
     public long heapBytes() {
-      return files * FILE_BYTES;
+      return files * FILE_BYTES + MasterAnswers.HEAP_BYTES;
     }
   }
+
+  private static final String AUTO = "auto";
+  private static final String FILES = "master.files";
 
   /** The smallest chunk: tests and small files are quick with it. */
   public static final long LEAST_CHUNK = 1 << 10;
@@ -80,7 +113,25 @@ public record GfsSettings(
         lease,
         heartbeat,
         serverLease,
-        master(config));
+        master(config),
+        names(config));
+  }
+
+  private static Names names(CheckedConfig config) {
+    String keep = "master.keep-deleted";
+    String upgraded = config.text("master.upgraded");
+    if (!List.of(AUTO, "on", "true", "off", "false").contains(upgraded)) {
+      throw config.bad("master.upgraded", "must be auto, on or off");
+    }
+    return new Names(
+        config.config().getDuration("troupe.gfs." + keep).isZero()
+            ? Duration.ZERO
+            : config.duration(keep),
+        (int) config.bytes("master.checkpoint-piece", 256, 16 << 20),
+        config.text(FILES).equals(AUTO),
+        upgraded.equals(AUTO)
+            ? Optional.empty()
+            : Optional.of(List.of("on", "true").contains(upgraded)));
   }
 
   private static Master master(CheckedConfig config) {
@@ -104,6 +155,8 @@ public record GfsSettings(
         config.count("master.copies-at-once", 1, 1_000),
         config.bytes("master.copy-bytes-per-second", 1, Long.MAX_VALUE),
         config.count("master.snapshot-events", 1, Integer.MAX_VALUE),
-        config.count("master.files", 1, 100_000_000));
+        config.text(FILES).equals(AUTO)
+            ? MasterRoom.filesFor(Runtime.getRuntime().maxMemory())
+            : config.count(FILES, 1, MasterRoom.MOST_FILES));
   }
 }

@@ -9,22 +9,26 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
+import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import org.apache.pekko.persistence.typed.SnapshotFailed;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The master (§2.3). Its operation log is its journal, and its checkpoints are snapshots (§2.6.3),
- * in the plugins of {@link MastersJournal}. It recovers, then it is active: {@link MasterDesk}.
+ * The master (§2.3). Its operation log is its journal (§2.6.3), in the plugins of {@link
+ * MastersJournal}. It begins with the state that the {@link Standby} has read, and then it is
+ * active: {@link MasterDesk}. The {@link CheckpointWriter} saves that state beside it.
  *
  * <p>It takes a batch at a time from {@link MasterQueue}, which stands before it: so one sync
  * serves all that came while the last one was under way. It lives once; where its journal fails,
@@ -39,35 +43,43 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
    */
   record Batch(List<GfsMessage.ToMaster> messages, boolean tick) {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(Master.class);
-
-  private final GfsSettings settings;
-  private final MastersJournal journal;
-  private final Network network;
-  private final NodeClock clock;
-  private final RandomGenerator random;
-  private final Address self;
-  private final ActorRef<? super MasterQueue.Ready> queue;
-  private final MasterState first;
-  private MasterDesk desk;
-
-  Master(
+  /** What a master is given, in each of its lives. */
+  record Setup(
       GfsSettings settings,
-      MastersJournal journal,
       Network network,
       NodeClock clock,
       RandomGenerator random,
+      Consumer<MasterStatus> watcher,
+      MasterPeers peers) {}
+
+  private static final Logger LOG = LoggerFactory.getLogger(Master.class);
+
+  private final Setup setup;
+  private final MastersJournal journal;
+  private final Address self;
+  private final ActorRef<MasterCommand> queue;
+  private ActorContext<Batch> context;
+  private MasterDesk desk;
+  private MasterUpgrade upgrade;
+
+  /** Not Pekko's empty state, which it would keep in the heap for as long as the actor lives. */
+  private LogPosition position;
+
+  /** The state after the events that are being written; null during the recovery. */
+  private MasterState decided;
+
+  Master(
+      Setup setup,
+      MastersJournal journal,
       Address self,
-      ActorRef<? super MasterQueue.Ready> queue) {
-    super(PersistenceId.ofUniqueId("gfs-master"));
-    this.settings = settings;
+      ActorRef<MasterCommand> queue,
+      LogPosition position) {
+    super(PersistenceId.ofUniqueId(OperationLog.EVENTS));
+    this.setup = setup;
     this.journal = journal;
-    this.network = network;
-    this.clock = clock;
-    this.random = random;
     this.self = self;
     this.queue = queue;
-    this.first = MasterState.begin(random);
+    this.position = position;
   }
 
   /**
@@ -90,7 +102,51 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
       NodeClock clock,
       RandomGenerator random,
       Consumer<MasterStatus> watcher) {
-    return MasterQueue.create(settings, network, clock, random, watcher);
+    return withOwnStandby(
+        new Setup(settings, network, clock, random, watcher, MasterPeers.UPGRADED),
+        Standby.create(settings, random));
+  }
+
+  /**
+   * The same, in a cluster.
+   *
+   * @param standby of this node, which outlives its masters
+   */
+  @InternalApi
+  public static Behavior<MasterCommand> create(
+      GfsSettings settings,
+      Network network,
+      NodeClock clock,
+      RandomGenerator random,
+      Consumer<MasterStatus> watcher,
+      MasterPeers peers,
+      ActorRef<Standby.Command> standby) {
+    return MasterQueue.create(new Setup(settings, network, clock, random, watcher, peers), standby);
+  }
+
+  /** For measurements: on an empty journal, with a state that no log has. */
+  static Behavior<MasterCommand> createOn(
+      MasterState state,
+      GfsSettings settings,
+      Network network,
+      NodeClock clock,
+      RandomGenerator random,
+      Consumer<MasterStatus> watcher) {
+    return withOwnStandby(
+        new Setup(settings, network, clock, random, watcher, MasterPeers.UPGRADED),
+        Standby.create(settings, () -> state));
+  }
+
+  static Behavior<MasterCommand> withOwnStandby(Setup setup, Behavior<Standby.Command> standby) {
+    return Behaviors.setup(context -> MasterQueue.create(setup, context.spawn(standby, "standby")));
+  }
+
+  Behavior<Batch> behavior() {
+    return Behaviors.setup(
+        given -> {
+          context = given;
+          return this;
+        });
   }
 
   @Override
@@ -105,7 +161,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
 
   @Override
   public MasterState emptyState() {
-    return first;
+    return MasterState.EMPTY;
   }
 
   @Override
@@ -113,10 +169,14 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     return newCommandHandlerBuilder().forAnyState().onAnyCommand(this::onBatch);
   }
 
-  private Effect<GfsEvent.Batch, MasterState> onBatch(MasterState state, Batch batch) {
-    MasterTurn turn = new MasterTurn(state, clock.monotonicNanos(), clock.wallMillis());
+  private Effect<GfsEvent.Batch, MasterState> onBatch(Batch batch) {
+    NodeClock clock = setup.clock();
+    MasterTurn turn = new MasterTurn(position.state(), clock.monotonicNanos(), clock.wallMillis());
+    upgrade.look(turn);
     for (GfsMessage.ToMaster message : batch.messages()) {
-      desk.take(turn, message);
+      if (upgrade.admits(turn, message)) {
+        desk.take(turn, message);
+      }
     }
     if (batch.tick()) {
       desk.tick(turn);
@@ -124,44 +184,56 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     if (turn.changesNothing()) {
       return Effect().none().thenRun(now -> finish(turn, batch.tick()));
     }
+    decided = turn.state();
     return Effect().persist(turn.batches()).thenRun(now -> finish(turn, batch.tick()));
   }
 
   private void finish(MasterTurn turn, boolean tick) {
-    turn.sendAll(network);
-    queue.tell(new MasterQueue.Ready(tick ? desk.status(turn) : null));
+    turn.sendAll(setup.network());
+    queue.tell(new MasterQueue.Ready(tick ? desk.status(turn) : null, position));
   }
 
   @Override
   public EventHandler<MasterState, GfsEvent.Batch> eventHandler() {
-    return MasterState::after;
+    return (state, event) -> onEvent(event, lastSequenceNumber(context));
+  }
+
+  /** An event is applied once: by the standby, or when it is decided, or else here. */
+  private MasterState onEvent(GfsEvent.Batch event, long sequence) {
+    if (decided != null) {
+      position = new LogPosition(decided, sequence);
+    } else if (sequence > position.sequence()) {
+      position = position.after(event, sequence);
+    }
+    return position.state();
   }
 
   @Override
   public SignalHandler<MasterState> signalHandler() {
     return newSignalHandlerBuilder()
-        .onSignal(RecoveryCompleted.instance(), this::onRecovered)
+        .onSignal(RecoveryCompleted.instance(), state -> onRecovered())
+        .onSignal(
+            SnapshotCompleted.class, (state, done) -> queue.tell(new MasterQueue.Marked(position)))
         .onSignal(SnapshotFailed.class, Master::onSnapshotFailed)
         .build();
   }
 
-  private void onRecovered(MasterState state) {
-    desk = new MasterDesk(settings, self, random, clock.monotonicNanos());
-    queue.tell(new MasterQueue.Ready(null));
+  private void onRecovered() {
+    position.require(lastSequenceNumber(context));
+    long nanos = setup.clock().monotonicNanos();
+    desk = new MasterDesk(setup.settings(), self, setup.random(), nanos);
+    upgrade = new MasterUpgrade(setup.settings(), setup.peers(), nanos);
+    queue.tell(new MasterQueue.Ready(null, position));
   }
 
   /** The operation log stays as it is, so nothing is lost; but the next start takes longer. */
   private static void onSnapshotFailed(MasterState state, SnapshotFailed failed) {
-    LOG.warn(
-        "The master's checkpoint is not written; one larger than troupe.kryo.maximum-message-size"
-            + " cannot be",
-        failed.getFailure());
+    LOG.warn("The master's checkpoint is not written", failed.getFailure());
   }
 
   @Override
-  public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(settings.master().snapshotEvents(), 2)
-        .withDeleteEventsOnSnapshot();
+  public boolean shouldSnapshot(MasterState state, GfsEvent.Batch event, long sequence) {
+    return sequence % setup.settings().master().snapshotEvents() == 0;
   }
 
   @Override
@@ -169,12 +241,12 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     return new SnapshotAdapter<>() {
       @Override
       public Object toJournal(MasterState state) {
-        return state.checkpoint();
+        return state.isUpgraded() ? new Checkpoint.Mark() : WholeCheckpoint.of(state);
       }
 
       @Override
-      public MasterState fromJournal(Object checkpoint) {
-        return MasterState.of((MasterState.Checkpoint) checkpoint);
+      public MasterState fromJournal(Object snapshot) {
+        return position.state();
       }
     };
   }

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
 import org.pcollections.TreePMap;
@@ -18,6 +19,9 @@ final class MasterAnswers {
 
   static final long KEPT_MILLIS = 5 * 60_000L;
   static final int MOST = 50_000;
+
+  /** What that many take. */
+  static final long HEAP_BYTES = MOST * 400L;
 
   /** So many are kept however old they seem, as the master's time of day may jump. */
   static final int LEAST = 10_000;
@@ -84,6 +88,10 @@ final class MasterAnswers {
             || (oldestFirst.size() > LEAST && millis - oldest.millis() > KEPT_MILLIS)
         ? new MasterAnswers(answers.minus(oldest.key()), oldestFirst.minusFirstEntry(), last)
         : this;
+  }
+
+  Iterator<Given> oldestFirst() {
+    return oldestFirst.values().iterator();
   }
 
   /** All, the oldest first. */

@@ -26,6 +26,10 @@ final class MasterCensus {
       MasterFile file,
       List<MasterServer> good,
       MasterLocations locations) {
+    if (good.isEmpty() && file.isHidden()) {
+      forget(chunk.handle()); // Deleting a file ends the alarm about it.
+      return;
+    }
     // Nobody can read or delete a draft, so it raises no alarm.
     boolean none = good.isEmpty() && !file.isDraft();
     boolean isLost = none && !locations.awaitsReports(turn);

@@ -54,6 +54,7 @@ final class MasterDesk {
   private final MasterGarbage garbage;
   private final MasterRevocations revocations;
   private final MasterRoom room;
+  private final MasterDeletions deletions;
 
   /**
    * @param self where chunkservers answer
@@ -70,10 +71,11 @@ final class MasterDesk {
     this.chunks = new MasterChunks(settings, servers, locations, leases, self, random);
     this.copies = new MasterCopies(settings, servers, locations, leases, chunks, random);
     this.retirements = new MasterRetirements(settings, servers, locations, leases, chunks);
-    this.garbage = new MasterGarbage(settings, servers, chunks);
+    this.garbage = new MasterGarbage(servers, chunks);
     this.revocations =
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
-    this.room = new MasterRoom(settings.master().files());
+    this.room = new MasterRoom(settings);
+    this.deletions = new MasterDeletions(settings, servers, garbage, room, sinceNanos);
   }
 
   void take(MasterTurn turn, GfsMessage.ToMaster message) {
@@ -136,12 +138,20 @@ final class MasterDesk {
         return;
       }
       decision.events().forEach(turn::record);
+      decision.events().forEach(event -> lookAgain(turn, event));
       retirements.forgetEnded(turn);
       answer = decision.answer();
       // A refusal too: the request may come again, late, when it could be done.
       turn.record(new GfsEvent.Answered(key.node(), key.actor(), key.id(), answer));
     }
     turn.send(request.replyTo(), answer);
+  }
+
+  /** The sweep over all chunks would come to these only minutes later. */
+  private void lookAgain(MasterTurn turn, GfsEvent event) {
+    if (event instanceof GfsEvent.ReplicationSet set) {
+      turn.state().names().file(set.fileId()).chunks().forEach(servers::changed);
+    }
   }
 
   /** Whatever a request has in it, it costs no more than itself: nothing is changed here yet. */
@@ -165,7 +175,7 @@ final class MasterDesk {
     } else if (request instanceof MakeFolder ask) {
       return NamespaceRules.makeFolder(state.names(), ask);
     } else if (request instanceof Delete ask) {
-      return NamespaceRules.delete(state.names(), ask);
+      return DeletionRules.delete(settings, state, ask);
     } else if (request instanceof Rename ask) {
       return NamespaceRules.rename(state.names(), ask);
     } else if (request instanceof Retire ask) {
@@ -180,6 +190,23 @@ final class MasterDesk {
       return MasterFileRules.createRecords(
           settings, state.names(), ask, state.nextFileId(), turn.millis());
     }
+    return decideOnNames(state.names(), request);
+  }
+
+  private MasterDecision decideOnNames(Namespace names, MasterRequest request) {
+    if (request instanceof GfsMessage.Summarize ask) {
+      return MasterDecision.answer(MasterReads.summarize(names, ask));
+    } else if (request instanceof GfsMessage.ListDeleted ask) {
+      return MasterDecision.answer(DeletionRules.list(settings, names, ask));
+    } else if (request instanceof GfsMessage.Undelete ask) {
+      return DeletionRules.undelete(names, ask);
+    } else if (request instanceof GfsMessage.Purge ask) {
+      return DeletionRules.purge(names, ask);
+    } else if (request instanceof GfsMessage.SetReplication ask) {
+      return AttributeRules.setReplication(names, ask);
+    } else if (request instanceof GfsMessage.SetAttributes ask) {
+      return AttributeRules.setAttributes(names, ask);
+    }
     return NamespaceRules.bad(request.id(), "the master does not know this request");
   }
 
@@ -189,7 +216,7 @@ final class MasterDesk {
       turn.send(ask.replyTo(), new Refused(ask.id(), Refusal.NOT_FOUND, "the file was given up"));
       return;
     }
-    garbage.draftUsed(draft.id(), turn.nanos());
+    deletions.draftUsed(draft.id(), turn.nanos());
     turn.send(ask.replyTo(), new Done(ask.id()));
   }
 
@@ -218,7 +245,7 @@ final class MasterDesk {
       return;
     }
     if (file.isDraft()) {
-      garbage.draftUsed(file.id(), turn.nanos());
+      deletions.draftUsed(file.id(), turn.nanos());
     }
     if (ask.chunk() == file.chunks().size()) {
       Optional<Refused> full = room.refusalOfChunk(turn.state(), ask.id());
@@ -302,7 +329,7 @@ final class MasterDesk {
     MasterCensus census = copies.census();
     return new MasterStatus(
         true,
-        names.entries().size() - names.folders(),
+        names.namedFiles(),
         names.folders(),
         turn.state().chunks().size(),
         census.below(),
@@ -345,6 +372,7 @@ final class MasterDesk {
     }
     copies.tick(turn);
     retirements.tick(turn);
+    deletions.tick(turn);
     garbage.tick(turn);
   }
 }

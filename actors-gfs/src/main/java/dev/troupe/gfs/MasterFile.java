@@ -1,95 +1,159 @@
 package dev.troupe.gfs;
 
-import dev.troupe.kryo.KryoMessage;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * A file as the master remembers it.
- *
- * @param path null for a draft, and for a deleted file
- * @param length that its writer gave when it was published
- * @param modifiedMillis when it was published, or last got a chunk
- * @param deletedMillis since when it is garbage; 0 while it is not
- * @param chunks handles, in order (§2.6.1)
+ * A file in one state of the master. It looks up its path and its chunks only when it is asked for
+ * them, so it costs the same at any depth and size.
  */
-record MasterFile(
-    long id,
-    FileKind kind,
-    NamespacePath path,
-    long chunkSize,
-    int replication,
-    long length,
-    long modifiedMillis,
-    long deletedMillis,
-    List<Long> chunks)
-    implements KryoMessage {
+final class MasterFile {
+  private final FileRow row;
+  private final Namespace names;
 
-  /** A new file without any chunks. */
+  /** Null until it is needed. */
+  private Namespace.Place place;
+
+  MasterFile(FileRow row, Namespace names) {
+    this.row = row;
+    this.names = names;
+  }
+
+  /** One whose path is known. */
+  MasterFile(FileRow row, Namespace names, NamespacePath path) {
+    this(row, names);
+    place = new Namespace.Place(path == null ? 0 : FolderRow.ROOT, path, 0);
+  }
+
+  /** A new file without any chunks, as it will be. */
   static MasterFile created(
       long id, FileKind kind, NamespacePath path, long chunkSize, int replication, long millis) {
-    return new MasterFile(id, kind, path, chunkSize, replication, 0, millis, 0, List.of());
+    return new MasterFile(
+        FileRow.created(id, kind, chunkSize, replication, millis), Namespace.EMPTY, path);
+  }
+
+  /** A draft as it will be. */
+  MasterFile published(NamespacePath newPath, long newLength, long millis) {
+    FileRow sized = row.sized(newLength, chunksFor(newLength), row.firstChunk()).from(0);
+    return new MasterFile(
+        sized.placed(id(), FolderRow.ROOT, "", 0).modified(millis), names, newPath);
+  }
+
+  FileRow row() {
+    return row;
+  }
+
+  long id() {
+    return row.id();
+  }
+
+  FileKind kind() {
+    return row.kind();
+  }
+
+  long chunkSize() {
+    return row.chunkSize();
+  }
+
+  int replication() {
+    return row.replication();
+  }
+
+  /**
+   * Mostly 0. Of a copy of a file of records, the id that the records' checksums cover; of a draft,
+   * the file that it continues.
+   */
+  long origin() {
+    return row.origin();
+  }
+
+  /** Of a plain file its length; of a draft or a file of records, what it is known to have. */
+  long length() {
+    return row.length();
+  }
+
+  /** When it was published, or last got a chunk. */
+  long modifiedMillis() {
+    return row.modifiedMillis();
+  }
+
+  /** Null for a draft and for a deleted file; of a hidden one the path that it had. */
+  NamespacePath path() {
+    return place().path();
+  }
+
+  /** Since when it is garbage; 0 while it is not. */
+  long deletedMillis() {
+    return row.folder() == 0 || !names.hasGarbage() ? row.deletedMillis() : place().deletedMillis();
+  }
+
+  /** Handles, in order (§2.6.1). */
+  List<Long> chunks() {
+    return new AbstractList<>() {
+      @Override
+      public Long get(int index) {
+        return names.handle(row, Objects.checkIndex(index, row.chunks()));
+      }
+
+      @Override
+      public int size() {
+        return row.chunks();
+      }
+    };
   }
 
   boolean isDraft() {
-    return kind == FileKind.PLAIN && path == null && !isDeleted();
+    return row.kind() == FileKind.PLAIN && row.folder() == 0 && row.deletedMillis() == 0;
   }
 
+  /** Whether it is deleted for good. */
   boolean isDeleted() {
-    return deletedMillis != 0;
+    return deletedMillis() != 0;
+  }
+
+  /** Whether it is deleted, but can be undeleted (§4.4). Its chunks keep their replicas. */
+  boolean isHidden() {
+    return row.folder() != 0 && names.hidden().size() > 0 && place().top() == FolderRow.HIDDEN;
   }
 
   /** Whether its chunks may still grow. */
   boolean isOpen() {
-    return isDraft() || (kind == FileKind.RECORDS && !isDeleted());
-  }
-
-  MasterFile at(NamespacePath newPath) {
-    return new MasterFile(
-        id, kind, newPath, chunkSize, replication, length, modifiedMillis, deletedMillis, chunks);
-  }
-
-  MasterFile published(NamespacePath newPath, long newLength, long millis) {
-    List<Long> needed = List.copyOf(chunks.subList(0, chunksFor(newLength)));
-    return new MasterFile(id, kind, newPath, chunkSize, replication, newLength, millis, 0, needed);
-  }
-
-  MasterFile deleted(long millis) {
-    return new MasterFile(
-        id, kind, null, chunkSize, replication, length, modifiedMillis, millis, chunks);
-  }
-
-  MasterFile withChunk(long handle, long millis) {
-    List<Long> more = new ArrayList<>(chunks.size() + 1);
-    more.addAll(chunks);
-    more.add(handle);
-    return new MasterFile(
-        id, kind, path, chunkSize, replication, length, millis, deletedMillis, List.copyOf(more));
+    return isDraft() || (kind() == FileKind.RECORDS && !isDeleted() && !isHidden());
   }
 
   /** What each whole replica of a chunk has at least: all chunks but the last are full. */
   long leastLength(int chunk) {
-    if (chunk < chunks.size() - 1) {
-      return chunkSize;
-    }
-    return path != null && kind == FileKind.PLAIN ? length - chunk * chunkSize : 0;
+    return chunk < row.chunks() - 1 ? chunkSize() : Math.max(0, length() - chunk * chunkSize());
   }
 
   /** How many chunks so many bytes take. */
   int chunksFor(long bytes) {
-    return Math.toIntExact((bytes + chunkSize - 1) / chunkSize);
+    return Math.toIntExact((bytes + chunkSize() - 1) / chunkSize());
   }
 
   FileStatus status() {
-    long known = kind == FileKind.RECORDS ? Math.max(0, chunks.size() - 1L) * chunkSize : length;
     return new FileStatus(
-        path == null ? "" : path.toString(),
-        id,
-        kind,
-        known,
-        chunks.size(),
-        chunkSize,
-        replication,
-        modifiedMillis);
+        path() == null ? "" : path().toString(),
+        id(),
+        kind(),
+        row.knownLength(),
+        row.chunks(),
+        chunkSize(),
+        replication(),
+        modifiedMillis(),
+        row.attributes());
+  }
+
+  private Namespace.Place place() {
+    if (place == null) {
+      place = names.place(row.folder(), row.name());
+    }
+    return place;
+  }
+
+  @Override
+  public String toString() {
+    return row.toString();
   }
 }

@@ -98,7 +98,7 @@ final class MasterFileRules {
   /** Why there is no lease any more for a file that is deleted, or has another path. */
   static Optional<Refused> isGone(Namespace names, AskLease ask) {
     MasterFile file = names.file(ask.fileId());
-    if (file == null || file.isDeleted()) {
+    if (file == null || file.isDeleted() || file.isHidden()) {
       return Optional.of(new Refused(ask.id(), Refusal.NOT_FOUND, "the file is deleted"));
     }
     return ask.path() == null || ask.path().equals(String.valueOf(file.path()))
@@ -120,7 +120,7 @@ final class MasterFileRules {
         .map(file -> new Refused(id, Refusal.NOT_A_FOLDER, file + " is a file"));
   }
 
-  private static Optional<String> problem(long chunkSize, int replication) {
+  static Optional<String> problem(long chunkSize, int replication) {
     if (chunkSize < GfsSettings.LEAST_CHUNK || chunkSize > GfsSettings.MOST_CHUNK) {
       return Optional.of(
           "a chunk has from "

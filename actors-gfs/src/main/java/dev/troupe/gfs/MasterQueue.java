@@ -7,13 +7,10 @@ import dev.troupe.gfs.MasterCommand.Heard;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
-import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -36,7 +33,13 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
    *
    * @param status null if it is about the same as before
    */
-  record Ready(MasterStatus status) implements MasterCommand {}
+  record Ready(MasterStatus status, LogPosition position) implements MasterCommand {}
+
+  /** The standby has read the whole operation log. */
+  record CaughtUp(LogPosition position) implements MasterCommand {}
+
+  /** The master has saved a snapshot, at which a replay can begin. */
+  record Marked(LogPosition position) implements MasterCommand {}
 
   private enum Tick implements MasterCommand {
     INSTANCE
@@ -49,11 +52,11 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   /** Before a master that has failed begins again: its journal may need room or time. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
+  private final Master.Setup setup;
   private final GfsSettings settings;
   private final Network network;
-  private final NodeClock clock;
-  private final RandomGenerator random;
-  private final Consumer<MasterStatus> watcher;
+  private final ActorRef<Standby.Command> standby;
+  private final ActorRef<Object> checkpoints;
   private final TimerScheduler<MasterCommand> timers;
   private final Address self;
 
@@ -69,45 +72,39 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   private MasterQueue(
       ActorContext<MasterCommand> context,
       TimerScheduler<MasterCommand> timers,
-      GfsSettings settings,
-      Network network,
-      NodeClock clock,
-      RandomGenerator random,
-      Consumer<MasterStatus> watcher) {
+      Master.Setup setup,
+      ActorRef<Standby.Command> standby) {
     super(context);
-    this.settings = settings;
-    this.network = network;
-    this.clock = clock;
-    this.random = random;
-    this.watcher = watcher;
+    this.setup = setup;
+    this.settings = setup.settings();
+    this.network = setup.network();
+    this.standby = standby;
     this.timers = timers;
+    this.checkpoints = context.spawn(CheckpointWriter.create(settings), "checkpoints");
     this.self =
         network.register(
             GfsActors.MASTER, ToMaster.class, context.messageAdapter(ToMaster.class, Heard::new));
     timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.master().tick());
-    startMaster();
+    standby.tell(new Standby.TakeOver(context.getSelf()));
   }
 
-  static Behavior<MasterCommand> create(
-      GfsSettings settings,
-      Network network,
-      NodeClock clock,
-      RandomGenerator random,
-      Consumer<MasterStatus> watcher) {
+  static Behavior<MasterCommand> create(Master.Setup setup, ActorRef<Standby.Command> standby) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(
-                timers ->
-                    new MasterQueue(context, timers, settings, network, clock, random, watcher)));
+            Behaviors.withTimers(timers -> new MasterQueue(context, timers, setup, standby)));
   }
 
-  private void startMaster() {
-    ready = false;
+  private Behavior<MasterCommand> onCaughtUp(CaughtUp read) {
     MastersJournal journal = MastersJournal.of(getContext().getSystem());
-    Behavior<Master.Batch> next =
-        new Master(settings, journal, network, clock, random, self, getContext().getSelf());
-    master = getContext().spawnAnonymous(next);
+    Master next = new Master(setup, journal, self, getContext().getSelf(), read.position());
+    master = getContext().spawnAnonymous(next.behavior());
     getContext().watch(master);
+    return this;
+  }
+
+  private Behavior<MasterCommand> onMarked(Marked marked) {
+    checkpoints.tell(marked.position());
+    return this;
   }
 
   @Override
@@ -115,6 +112,8 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
     return newReceiveBuilder()
         .onMessage(Heard.class, this::onHeard)
         .onMessage(Ready.class, this::onReady)
+        .onMessage(CaughtUp.class, this::onCaughtUp)
+        .onMessage(Marked.class, this::onMarked)
         .onMessageEquals(Tick.INSTANCE, this::onTick)
         .onMessageEquals(StartAgain.INSTANCE, this::onStartAgain)
         .onSignal(Terminated.class, this::onMasterStopped)
@@ -149,8 +148,9 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   private Behavior<MasterCommand> onReady(Ready done) {
     ready = true;
     if (done.status() != null) {
+      standby.tell(new Standby.Written(done.position()));
       status = done.status().waiting(requests.size());
-      watcher.accept(status);
+      setup.watcher().accept(status);
     }
     pass();
     return this;
@@ -184,7 +184,7 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   private Behavior<MasterCommand> onMasterStopped(Terminated stopped) {
     ready = false;
     status = status.recovering();
-    watcher.accept(status);
+    setup.watcher().accept(status);
     Throwable cause = stopped instanceof ChildFailed failed ? failed.cause() : null;
     getContext().getLog().warn("The master of GFS has failed, and begins anew", cause);
     timers.startSingleTimer(StartAgain.INSTANCE, PAUSE);
@@ -192,7 +192,7 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   }
 
   private Behavior<MasterCommand> onStartAgain() {
-    startMaster();
+    standby.tell(new Standby.TakeOver(getContext().getSelf()));
     return this;
   }
 

@@ -25,7 +25,11 @@ final class MasterReads {
 
   /** Whether a request changes nothing, and so may be answered anew each time it comes. */
   static boolean isOne(GfsMessage.MasterRequest request) {
-    return request instanceof Stat || request instanceof ListFolder || request instanceof Locate;
+    return request instanceof Stat
+        || request instanceof ListFolder
+        || request instanceof Locate
+        || request instanceof GfsMessage.Summarize
+        || request instanceof GfsMessage.ListDeleted;
   }
 
   static GfsMessage.Answer stat(Namespace names, Stat ask) {
@@ -36,6 +40,18 @@ final class MasterReads {
         : new Status(ask.id(), names.status(NamespacePath.of(text)));
   }
 
+  /** Each folder keeps its totals, so this takes no time for the files. */
+  static GfsMessage.Answer summarize(Namespace names, GfsMessage.Summarize ask) {
+    String text = NamespacePathRules.normal(ask.path());
+    Optional<Refused> refused = cannotFind(names, ask.id(), text);
+    if (refused.isPresent()) {
+      return refused.get();
+    }
+    FolderRow.Totals all = names.totals(names.entry(NamespacePath.of(text)));
+    return new GfsMessage.Summary(
+        ask.id(), new ContentSummary(all.files(), all.folders(), all.length(), all.space()));
+  }
+
   static GfsMessage.Answer list(Namespace names, ListFolder ask) {
     String text = NamespacePathRules.normal(ask.path());
     Optional<Refused> refused = cannotFind(names, ask.id(), text);
@@ -43,24 +59,27 @@ final class MasterReads {
       return refused.get();
     }
     NamespacePath path = NamespacePath.of(text);
-    if (!names.entry(path).isFolder()) {
+    Namespace.Entry entry = names.entry(path);
+    if (!entry.isFolder()) {
       return new Listing(ask.id(), List.of(names.status(path)), false);
     }
     int most = Math.max(1, Math.min(MOST_AT_ONCE, ask.most()));
     List<FileStatus> page = new ArrayList<>();
     int characters = 0;
-    for (NamespacePath next : names.inFolder(path, ask.after()).keySet()) {
+    for (Namespace.Child next : names.children(entry.folderId(), ask.after().concat("\0"))) {
       if (page.size() == most || characters > MOST_TEXT) {
         return new Listing(ask.id(), page, true);
       }
-      FileStatus status = names.status(next);
+      FileStatus status =
+          names.status(new NamespacePath(path.asFolder(), next.name()), next.entry());
       characters += status.path().length();
       page.add(status);
     }
     return new Listing(ask.id(), page, false);
   }
 
-  private static Optional<Refused> cannotFind(Namespace names, long id, String path) {
+  /** Why there is nothing at a normal path; empty if there is. */
+  static Optional<Refused> cannotFind(Namespace names, long id, String path) {
     Optional<String> problem = NamespacePathRules.problem(path);
     if (problem.isPresent()) {
       return Optional.of(new Refused(id, Refusal.BAD_REQUEST, problem.get()));
@@ -80,6 +99,10 @@ final class MasterReads {
       MasterTurn turn, MasterServers servers, MasterLocations locations, Locate ask) {
     MasterState state = turn.state();
     MasterFile file = state.names().file(ask.fileId());
+    if (ask.fileId() == 0) {
+      return new Refused(
+          ask.id(), Refusal.IS_A_FOLDER, "it is a folder, and only files have chunks");
+    }
     if (file == null) {
       return new Refused(ask.id(), Refusal.NOT_FOUND, "the file is deleted");
     }

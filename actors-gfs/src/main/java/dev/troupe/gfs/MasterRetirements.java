@@ -173,6 +173,9 @@ final class MasterRetirements {
       return;
     }
     boolean lost = locations.isLost(turn, chunk);
+    if (lost && file.isHidden()) {
+      return;
+    }
     if (lost && file.isDraft()) {
       // Nobody could delete it, and its writer must not publish it.
       turn.record(new GfsEvent.DraftDropped(file.id()));

@@ -81,22 +81,19 @@ final class MasterRevocations {
     List<NamespacePath> paths = new ArrayList<>();
     for (GfsEvent event : events) {
       if (event instanceof GfsEvent.Deleted deleted) {
-        paths.addAll(names.tree(NamespacePath.of(deleted.path())));
+        paths.add(NamespacePath.of(deleted.path()));
+      } else if (event instanceof GfsEvent.Hidden hidden) {
+        paths.add(NamespacePath.of(hidden.path()));
       } else if (event instanceof GfsEvent.Renamed renamed) {
-        paths.addAll(names.tree(NamespacePath.of(renamed.from())));
+        paths.add(NamespacePath.of(renamed.from()));
         paths.add(NamespacePath.of(renamed.to()));
       } else if (event instanceof GfsEvent.Published published) {
         paths.add(NamespacePath.of(published.path()));
       }
     }
     List<MasterFile> files = new ArrayList<>();
-    for (NamespacePath path : paths) {
-      Namespace.Entry entry = names.entry(path);
-      MasterFile file = entry == null || entry.isFolder() ? null : names.file(entry.fileId());
-      if (file != null && file.kind() == FileKind.RECORDS && !file.chunks().isEmpty()) {
-        files.add(file);
-      }
-    }
+    paths.forEach(path -> files.addAll(names.recordsAt(path)));
+    files.removeIf(file -> file.chunks().isEmpty());
     return files;
   }
 

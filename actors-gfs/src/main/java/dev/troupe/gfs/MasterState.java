@@ -1,13 +1,10 @@
 package dev.troupe.gfs;
 
-import dev.troupe.kryo.Growing;
-import dev.troupe.kryo.KryoMessage;
-import java.util.ArrayList;
+import dev.troupe.gfs.Namespace.Entry;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * All that the master's operation log tells (§2.6.3). Immutable, so that a checkpoint can be
@@ -20,54 +17,32 @@ final class MasterState {
   /** Handles and file ids of one operation log have the same upper half. */
   private static final int HALF = 32;
 
-  /**
-   * A checkpoint: what a snapshot holds.
-   *
-   * @param holders with {@code holdersOfChunks} a {@link ChunkHolders.Table}
-   */
-  @Growing
-  record Checkpoint(
-      List<Folder> folders,
-      List<MasterFile> files,
-      List<MasterChunk> chunks,
-      List<MasterAnswers.Given> answers,
-      long lastFileId,
-      long lastHandle,
-      List<String> retiring,
-      List<List<String>> holders,
-      List<Integer> holdersOfChunks)
-      implements KryoMessage {
-
-    /** A folder and when it was made. */
-    record Folder(NamespacePath path, long madeMillis) implements KryoMessage {}
-  }
-
   private final Namespace names;
-  private final TreePMap<Long, MasterChunk> chunks;
-  private final ChunkHolders holders;
   private final MasterAnswers answers;
+  private final TreePSet<String> retiring;
   private final long lastFileId;
   private final long lastHandle;
+  private final boolean upgraded;
 
-  private MasterState(
+  MasterState(
       Namespace names,
-      TreePMap<Long, MasterChunk> chunks,
-      ChunkHolders holders,
       MasterAnswers answers,
+      TreePSet<String> retiring,
       long lastFileId,
-      long lastHandle) {
+      long lastHandle,
+      boolean upgraded) {
     this.names = names;
-    this.chunks = chunks;
-    this.holders = holders;
     this.answers = answers;
+    this.retiring = retiring;
     this.lastFileId = lastFileId;
     this.lastHandle = lastHandle;
+    this.upgraded = upgraded;
   }
 
   /** Nothing yet; handles and file ids are counted from this number. */
   private static MasterState numberedFrom(long base) {
     return new MasterState(
-        Namespace.EMPTY, TreePMap.empty(), ChunkHolders.EMPTY, MasterAnswers.EMPTY, base, base);
+        Namespace.EMPTY, MasterAnswers.EMPTY, TreePSet.empty(), base, base, false);
   }
 
   /**
@@ -83,21 +58,31 @@ final class MasterState {
   }
 
   /** All chunks by their handles. */
-  TreePMap<Long, MasterChunk> chunks() {
-    return chunks;
+  NumberedTable<MasterChunk> chunks() {
+    return ChunkTable.all(names);
   }
 
   /** Null if there is no such chunk, or not any more. */
   MasterChunk chunk(long handle) {
-    return chunks.get(handle);
+    return chunks().get(handle);
+  }
+
+  /** How many files have the chunk: more than one after a snapshot (§3.4). */
+  int references(long handle) {
+    return ChunkTable.references(names.tables(), handle);
   }
 
   ChunkHolders holders() {
-    return holders;
+    return new ChunkHolders(names.tables(), retiring);
   }
 
   MasterAnswers answers() {
     return answers;
+  }
+
+  /** Whether no node of fd3f04f6 is left, so that the log may have what those cannot read. */
+  boolean isUpgraded() {
+    return upgraded;
   }
 
   /** An id that no file has had. */
@@ -127,165 +112,141 @@ final class MasterState {
   }
 
   MasterState after(GfsEvent event, long millis) {
-    if (event instanceof GfsEvent.FolderMade made) {
-      return with(names.withFolder(NamespacePath.of(made.path()), millis));
-    } else if (event instanceof GfsEvent.DraftOpened opened) {
-      return withFile(
-          MasterFile.created(
-              opened.fileId(),
-              FileKind.PLAIN,
-              null,
-              opened.chunkSize(),
-              opened.replication(),
-              millis));
-    } else if (event instanceof GfsEvent.RecordsCreated created) {
-      MasterFile file =
-          MasterFile.created(
-              created.fileId(),
-              FileKind.RECORDS,
-              NamespacePath.of(created.path()),
-              created.chunkSize(),
-              created.replication(),
-              millis);
-      return withFile(file).with(names.withPublished(file, millis));
-    } else if (event instanceof GfsEvent.Published published) {
-      return published(published, millis);
-    } else if (event instanceof GfsEvent.DraftDropped dropped) {
-      return with(names.withFile(names.file(dropped.fileId()).deleted(millis)));
-    } else if (event instanceof GfsEvent.Deleted deleted) {
-      return with(names.without(NamespacePath.of(deleted.path()), millis));
-    } else if (event instanceof GfsEvent.Renamed renamed) {
-      return with(
-          names.renamed(NamespacePath.of(renamed.from()), NamespacePath.of(renamed.to()), millis));
-    } else if (event instanceof GfsEvent.Forgotten forgotten) {
-      return forgotten(forgotten.fileIds());
-    } else if (event instanceof GfsEvent.Answered answered) {
+    if (event instanceof GfsEvent.Answered answered) {
       MasterAnswers.Key key =
           new MasterAnswers.Key(answered.node(), answered.actor(), answered.id());
-      return new MasterState(
-          names,
-          chunks,
-          holders,
-          answers.with(new MasterAnswers.Given(key, millis, answered.answer())),
-          lastFileId,
-          lastHandle);
+      MasterAnswers more = answers.with(new MasterAnswers.Given(key, millis, answered.answer()));
+      return new MasterState(names, more, retiring, lastFileId, lastHandle, upgraded);
+    } else if (event instanceof GfsEvent.Upgraded) {
+      return new MasterState(names, answers, retiring, lastFileId, lastHandle, true);
+    } else if (event instanceof GfsEvent.RetirementBegun begun) {
+      return withRetiring(retiring.plus(begun.node()));
+    } else if (event instanceof GfsEvent.RetirementEnded ended) {
+      return withRetiring(retiring.minus(ended.node()));
+    }
+    return afterFileEvent(event, millis);
+  }
+
+  private MasterState afterFileEvent(GfsEvent event, long millis) {
+    if (event instanceof GfsEvent.DraftOpened opened) {
+      return withFile(
+          FileRow.created(
+              opened.fileId(), FileKind.PLAIN, opened.chunkSize(), opened.replication(), millis));
+    } else if (event instanceof GfsEvent.RecordsCreated made) {
+      return withFile(
+              FileRow.created(
+                  made.fileId(), FileKind.RECORDS, made.chunkSize(), made.replication(), millis))
+          .edited(edit -> edit.publish(made.fileId(), NamespacePath.of(made.path()), millis));
+    } else if (event instanceof GfsEvent.Published done) {
+      return edited(
+              edit -> FileChunks.finish(edit, names.file(done.fileId()), done.length(), millis))
+          .edited(edit -> edit.publish(done.fileId(), NamespacePath.of(done.path()), millis));
+    } else if (event instanceof GfsEvent.DraftDropped dropped) {
+      FileRow draft = names.file(dropped.fileId()).row();
+      return edited(edit -> edit.put(draft.placed(draft.id(), 0, "", millis)));
+    } else if (event instanceof GfsEvent.Forgotten forgotten) {
+      return edited(edit -> forgotten.fileIds().forEach(id -> FileChunks.forget(edit, id)));
+    } else if (event instanceof GfsEvent.ReplicationSet set) {
+      FileRow file = names.file(set.fileId()).row();
+      FileRow now = file.described(set.replication(), file.attributes(), file.modifiedMillis());
+      return edited(edit -> edit.update(file, now));
+    }
+    return afterNameEvent(event, millis);
+  }
+
+  private MasterState afterNameEvent(GfsEvent event, long millis) {
+    if (event instanceof GfsEvent.FolderMade made) {
+      return edited(edit -> edit.makeFolder(NamespacePath.of(made.path()), millis));
+    } else if (event instanceof GfsEvent.Deleted deleted) {
+      return edited(edit -> edit.delete(entry(deleted.path()), millis));
+    } else if (event instanceof GfsEvent.Renamed moved) {
+      return edited(edit -> edit.move(entry(moved.from()), NamespacePath.of(moved.to()), millis));
+    } else if (event instanceof GfsEvent.AttributesSet set) {
+      return edited(
+          edit -> edit.describe(entry(set.path()), set.attributes(), set.modifiedMillis()));
+    } else if (event instanceof GfsEvent.Hidden hidden) {
+      return edited(edit -> edit.hide(new HiddenName(hidden.id(), hidden.path(), millis)))
+          .counted(hidden.id(), lastHandle);
+    } else if (event instanceof GfsEvent.Undeleted back) {
+      return edited(
+          edit -> edit.undelete(back.id(), back.below(), NamespacePath.of(back.to()), millis));
+    } else if (event instanceof GfsEvent.Expired expired) {
+      return edited(edit -> expired.ids().forEach(id -> edit.expire(id, expired.atOnce())));
+    } else if (event instanceof GfsEvent.Collected collected) {
+      return edited(edit -> edit.collect(collected.most()));
     }
     return afterChunkEvent(event, millis);
   }
 
   private MasterState afterChunkEvent(GfsEvent event, long millis) {
     if (event instanceof GfsEvent.ChunkAdded added) {
-      MasterFile file = names.file(added.fileId());
-      MasterChunk chunk = new MasterChunk(added.handle(), file.id(), file.chunks().size(), 0, 0);
-      return new MasterState(
-          names.withFile(file.withChunk(added.handle(), millis)),
-          chunks.plus(added.handle(), chunk),
-          holders,
-          answers,
-          lastFileId,
-          added.handle());
+      FileRow file = names.file(added.fileId()).row();
+      return edited(edit -> FileChunks.add(edit, file.modified(millis), added.handle()))
+          .counted(lastFileId, added.handle());
     } else if (event instanceof GfsEvent.VersionRaised raised) {
-      return with(chunk(raised.handle()).raisedTo(raised.version()))
-          .with(holders.withJoiners(raised.handle(), raised.joiners()));
+      MasterChunk chunk = chunk(raised.handle()).raisedTo(raised.version());
+      return withChunk(chunk, holders().withJoiners(chunk, raised.joiners()));
     } else if (event instanceof GfsEvent.VersionSettled settled) {
-      return with(chunk(settled.handle()).settledAt(settled.version()))
-          .with(holders.with(settled.handle(), settled.holders()));
-    } else if (event instanceof GfsEvent.RetirementBegun begun) {
-      return with(holders.withRetiring(begun.node()));
-    } else if (event instanceof GfsEvent.RetirementEnded ended) {
-      return with(holders.withoutRetiring(ended.node()));
+      return withChunk(chunk(settled.handle()).settledAt(settled.version()), settled.holders());
     }
     throw new IllegalStateException("unknown event " + event);
   }
 
+  /** With a copy of a file or tree that shares its chunks; takes time for each file and chunk. */
+  MasterState copied(NamespacePath from, NamespacePath to, long millis) {
+    NamespaceCopy copy = new NamespaceCopy(names, lastFileId);
+    return with(copy.of(from, to, millis)).counted(copy.lastFileId(), lastHandle);
+  }
+
+  /** With a draft that begins with so many bytes of a file, whose chunks it shares. */
+  MasterState withDraftOf(long draftId, long fileId, long length, long millis) {
+    MasterFile file = names.file(fileId);
+    return edited(
+            edit ->
+                edit.add(
+                    FileChunks.share(edit, file, draftId, length).from(fileId).modified(millis)))
+        .counted(draftId, lastHandle);
+  }
+
+  /** With a chunk that some file has, at a file's end or in place of another. */
+  MasterState withSharedChunk(long fileId, int index, long handle) {
+    return edited(edit -> FileChunks.putShared(edit, names.file(fileId).row(), index, handle));
+  }
+
+  /** With another {@link MasterFile#length()}, and the same chunks. */
+  MasterState withLength(long fileId, long length, long millis) {
+    FileRow file = names.file(fileId).row();
+    FileRow now = file.sized(length, file.chunks(), file.firstChunk()).modified(millis);
+    return edited(edit -> edit.update(file, now));
+  }
+
+  private MasterState withChunk(MasterChunk chunk, List<String> holders) {
+    return with(new Namespace(ChunkTable.with(names.tables(), chunk, holders)));
+  }
+
+  private MasterState withFile(FileRow file) {
+    return edited(edit -> edit.add(file)).counted(file.id(), lastHandle);
+  }
+
+  private Entry entry(String path) {
+    return names.entry(NamespacePath.of(path));
+  }
+
+  private MasterState edited(Consumer<NamespaceEditor> change) {
+    NamespaceEditor editor = new NamespaceEditor(names.tables());
+    change.accept(editor);
+    return with(editor.names());
+  }
+
   private MasterState with(Namespace newNames) {
-    return new MasterState(newNames, chunks, holders, answers, lastFileId, lastHandle);
+    return new MasterState(newNames, answers, retiring, lastFileId, lastHandle, upgraded);
   }
 
-  private MasterState with(ChunkHolders newHolders) {
-    return new MasterState(names, chunks, newHolders, answers, lastFileId, lastHandle);
+  private MasterState counted(long fileId, long handle) {
+    return new MasterState(names, answers, retiring, fileId, handle, upgraded);
   }
 
-  private MasterState with(MasterChunk chunk) {
-    return new MasterState(
-        names, chunks.plus(chunk.handle(), chunk), holders, answers, lastFileId, lastHandle);
-  }
-
-  private MasterState withFile(MasterFile file) {
-    return new MasterState(names.withFile(file), chunks, holders, answers, file.id(), lastHandle);
-  }
-
-  private MasterState published(GfsEvent.Published event, long millis) {
-    MasterFile draft = names.file(event.fileId());
-    MasterFile file = draft.published(NamespacePath.of(event.path()), event.length(), millis);
-    List<Long> behind = draft.chunks().subList(file.chunks().size(), draft.chunks().size());
-    return new MasterState(
-        names.withPublished(file, millis),
-        chunks.minusAll(behind),
-        holders.without(behind),
-        answers,
-        lastFileId,
-        lastHandle);
-  }
-
-  private MasterState forgotten(List<Long> fileIds) {
-    Namespace left = names;
-    TreePMap<Long, MasterChunk> kept = chunks;
-    ChunkHolders known = holders;
-    for (Long fileId : fileIds) {
-      kept = kept.minusAll(left.file(fileId).chunks());
-      known = known.without(left.file(fileId).chunks());
-      left = left.forgotten(fileId);
-    }
-    return new MasterState(left, kept, known, answers, lastFileId, lastHandle);
-  }
-
-  /** Only gathers references: the snapshot store turns them into bytes on a thread of its own. */
-  Checkpoint checkpoint() {
-    List<Checkpoint.Folder> folders = new ArrayList<>();
-    for (Map.Entry<NamespacePath, Namespace.Entry> entry : names.entries().entrySet()) {
-      if (entry.getValue().isFolder()) {
-        folders.add(new Checkpoint.Folder(entry.getKey(), entry.getValue().madeMillis()));
-      }
-    }
-    List<MasterChunk> all = new ArrayList<>(chunks.values());
-    ChunkHolders.Table table = holders.table(all);
-    return new Checkpoint(
-        folders,
-        new ArrayList<>(names.files().values()),
-        all,
-        answers.all(),
-        lastFileId,
-        lastHandle,
-        List.copyOf(holders.retiring()),
-        table.sets(),
-        table.setOfChunk());
-  }
-
-  /** Clients wait for this when the master moves; an immutable tree is built fastest at once. */
-  static MasterState of(Checkpoint checkpoint) {
-    TreeMap<NamespacePath, Namespace.Entry> entries = new TreeMap<>();
-    for (Checkpoint.Folder folder : checkpoint.folders()) {
-      entries.put(folder.path(), new Namespace.Entry(0, folder.madeMillis()));
-    }
-    TreeMap<Long, MasterFile> files = new TreeMap<>();
-    for (MasterFile file : checkpoint.files()) {
-      files.put(file.id(), file);
-      if (file.path() != null) {
-        entries.put(file.path(), new Namespace.Entry(file.id(), 0));
-      }
-    }
-    TreeMap<Long, MasterChunk> chunks = new TreeMap<>();
-    checkpoint.chunks().forEach(chunk -> chunks.put(chunk.handle(), chunk));
-    return new MasterState(
-        new Namespace(
-            TreePMap.fromSortedMap(entries),
-            TreePMap.fromSortedMap(files),
-            checkpoint.folders().size()),
-        TreePMap.fromSortedMap(chunks),
-        ChunkHolders.read(checkpoint),
-        MasterAnswers.of(checkpoint.answers()),
-        checkpoint.lastFileId(),
-        checkpoint.lastHandle());
+  private MasterState withRetiring(TreePSet<String> nodes) {
+    return new MasterState(names, answers, nodes, lastFileId, lastHandle, upgraded);
   }
 }

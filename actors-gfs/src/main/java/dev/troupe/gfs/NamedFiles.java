@@ -11,7 +11,10 @@ final class NamedFiles {
   private boolean more;
 
   void add(MasterFile file) {
-    paths.add(file.isDraft() ? "a file that is being written" : file.path().toString());
+    paths.add(
+        file.isDraft()
+            ? "a file that is being written"
+            : file.path() + (file.isHidden() ? " (deleted)" : ""));
     if (paths.size() > MOST) {
       paths.pollLast();
       more = true;

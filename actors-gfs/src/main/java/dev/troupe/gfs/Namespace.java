@@ -1,163 +1,239 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.MasterTables.Table;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import org.pcollections.TreePMap;
 
 /**
- * The full-path table (§4.1) and the files behind it. Immutable: each change gives a new one, which
- * has most of its nodes in common with the old one.
+ * The names and the files behind them (§4.1). Immutable; {@link NamespaceEditor} makes the next.
  *
- * <p>The methods that change it are for decisions that {@link NamespaceRules} has made, and do not
- * check them again.
+ * <p>Unlike the paper's table of full paths, ours has a row for each name in its folder. So a
+ * folder is renamed or hidden by the change of one row, whatever is in it.
  */
 final class Namespace {
 
   /**
-   * What a path stands for.
+   * What a name stands for.
    *
    * @param fileId 0 for a folder
-   * @param madeMillis of a folder
+   * @param folderId 0 for a file
    */
-  record Entry(long fileId, long madeMillis) {
+  record Entry(long fileId, long folderId) {
+    static final Entry ROOT = new Entry(0, FolderRow.ROOT);
+
     boolean isFolder() {
       return fileId == 0;
     }
+
+    byte[] pack() {
+      return new Packer(8).wide(isFolder() ? -folderId : fileId).toBytes();
+    }
+
+    static Entry unpack(byte[] bytes) {
+      long id = new Unpacker(bytes).wide();
+      return id < 0 ? new Entry(0, -id) : new Entry(id, 0);
+    }
   }
 
-  static final Namespace EMPTY = new Namespace(TreePMap.empty(), TreePMap.empty(), 0);
-
-  private final TreePMap<NamespacePath, Entry> entries;
-  private final TreePMap<Long, MasterFile> files;
-  private final int folders;
+  /** A name in a folder. */
+  record Child(String name, Entry entry) {}
 
   /**
-   * @param folders how many of the entries are folders
+   * Where a file is.
+   *
+   * @param top the folder above all others of it; 0 if it is in none
+   * @param path as {@link MasterFile#path()}
+   * @param deletedMillis not 0 below {@link FolderRow#GARBAGE}
    */
-  Namespace(TreePMap<NamespacePath, Entry> entries, TreePMap<Long, MasterFile> files, int folders) {
-    this.entries = entries;
-    this.files = files;
-    this.folders = folders;
+  record Place(long top, NamespacePath path, long deletedMillis) {}
+
+  static final Namespace EMPTY = new Namespace(NamespaceEditor.first());
+
+  private final MasterTables tables;
+
+  /** 1 or -1 once it is known, which any thread may find out. */
+  private int hasGarbage;
+
+  Namespace(MasterTables tables) {
+    this.tables = tables;
+  }
+
+  MasterTables tables() {
+    return tables;
   }
 
   /** Null if there is nothing at this path. */
   Entry entry(NamespacePath path) {
-    return path.isRoot() ? new Entry(0, 0) : entries.get(path);
+    return entry(Entry.ROOT, path.asFolder());
+  }
+
+  /**
+   * Null if there is nothing.
+   *
+   * @param below empty, or names with a slash before each
+   */
+  Entry entry(Entry top, String below) {
+    Entry at = top;
+    for (int from = 0; at != null && from < below.length(); ) {
+      int slash = below.indexOf('/', from + 1);
+      int to = slash < 0 ? below.length() : slash;
+      at = at.isFolder() ? child(at.folderId(), below.substring(from + 1, to)) : null;
+      from = to;
+    }
+    return at;
+  }
+
+  /** Null if the folder has no such name. */
+  Entry child(long folderId, String name) {
+    byte[] entry = tables.of(Table.ENTRIES).get(folderId, Packer.encode(name));
+    return entry == null ? null : Entry.unpack(entry);
+  }
+
+  /** What is in a folder from this name on, sorted. */
+  Iterable<Child> children(long folderId, String from) {
+    Iterable<PackedTable.Row> rows = tables.of(Table.ENTRIES).within(folderId, Packer.encode(from));
+    return () ->
+        Lazily.map(
+            rows.iterator(),
+            row -> new Child(Unpacker.decode(row.name()), Entry.unpack(row.value())));
+  }
+
+  FolderRow folder(long folderId) {
+    return FolderRow.unpack(folderId, tables.get(Table.FOLDERS, folderId));
   }
 
   /** Null if there is no such file; a deleted one is there until it is forgotten. */
   MasterFile file(long fileId) {
-    return files.get(fileId);
+    byte[] row = tables.get(Table.FILES, fileId);
+    return row == null ? null : new MasterFile(FileRow.unpack(fileId, row), this);
   }
 
-  /** All files by their ids: published, drafts and deleted ones. */
-  TreePMap<Long, MasterFile> files() {
-    return files;
+  /** All files by their ids: published, hidden and deleted ones, and drafts. */
+  NumberedTable<MasterFile> files() {
+    return new NumberedTable<>(
+        tables.of(Table.FILES),
+        row -> new MasterFile(FileRow.unpack(row.number(), row.value()), this));
   }
 
-  /** Files and folders that have a path. */
-  Map<NamespacePath, Entry> entries() {
-    return entries;
+  /** Drafts and deleted files. */
+  NumberedTable<MasterFile> unnamed() {
+    return new NumberedTable<>(tables.of(Table.UNNAMED), row -> file(row.number()));
   }
 
-  /** How many folders there are, without the root. */
+  /** What can be undeleted, the oldest first. */
+  NumberedTable<HiddenName> hidden() {
+    return new NumberedTable<>(tables.of(Table.HIDDEN), HiddenName::unpack);
+  }
+
+  /** Whether there are deleted folders that are not taken apart yet. */
+  boolean hasGarbage() {
+    if (hasGarbage == 0) {
+      hasGarbage = children(FolderRow.GARBAGE, "").iterator().hasNext() ? 1 : -1;
+    }
+    return hasGarbage > 0;
+  }
+
+  /** How many files have a path. */
+  int namedFiles() {
+    return (int) folder(FolderRow.ROOT).below().files();
+  }
+
+  /** How many folders have a path, without the root. */
   int folders() {
-    return folders;
+    return (int) folder(FolderRow.ROOT).below().folders();
   }
 
-  /** What is in a folder behind this name, sorted. */
-  Map<NamespacePath, Entry> inFolder(NamespacePath folder, String after) {
-    String above = folder.asFolder();
-    return entries.subMap(
-        new NamespacePath(above, after), false, new NamespacePath(above + '\0', ""), false);
+  /** How many files and folders there are, with or without a path. */
+  int size() {
+    return tables.of(Table.FILES).size()
+        + tables.of(Table.FOLDERS).size()
+        - (int) FolderRow.GARBAGE;
   }
 
-  /** All that is below a folder, in folders of folders too, without what is right in it. */
-  private Map<NamespacePath, Entry> deeper(NamespacePath folder) {
-    String above = folder.asFolder();
-    return entries.subMap(
-        new NamespacePath(above + '/', ""), new NamespacePath(above + (char) ('/' + 1), ""));
+  /** What the files that have a path take with all their replicas. */
+  long spaceBytes() {
+    return folder(FolderRow.ROOT).below().space();
   }
 
-  /** The path itself and all below it. */
-  Collection<NamespacePath> tree(NamespacePath path) {
-    List<NamespacePath> all = new ArrayList<>();
-    all.add(path);
-    all.addAll(inFolder(path, "").keySet());
-    all.addAll(deeper(path).keySet());
-    return all;
+  /** Of it and all below it. */
+  FolderRow.Totals totals(Entry entry) {
+    return entry.isFolder()
+        ? folder(entry.folderId()).totals()
+        : file(entry.fileId()).row().totals();
+  }
+
+  long handle(FileRow file, int index) {
+    return index == 0
+        ? file.firstChunk()
+        : new Unpacker(tables.of(Table.FILE_CHUNKS).get(file.id(), key(index))).wide();
+  }
+
+  static byte[] key(int index) {
+    return new Packer(8).wide(index).toBytes();
+  }
+
+  Place place(long folderId, String name) {
+    ArrayDeque<String> parts = new ArrayDeque<>(List.of(name));
+    long top = folderId;
+    while (top > FolderRow.GARBAGE) {
+      FolderRow folder = folder(top);
+      parts.push(folder.name());
+      top = folder.parent();
+    }
+    if (top == 0 || top == FolderRow.GARBAGE) {
+      return new Place(top, null, top == 0 ? 0 : HiddenName.deletedMillisOf(parts.pop()));
+    }
+    parts.push(top == FolderRow.HIDDEN ? HiddenName.pathOf(parts.pop()) : "");
+    return new Place(top, NamespacePath.of(String.join("/", parts)), 0);
   }
 
   FileStatus status(NamespacePath path) {
-    Entry entry = entry(path);
-    return entry.isFolder()
-        ? new FileStatus(path.toString(), 0, FileKind.FOLDER, 0, 0, 0, 0, entry.madeMillis())
-        : files.get(entry.fileId()).status();
+    return status(path, entry(path));
   }
 
-  /** With this folder and all above it. */
-  Namespace withFolder(NamespacePath path, long millis) {
-    TreePMap<NamespacePath, Entry> with = entries;
-    for (NamespacePath at = path; !at.isRoot() && !with.containsKey(at); at = at.parent()) {
-      with = with.plus(at, new Entry(0, millis));
+  FileStatus status(NamespacePath path, Entry entry) {
+    if (!entry.isFolder()) {
+      return new MasterFile(file(entry.fileId()).row(), this, path).status();
     }
-    return new Namespace(with, files, folders + with.size() - entries.size());
+    FolderRow row = folder(entry.folderId());
+    return new FileStatus(
+        path.toString(), 0, FileKind.FOLDER, 0, 0, 0, 0, row.modifiedMillis(), row.attributes());
   }
 
-  /** With a file as it is now, whose path has not changed. */
-  Namespace withFile(MasterFile file) {
-    return new Namespace(entries, files.plus(file.id(), file), folders);
+  /**
+   * The files at a path and below it, depth first and sorted by name.
+   *
+   * @param after the file behind which to begin, which need not be there any more; null for all
+   */
+  Iterable<MasterFile> filesBelow(NamespacePath path, NamespacePath after) {
+    return () -> new NamespaceWalk(this, folder -> true).files(path, after);
   }
 
-  /** With a file that has got its path, in place of one that had it. */
-  Namespace withPublished(MasterFile file, long millis) {
-    Namespace free = without(file.path(), millis).withFolder(file.path().parent(), millis);
-    return new Namespace(
-        free.entries.plus(file.path(), new Entry(file.id(), 0)),
-        free.files.plus(file.id(), file),
-        free.folders);
+  /** The files of records at a path and below it. Folders without any cost nothing. */
+  List<MasterFile> recordsAt(NamespacePath path) {
+    List<MasterFile> found = new ArrayList<>();
+    Iterator<MasterFile> files =
+        new NamespaceWalk(this, folder -> folder.below().records() > 0).files(path, null);
+    Lazily.filter(files, file -> file.kind() == FileKind.RECORDS).forEachRemaining(found::add);
+    return found;
   }
 
-  /** Without this path and all below it; the files are garbage now. */
-  Namespace without(NamespacePath path, long millis) {
-    if (!entries.containsKey(path)) {
-      return this;
+  /** Whether a path below this entry would be too long if the entry had that path. */
+  boolean isTooLongAt(Entry entry, String path) {
+    return exceeds(entry, NamespacePathRules.MOST_PATH_BYTES - NamespacePathRules.utf8Length(path));
+  }
+
+  private boolean exceeds(Entry entry, int bytes) {
+    if (bytes < 0 || !entry.isFolder() || folder(entry.folderId()).longest() <= bytes) {
+      return bytes < 0;
     }
-    TreePMap<NamespacePath, Entry> paths = entries;
-    TreePMap<Long, MasterFile> left = files;
-    int foldersLeft = folders;
-    for (NamespacePath doomed : tree(path)) {
-      Entry entry = paths.get(doomed);
-      paths = paths.minus(doomed);
-      if (entry.isFolder()) {
-        foldersLeft--;
-      } else {
-        left = left.plus(entry.fileId(), left.get(entry.fileId()).deleted(millis));
+    for (Child child : children(entry.folderId(), "")) {
+      if (exceeds(child.entry(), bytes - 1 - NamespacePathRules.utf8Length(child.name()))) {
+        return true;
       }
     }
-    return new Namespace(paths, left, foldersLeft);
-  }
-
-  /** With a file or folder, and all below it, at another path, in place of a file that had it. */
-  Namespace renamed(NamespacePath from, NamespacePath to, long millis) {
-    Namespace free = without(to, millis);
-    TreePMap<NamespacePath, Entry> paths = free.entries;
-    TreePMap<Long, MasterFile> moved = free.files;
-    for (NamespacePath old : free.tree(from)) {
-      Entry entry = paths.get(old);
-      NamespacePath now = old.equals(from) ? to : old.moved(from, to);
-      paths = paths.minus(old).plus(now, entry);
-      if (!entry.isFolder()) {
-        moved = moved.plus(entry.fileId(), moved.get(entry.fileId()).at(now));
-      }
-    }
-    return new Namespace(paths, moved, free.folders);
-  }
-
-  /** Without a deleted file. */
-  Namespace forgotten(long fileId) {
-    return new Namespace(entries, files.minus(fileId), folders);
+    return false;
   }
 }

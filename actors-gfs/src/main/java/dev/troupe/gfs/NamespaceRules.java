@@ -29,6 +29,7 @@ final class NamespaceRules {
         : MasterDecision.done(ask.id(), new GfsEvent.FolderMade(text));
   }
 
+  /** Deletes as fd3f04f6 does; {@link DeletionRules#delete} may hide instead. */
   static MasterDecision delete(Namespace names, Delete ask) {
     String text = NamespacePathRules.normal(ask.path());
     Optional<String> problem = NamespacePathRules.problem(text);
@@ -43,7 +44,9 @@ final class NamespaceRules {
     if (path.isRoot()) {
       return bad(ask.id(), "the root folder cannot be deleted");
     }
-    if (there.isFolder() && !ask.recursive() && !names.inFolder(path, "").isEmpty()) {
+    if (there.isFolder()
+        && !ask.recursive()
+        && names.children(there.folderId(), "").iterator().hasNext()) {
       return MasterDecision.refused(ask.id(), Refusal.NOT_EMPTY, path + " is not empty");
     }
     return MasterDecision.done(ask.id(), new GfsEvent.Deleted(text));
@@ -80,19 +83,9 @@ final class NamespaceRules {
     if (names.entry(to.parent()) == null) {
       return notFound(ask.id(), to.parent());
     }
-    return tooLong(names, from, toText)
-        ? bad(ask.id(), "paths in the folder would have more than the bytes that are allowed")
+    return names.isTooLongAt(moving, toText)
+        ? tooLong(ask.id())
         : MasterDecision.done(ask.id(), new GfsEvent.Renamed(fromText, toText));
-  }
-
-  private static boolean tooLong(Namespace names, NamespacePath from, String to) {
-    int more = NamespacePathRules.utf8Length(to) - NamespacePathRules.utf8Length(from.toString());
-    return more > 0
-        && names.tree(from).stream()
-            .anyMatch(
-                path ->
-                    NamespacePathRules.utf8Length(path.toString()) + more
-                        > NamespacePathRules.MOST_PATH_BYTES);
   }
 
   /** A file where a folder would have to be. */
@@ -110,7 +103,11 @@ final class NamespaceRules {
     return MasterDecision.refused(id, Refusal.NOT_FOUND, "there is no " + path);
   }
 
-  private static MasterDecision notAFolder(long id, NamespacePath file) {
+  static MasterDecision tooLong(long id) {
+    return bad(id, "paths in the folder would have more than the bytes that are allowed");
+  }
+
+  static MasterDecision notAFolder(long id, NamespacePath file) {
     return MasterDecision.refused(id, Refusal.NOT_A_FOLDER, file + " is a file");
   }
 

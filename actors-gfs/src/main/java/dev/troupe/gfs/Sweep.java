@@ -32,6 +32,20 @@ final class Sweep {
     return part;
   }
 
+  /** The same, of one of the master's packed tables. */
+  <V> List<V> next(NumberedTable<V> table) {
+    List<V> part = new ArrayList<>();
+    for (PackedTable.Row row : table.rowsAfter(last == null ? 0 : last)) {
+      if (part.size() == most) {
+        return part;
+      }
+      part.add(table.read(row));
+      last = row.number();
+    }
+    last = null;
+    return part;
+  }
+
   /** Whether the table was gone through to its end. */
   boolean isAtEnd() {
     return last == null;

@@ -35,8 +35,8 @@ class FormerReleaseTest {
       long modifiedMillis) {}
 
   record Checkpoint(
-      List<MasterState.Checkpoint.Folder> folders,
-      List<MasterFile> files,
+      List<WholeCheckpoint.Folder> folders,
+      List<WholeCheckpoint.File> files,
       List<MasterChunk> chunks,
       List<MasterAnswers.Given> answers,
       long lastFileId,
@@ -63,9 +63,9 @@ class FormerReleaseTest {
       table.add(370, Raised.class);
       table.add(371, Settled.class);
       table.add(373, Checkpoint.class);
-      table.add(374, MasterState.Checkpoint.Folder.class);
+      table.add(374, WholeCheckpoint.Folder.class);
       table.add(375, NamespacePath.class);
-      table.add(376, MasterFile.class);
+      table.add(376, WholeCheckpoint.File.class);
       table.add(377, MasterChunk.class);
       table.add(378, MasterAnswers.Given.class);
       table.add(379, MasterAnswers.Key.class);
@@ -104,10 +104,10 @@ class FormerReleaseTest {
   @Test
   void bothMastersReadTheCheckpoint() {
     MasterState state = formerState().after(NEWER);
-    byte[] bytes = CODEC.toBytes(state.checkpoint());
+    byte[] bytes = CODEC.toBytes(WholeCheckpoint.of(state));
 
     assertThat(((Checkpoint) FORMER.fromBytes(bytes)).chunks()).containsExactly(state.chunk(70));
-    ChunkHolders read = MasterState.of((MasterState.Checkpoint) CODEC.fromBytes(bytes)).holders();
+    ChunkHolders read = ((WholeCheckpoint) CODEC.fromBytes(bytes)).state().holders();
     assertThat(read.of(state.chunk(70))).containsExactly("n1", "n2");
     assertThat(read.retiring()).containsExactly("n1");
   }

@@ -64,7 +64,7 @@ class GfsWireTest {
                     events.get(5),
                     events.get(6),
                     events.get(11))));
-    samples.put("checkpoint", state.checkpoint());
+    samples.put("checkpoint", WholeCheckpoint.of(state));
     return samples;
   }
 

@@ -116,7 +116,7 @@ class MasterCareTest {
   void chunksOfADeletedFileGoAfterAWhile() {
     try (MasterWorld world = new MasterWorld(6, 3)) {
       long handle = published(world, "/a").handle();
-      world.ask(id -> new Delete(client(), id, "/a", false));
+      world.ask(id -> new Delete(client(), id, "/a", false, true));
       world.sim.runFor(Duration.ofSeconds(50));
       assertThat(holders(world, handle)).isEqualTo(3);
       world.sim.runUntil("all are deleted", () -> holders(world, handle) == 0, MINUTE);

@@ -147,7 +147,7 @@ class MasterRecoveryTest {
             .after(new GfsEvent.DraftOpened(1, 1_024, 1), 5)
             .after(new GfsEvent.ChunkAdded(1, 1), 5)
             .after(new GfsEvent.ChunkAdded(1, 2), 5);
-    MasterState read = MasterState.of(state.checkpoint());
+    MasterState read = WholeCheckpoint.of(state).state();
     assertThat(read.nextFileId()).isEqualTo(2);
     assertThat(read.nextHandle()).isEqualTo(3);
     assertThat(read.hasGiven(2)).isTrue();

@@ -148,7 +148,7 @@ class MasterTest {
       assertNoRoom(world.ask(id -> new AskLease(client(), id, log, 3, 0)));
       assertThat(world.publish(draft, "/a/file", 0)).isInstanceOf(Status.class);
 
-      world.ask(id -> new Delete(client(), id, "/a", true));
+      world.ask(id -> new Delete(client(), id, "/a", true, true));
       assertThat(world.askAgain(folder)).isInstanceOf(Done.class);
     }
   }

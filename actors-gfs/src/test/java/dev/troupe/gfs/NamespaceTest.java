@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The full-path table and what may be done with it (§4.1), without actors. */
+/** The namespace and what may be done with it (§4.1), without actors. */
 class NamespaceTest {
 
   private static final GfsSettings SETTINGS = GfsSettings.of(ConfigFactory.load());
@@ -118,9 +118,9 @@ class NamespaceTest {
     assertThat(why(delete("/a", false))).isEqualTo(Refusal.NOT_EMPTY);
     assertThat(delete("/a", true)).isEqualTo(new Done(1));
     assertThat(all("/")).containsExactly("/ab");
-    assertThat(state.names().entries()).hasSize(1);
+    assertThat(state.names().namedFiles()).isZero();
     assertThat(state.names().folders()).isEqualTo(1);
-    assertThat(state.names().files().values()).hasSize(2).allMatch(MasterFile::isDeleted);
+    assertThat(state.names().files().after(0)).hasSize(2).allMatch(MasterFile::isDeleted);
     assertThat(why(delete("/a", true))).isEqualTo(Refusal.NOT_FOUND);
     assertThat(why(delete("/", true))).isEqualTo(Refusal.BAD_REQUEST);
   }
@@ -265,7 +265,7 @@ class NamespaceTest {
     rename("/big", "/moved", false);
     assertThat(stat("/moved/file-99999")).isInstanceOf(Status.class);
     delete("/moved", true);
-    assertThat(state.names().entries()).isEmpty();
+    assertThat(all("/")).isEmpty();
     // About a second; a table that is copied or searched for each file takes minutes.
     assertThat((processorNanos() - begin) / 1_000_000_000).isLessThan(15);
   }
@@ -290,9 +290,10 @@ class NamespaceTest {
                 new GfsEvent.VersionSettled(state.nextHandle(), 1),
                 new GfsEvent.Answered("n", "c", 7, new Done(7))),
             null));
-    MasterState again = MasterState.of(state.checkpoint());
-    assertThat(again.checkpoint()).isEqualTo(state.checkpoint());
-    assertThat(again.names().entries()).isEqualTo(state.names().entries());
+    MasterState again = WholeCheckpoint.of(state).state();
+    assertThat(WholeCheckpoint.of(again)).isEqualTo(WholeCheckpoint.of(state));
+    assertThat(again.names().status(NamespacePath.of("/a/f")))
+        .isEqualTo(((Status) stat("/a/f")).file());
     assertThat(again.names().folders()).isEqualTo(2);
     assertThat(again.answers().to(new MasterAnswers.Key("n", "c", 7))).isEqualTo(new Done(7));
     assertThat(again.nextFileId()).isEqualTo(draft + 1);

@@ -19,6 +19,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A node's part in the group behind journal, singletons and leases: a member, or a client alone.
@@ -79,6 +80,12 @@ public final class ReplicatedGroup {
   /** Which member leads, as far as this node's member knows. */
   public synchronized Leadership leadership() {
     return leadership;
+  }
+
+  /** Whether this node's member has heard that all members have run a version after fd3f04f6. */
+  @InternalApi
+  public boolean areMembersUpgraded() {
+    return revisions.isKnownInUse();
   }
 
   /** Tells {@link #leadership} now and at each change. The listener must not block. */

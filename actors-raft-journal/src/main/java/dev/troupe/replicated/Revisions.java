@@ -44,12 +44,24 @@ final class Revisions {
         .thenCompose(
             lagging ->
                 lagging.isEmpty()
-                    ? note(OF_GROUP, limit).thenApply(noted -> true)
+                    ? note(OF_GROUP, limit).thenApply(noted -> remember(true))
                     : CompletableFuture.completedFuture(false));
   }
 
   CompletionStage<Boolean> isInUse(Duration limit) {
-    return has(OF_GROUP, limit);
+    return has(OF_GROUP, limit).thenApply(this::remember);
+  }
+
+  /** As far as this node has heard. */
+  boolean isKnownInUse() {
+    return inUse;
+  }
+
+  private boolean remember(boolean used) {
+    if (used) {
+      inUse = true;
+    }
+    return used;
   }
 
   /** Fails if the group does not use the revision within the operation timeout. */
@@ -65,7 +77,6 @@ final class Revisions {
         .thenCompose(
             used -> {
               if (used) {
-                inUse = true;
                 return CompletableFuture.completedFuture(Done.done());
               }
               if (group.setup.clock().monotonicNanos() - deadline >= 0) {

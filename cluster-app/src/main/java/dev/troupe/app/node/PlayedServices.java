@@ -122,7 +122,7 @@ final class PlayedServices implements NodeServices {
     }
     return masterGroup.isPresent()
         ? dev.troupe.cluster.Masters.replicated(node, masterGroup.map(MasterGroup::member))
-        : new PinnedMasters(system, settings, node.network());
+        : new PinnedMasters(system, settings, node.network(), node.directory());
   }
 
   private static LaneSettings lane(NodeSettings settings) {

@@ -83,7 +83,7 @@ class HeapBudgetTest {
 
   @Test
   void theNamesOfAllFilesAreInTheHeapOfAPinnedMastersNodeAlone() {
-    assertThat(services("n1") - services("n2")).isEqualTo(1_000 * 1_024);
+    assertThat(services("n1") - services("n2")).isEqualTo(1_000 * 150 + 20_000_000);
   }
 
   @Test

@@ -3,27 +3,37 @@ package dev.troupe.gfs.cluster;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
+import dev.troupe.cluster.Once;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.NodeReachable;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Master;
+import dev.troupe.gfs.MasterPeers;
 import dev.troupe.gfs.MasterStatus;
+import dev.troupe.gfs.Standby;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 
-/** Lets a node run the master when its turn comes, and knows where the master is. */
-final class MasterHost {
+/** Lets a node follow the master and run it when its turn comes, and knows where it is. */
+final class MasterHost implements MasterPeers {
+  private static final String STANDBY = "gfs-standby";
+
   private final ClusterNode node;
   private final Directory directory;
   private final GfsSettings settings;
   private final List<Consumer<MasterStatus>> listeners = new CopyOnWriteArrayList<>();
+  private final Supplier<ActorRef<Standby.Command>> standby = new Once<>(this::startStandby);
   private final List<String> actors;
   private volatile MasterStatus status = MasterStatus.RECOVERING;
 
@@ -31,13 +41,40 @@ final class MasterHost {
     this.node = node;
     this.settings = GfsSettings.of(node.system().settings().config());
     this.directory = node.directory();
-    this.actors = node.masters().host(GfsNode.ROLE, GfsActors.MASTER, this::begin);
+    this.actors = new ArrayList<>(node.masters().host(GfsNode.ROLE, GfsActors.MASTER, this::begin));
+    if (!actors.isEmpty()) {
+      actors.add(standby.get().path().name());
+    }
+  }
+
+  private ActorRef<Standby.Command> startStandby() {
+    return node.system()
+        .systemActorOf(Standby.create(settings, new SecureRandom()), STANDBY, Props.empty());
+  }
+
+  @Override
+  public List<String> older() {
+    return directory.nodes().values().stream()
+        .filter(other -> !other.roles().contains(Directory.CLUSTER_NODE))
+        .map(Directory.Node::name)
+        .toList();
+  }
+
+  @Override
+  public boolean areUpgraded() {
+    return node.masters().areVotersUpgraded() && older().isEmpty();
   }
 
   private Behavior<?> begin(Masters.Run run) {
     run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
     return Master.create(
-        settings, run.network(), NodeClock.system(), new SecureRandom(), this::onStatus);
+        settings,
+        run.network(),
+        NodeClock.system(),
+        new SecureRandom(),
+        this::onStatus,
+        this,
+        standby.get());
   }
 
   private void onStatus(MasterStatus now) {

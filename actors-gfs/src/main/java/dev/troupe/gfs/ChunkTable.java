@@ -1,0 +1,145 @@
+package dev.troupe.gfs;
+
+import dev.troupe.gfs.MasterTables.Table;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The rows of chunks in {@link MasterTables}. A chunk lives while a file has it. The row names that
+ * file, or counts the files that share the chunk after a snapshot (§3.4).
+ */
+final class ChunkTable {
+
+  /**
+   * Checkpoints hold these bytes.
+   *
+   * @param chunk its file and index mean nothing while it has several references
+   */
+  private record Row(MasterChunk chunk, int references, List<String> holders) {}
+
+  private ChunkTable() {}
+
+  static NumberedTable<MasterChunk> all(Namespace names) {
+    return new NumberedTable<>(
+        names.tables().of(Table.CHUNKS),
+        row -> {
+          Unpacker in = new Unpacker(row.value());
+          int references = in.count();
+          MasterChunk chunk = unpack(row.number(), in);
+          return references == 1 ? chunk : ofNeediest(names, chunk);
+        });
+  }
+
+  /** The master cares for a shared chunk as for that of the file that asks most of it. */
+  private static MasterChunk ofNeediest(Namespace names, MasterChunk chunk) {
+    MasterChunk neediest = null;
+    int most = -1;
+    for (MasterChunk sharer : sharers(names.tables(), chunk)) {
+      MasterFile file = names.file(sharer.fileId());
+      int life = file.isDeleted() ? 0 : file.isHidden() ? 1 : file.isDraft() ? 2 : 3;
+      int need = life * (GfsSettings.MOST_REPLICAS + 1) + file.replication();
+      if (need > most) {
+        neediest = sharer;
+        most = need;
+      }
+    }
+    return neediest;
+  }
+
+  private static Iterable<MasterChunk> sharers(MasterTables tables, MasterChunk chunk) {
+    return () ->
+        Lazily.map(
+            tables.of(Table.SHARERS).within(chunk.handle(), PackedTable.NONE).iterator(),
+            row -> {
+              Unpacker in = new Unpacker(row.name());
+              return new MasterChunk(
+                  chunk.handle(), in.wide(), in.count(), chunk.raised(), chunk.settled());
+            });
+  }
+
+  /** How many files have it; 0 if there is no such chunk. */
+  static int references(MasterTables tables, long handle) {
+    byte[] row = tables.get(Table.CHUNKS, handle);
+    return row == null ? 0 : new Unpacker(row).count();
+  }
+
+  static List<String> holders(MasterTables tables, long handle) {
+    Row row = row(tables, handle);
+    return row == null ? List.of() : row.holders();
+  }
+
+  static MasterTables withNew(MasterTables tables, MasterChunk chunk, List<String> holders) {
+    return with(tables, new Row(chunk, 1, holders));
+  }
+
+  /**
+   * @param versions whose file and index do not count
+   */
+  static MasterTables with(MasterTables tables, MasterChunk versions, List<String> holders) {
+    Row row = row(tables, versions.handle());
+    MasterChunk old = row.chunk();
+    MasterChunk chunk =
+        new MasterChunk(
+            old.handle(), old.fileId(), old.index(), versions.raised(), versions.settled());
+    return with(tables, new Row(chunk, row.references(), holders));
+  }
+
+  /** With one more file that has the chunk. */
+  static MasterTables shared(MasterTables tables, long handle, long fileId, int index) {
+    Row row = row(tables, handle);
+    MasterTables more = withSharer(tables, handle, fileId, index, PackedTable.NONE);
+    if (row.references() == 1) {
+      more = withSharer(more, handle, row.chunk().fileId(), row.chunk().index(), PackedTable.NONE);
+    }
+    return with(more, new Row(row.chunk(), row.references() + 1, row.holders()));
+  }
+
+  /** With one file less that has the chunk, and without the chunk if that was the last. */
+  static MasterTables released(MasterTables tables, long handle, long fileId, int index) {
+    Row row = row(tables, handle);
+    if (row.references() == 1) {
+      return tables.with(Table.CHUNKS, handle, null);
+    }
+    MasterTables fewer = withSharer(tables, handle, fileId, index, null);
+    MasterChunk chunk = row.chunk();
+    if (row.references() == 2) {
+      chunk = sharers(fewer, chunk).iterator().next();
+      fewer = withSharer(fewer, handle, chunk.fileId(), chunk.index(), null);
+    }
+    return with(fewer, new Row(chunk, row.references() - 1, row.holders()));
+  }
+
+  private static MasterTables withSharer(
+      MasterTables tables, long handle, long fileId, int index, byte[] value) {
+    byte[] name = new Packer().wide(fileId).number(index).toBytes();
+    return tables.with(Table.SHARERS, handle, name, value);
+  }
+
+  private static Row row(MasterTables tables, long handle) {
+    byte[] bytes = tables.get(Table.CHUNKS, handle);
+    if (bytes == null) {
+      return null;
+    }
+    Unpacker in = new Unpacker(bytes);
+    int references = in.count();
+    MasterChunk chunk = unpack(handle, in);
+    List<String> holders = new ArrayList<>();
+    while (!in.isAtEnd()) {
+      holders.add(tables.nodes().names().get(in.count()));
+    }
+    return new Row(chunk, references, List.copyOf(holders));
+  }
+
+  private static MasterChunk unpack(long handle, Unpacker in) {
+    return new MasterChunk(handle, handle + in.signed(), in.count(), in.number(), in.number());
+  }
+
+  private static MasterTables with(MasterTables tables, Row row) {
+    MasterChunk chunk = row.chunk();
+    MasterTables knowing = tables.knowing(row.holders());
+    Packer out = new Packer().number(row.references()).signed(chunk.fileId() - chunk.handle());
+    out.number(chunk.index()).number(chunk.raised()).number(chunk.settled());
+    row.holders().forEach(node -> out.number(knowing.nodes().of(node)));
+    return knowing.with(Table.CHUNKS, chunk.handle(), out.toBytes());
+  }
+}

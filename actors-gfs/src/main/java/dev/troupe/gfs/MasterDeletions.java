@@ -1,0 +1,123 @@
+package dev.troupe.gfs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The master's regular scan of the namespace (§4.4). What was hidden long enough expires, expired
+ * folders are taken apart, and deleted files and abandoned drafts are forgotten.
+ */
+final class MasterDeletions {
+
+  /** Names or chunks of each step in a tick, so that clients hardly wait. */
+  private static final int PART = 1_000;
+
+  private static final int MOST_EXPIRED_EARLY = 10 * PART;
+
+  private final GfsSettings settings;
+  private final MasterServers servers;
+  private final MasterGarbage garbage;
+  private final MasterRoom room;
+  private final Sweep unnamed = new Sweep(PART);
+  private final Sweep used = new Sweep(10 * PART);
+
+  /** By the id of a draft, as far as this life of the master knows. */
+  private final TreeMap<Long, Use> drafts = new TreeMap<>();
+
+  private long relievedNanos;
+
+  /** When somebody last worked on a draft. */
+  private record Use(long fileId, long nanos) {}
+
+  /**
+   * @param sinceNanos when this life of the master began
+   */
+  MasterDeletions(
+      GfsSettings settings,
+      MasterServers servers,
+      MasterGarbage garbage,
+      MasterRoom room,
+      long sinceNanos) {
+    this.settings = settings;
+    this.servers = servers;
+    this.garbage = garbage;
+    this.room = room;
+    this.relievedNanos = sinceNanos;
+  }
+
+  /** Somebody works on this draft. */
+  void draftUsed(long fileId, long nanos) {
+    drafts.put(fileId, new Use(fileId, nanos));
+  }
+
+  void tick(MasterTurn turn) {
+    expire(turn, PART, name -> GarbageRules.hasExpired(name, settings, turn.millis()));
+    relieve(turn);
+    if (turn.state().names().hasGarbage()) {
+      turn.record(new GfsEvent.Collected(PART));
+    }
+    forget(turn);
+    for (Use use : used.next(drafts)) {
+      MasterFile file = turn.state().names().file(use.fileId());
+      if (file == null || !file.isDraft()) {
+        drafts.remove(use.fileId());
+      }
+    }
+  }
+
+  /** The oldest, up to the first that is not due. */
+  private static void expire(MasterTurn turn, int most, Predicate<HiddenName> due) {
+    List<Long> ids = new ArrayList<>();
+    for (HiddenName name : turn.state().names().hidden().after(0)) {
+      if (ids.size() == most || !due.test(name)) {
+        break;
+      }
+      ids.add(name.id());
+    }
+    if (!ids.isEmpty()) {
+      turn.record(new GfsEvent.Expired(ids, false));
+    }
+  }
+
+  /**
+   * Beyond the paper, which lets its users suffer this (§4.4.2): where writers would soon be
+   * refused, the oldest tenth of what is hidden goes early. The next goes when that shows.
+   */
+  private void relieve(MasterTurn turn) {
+    Namespace names = turn.state().names();
+    if (names.hidden().size() == 0
+        || names.hasGarbage()
+        || turn.nanos() - relievedNanos < 2 * settings.heartbeat().toNanos()) {
+      return;
+    }
+    if (room.isShort(turn.state()) || GarbageRules.lackRoom(servers.all(), settings)) {
+      relievedNanos = turn.nanos();
+      int tenth = Math.min(MOST_EXPIRED_EARLY, names.hidden().size() / 10 + 1);
+      // Younger ones would free nothing yet, since their readers get that time.
+      expire(turn, tenth, name -> GarbageRules.isForgotten(name.millis(), settings, turn.millis()));
+    }
+  }
+
+  private void forget(MasterTurn turn) {
+    List<Long> old = new ArrayList<>();
+    List<Long> handles = new ArrayList<>();
+    for (MasterFile file : unnamed.next(turn.state().names().unnamed())) {
+      if (file.isDraft()) {
+        Use last = drafts.computeIfAbsent(file.id(), id -> new Use(id, turn.nanos()));
+        if (GarbageRules.isGivenUp(last.nanos(), settings, turn.nanos())) {
+          turn.record(new GfsEvent.DraftDropped(file.id()));
+        }
+      } else if (handles.size() < 10 * PART
+          && GarbageRules.isForgotten(file.deletedMillis(), settings, turn.millis())) {
+        old.add(file.id());
+        handles.addAll(file.chunks());
+      }
+    }
+    if (!old.isEmpty()) {
+      turn.record(new GfsEvent.Forgotten(old));
+      handles.forEach(handle -> garbage.look(turn.state(), handle));
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package dev.troupe.gfs;
+
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/** What the master's node knows of the releases that the other nodes run. Neither call blocks. */
+@InternalApi
+public interface MasterPeers {
+
+  /** Without a cluster that could tell more. */
+  MasterPeers UPGRADED = List::of;
+
+  /** The names of the nodes that are seen to run fd3f04f6. */
+  List<String> older();
+
+  /** Whether none does, not even among those that are down. */
+  default boolean areUpgraded() {
+    return older().isEmpty();
+  }
+}

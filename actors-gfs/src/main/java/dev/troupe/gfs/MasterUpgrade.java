@@ -1,0 +1,62 @@
+package dev.troupe.gfs;
+
+import dev.troupe.gfs.GfsMessage.Delete;
+import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.GfsMessage.NewRequest;
+import dev.troupe.gfs.GfsMessage.Refused;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * During a rolling upgrade a node of fd3f04f6 may become the master again, and must then read the
+ * whole operation log. So the master holds back all that is new until it has logged that no such
+ * node is left.
+ */
+final class MasterUpgrade {
+  private final Optional<Boolean> setting;
+  private final MasterPeers peers;
+  private final long patientUntilNanos;
+
+  /**
+   * @param sinceNanos when this life of the master began
+   */
+  MasterUpgrade(GfsSettings settings, MasterPeers peers, long sinceNanos) {
+    this.setting = settings.names().upgraded();
+    this.peers = peers;
+    this.patientUntilNanos = sinceNanos + settings.master().startWait().toNanos();
+  }
+
+  void look(MasterTurn turn) {
+    if (!turn.state().isUpgraded() && setting.orElseGet(peers::areUpgraded)) {
+      turn.record(new GfsEvent.Upgraded());
+    }
+  }
+
+  /** False if it has refused the message. A refusal is not logged, so the client may ask again. */
+  boolean admits(MasterTurn turn, GfsMessage.ToMaster message) {
+    boolean hides = message instanceof Delete delete && !delete.forGood();
+    if (turn.state().isUpgraded() || !(hides || message instanceof NewRequest)) {
+      return true;
+    }
+    List<String> older = peers.older();
+    boolean mayComeSoon = setting.isEmpty() && older.isEmpty();
+    // A new cluster takes a second to find out, and a deletion in that second should not be final.
+    if (hides && !(mayComeSoon && turn.nanos() - patientUntilNanos < 0)) {
+      return true;
+    }
+    String why =
+        setting.isPresent()
+            ? "troupe.gfs.master.upgraded is off"
+            : older.isEmpty()
+                ? "one has not been seen with it; start that node, or see troupe.gfs.master.upgraded"
+                : "upgrade " + String.join(", ", older);
+    MasterRequest request = (MasterRequest) message;
+    turn.send(
+        request.replyTo(),
+        new Refused(
+            request.id(),
+            mayComeSoon ? Refusal.NOT_YET : Refusal.BAD_REQUEST,
+            "this needs all nodes to run the master's version of Troupe: " + why));
+    return false;
+  }
+}

@@ -1,0 +1,129 @@
+package dev.troupe.gfs;
+
+import dev.troupe.gfs.MasterTables.Table;
+import dev.troupe.kryo.Growing;
+import dev.troupe.kryo.KryoMessage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.pcollections.TreePSet;
+
+/**
+ * A checkpoint as fd3f04f6 reads and writes it: all in one snapshot. The master writes these until
+ * it {@link MasterState#isUpgraded is upgraded}, and {@link Checkpoint}s from then on.
+ *
+ * @param holders each set of holders once
+ * @param holdersOfChunks an index into those for each chunk; empty if no holders are known
+ */
+@Growing
+record WholeCheckpoint(
+    List<Folder> folders,
+    List<File> files,
+    List<MasterChunk> chunks,
+    List<MasterAnswers.Given> answers,
+    long lastFileId,
+    long lastHandle,
+    List<String> retiring,
+    List<List<String>> holders,
+    List<Integer> holdersOfChunks)
+    implements KryoMessage {
+
+  /** A folder and when it was made. */
+  record Folder(NamespacePath path, long madeMillis) implements KryoMessage {}
+
+  /** The parts of a {@link MasterFile}. */
+  record File(
+      long id,
+      FileKind kind,
+      NamespacePath path,
+      long chunkSize,
+      int replication,
+      long length,
+      long modifiedMillis,
+      long deletedMillis,
+      List<Long> chunks)
+      implements KryoMessage {
+
+    static File of(MasterFile file) {
+      return new File(
+          file.id(),
+          file.kind(),
+          file.path(),
+          file.chunkSize(),
+          file.replication(),
+          file.length(),
+          file.modifiedMillis(),
+          file.deletedMillis(),
+          List.copyOf(file.chunks()));
+    }
+
+    void addTo(NamespaceEditor edit) {
+      edit.add(
+          FileRow.created(id, kind, chunkSize, replication, modifiedMillis)
+              .sized(length, chunks.size(), chunks.isEmpty() ? id : chunks.get(0))
+              .placed(id, 0, "", deletedMillis));
+      for (int index = 0; index < chunks.size(); index++) {
+        edit.setChunk(id, index, chunks.get(index));
+      }
+      if (path != null) {
+        edit.publish(id, path, modifiedMillis);
+      }
+    }
+  }
+
+  static WholeCheckpoint of(MasterState state) {
+    List<File> files = new ArrayList<>();
+    state.names().files().after(0).forEach(file -> files.add(File.of(file)));
+    List<MasterChunk> chunks = new ArrayList<>();
+    Map<List<String>, Integer> sets = new LinkedHashMap<>();
+    List<Integer> setOfChunk = new ArrayList<>();
+    for (MasterChunk chunk : state.chunks().after(0)) {
+      chunks.add(chunk);
+      setOfChunk.add(sets.computeIfAbsent(state.holders().of(chunk), set -> sets.size()));
+    }
+    boolean known = sets.keySet().stream().anyMatch(set -> !set.isEmpty());
+    return new WholeCheckpoint(
+        folders(state.names()),
+        files,
+        chunks,
+        state.answers().all(),
+        state.nextFileId() - 1,
+        state.nextHandle() - 1,
+        List.copyOf(state.holders().retiring()),
+        known ? List.copyOf(sets.keySet()) : List.of(),
+        known ? setOfChunk : List.of());
+  }
+
+  /** Sorted by path, so each stands behind those above it. */
+  private static List<Folder> folders(Namespace names) {
+    List<Folder> folders = new ArrayList<>();
+    for (var row : names.tables().of(Table.FOLDERS).from(FolderRow.GARBAGE + 1, PackedTable.NONE)) {
+      FolderRow folder = FolderRow.unpack(row.number(), row.value());
+      NamespacePath path = names.place(folder.parent(), folder.name()).path();
+      folders.add(new Folder(path, folder.modifiedMillis()));
+    }
+    folders.sort(Comparator.comparing(Folder::path));
+    return folders;
+  }
+
+  MasterState state() {
+    NamespaceEditor edit = new NamespaceEditor(Namespace.EMPTY.tables());
+    folders.forEach(folder -> edit.makeFolder(folder.path(), folder.madeMillis()));
+    files.forEach(file -> file.addTo(edit));
+    for (int i = 0; i < chunks.size(); i++) {
+      MasterChunk chunk = chunks.get(i);
+      List<String> nodes =
+          holdersOfChunks.isEmpty() ? List.of() : holders.get(holdersOfChunks.get(i));
+      edit.change(tables -> ChunkTable.withNew(tables, chunk, nodes));
+    }
+    return new MasterState(
+        edit.names(),
+        MasterAnswers.of(answers),
+        TreePSet.from(retiring),
+        lastFileId,
+        lastHandle,
+        false);
+  }
+}
