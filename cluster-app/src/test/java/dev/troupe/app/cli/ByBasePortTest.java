@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import picocli.CommandLine;
 /** Commands that know a cluster's ports, but not its folder. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("slow")
 class ByBasePortTest {
 
   @TempDir Path folder;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A cluster of one node, n1, to which somebody has added n4, started by hand in another folder. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("slow")
 class HandStartedTest {
 
   @TempDir Path folder;

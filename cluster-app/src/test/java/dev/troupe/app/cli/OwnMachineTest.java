@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -30,6 +31,7 @@ import picocli.CommandLine;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Tag("slow")
 class OwnMachineTest {
 
   private static final String OTHERS =

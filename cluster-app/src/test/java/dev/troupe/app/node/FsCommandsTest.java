@@ -34,12 +34,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * {@code troupe fs} on two nodes in this JVM. The masters are pinned to the one without the role.
  */
+@Tag("slow")
 class FsCommandsTest {
   @TempDir static Path data;
   private static NodesInThisJvm nodes;

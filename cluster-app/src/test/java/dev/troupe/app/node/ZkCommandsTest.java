@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code troupe zk} on a node in this JVM, which is also the source of the imports. */
 @Timeout(180)
+@Tag("slow")
 class ZkCommandsTest {
   @TempDir static Path data;
   private static NodesInThisJvm nodes;

@@ -12,10 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Events stand in write-ahead files first, and those that live on go to the tables later. */
+@Tag("slow")
 class SettlingTest {
   private static final int SEEDS = Integer.getInteger("settling.seeds", 4);
   private static final String LARGE = "v".repeat(20_000);
