@@ -70,6 +70,7 @@
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Serving.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Starting.java</include>
         <include>actors-frangipani/src/test/java/dev/troupe/frangipani/TestVolume.java</include>
+        <include>actors-gfs/webhdfs/src/test/resources/contract-not-passed.txt</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/ChunkServer.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsMessage.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/Master.java</include>

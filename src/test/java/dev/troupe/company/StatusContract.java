@@ -47,7 +47,15 @@ final class StatusContract {
     assertThat(node.path("groups").isArray()).as("groups of %s", node).isTrue();
     assertThat(node.path("services").isObject()).as("services of %s", node).isTrue();
     assertKeys(
-        node.path("ports"), "redis", "http", "cluster", "data", "sftp", "zookeeper", "slots");
+        node.path("ports"),
+        "redis",
+        "http",
+        "cluster",
+        "data",
+        "sftp",
+        "zookeeper",
+        "slots",
+        "webhdfs");
     assertThat(node.path("ports")).allMatch(JsonNode::isInt);
   }
 

@@ -31,12 +31,14 @@ final class GfsPart implements NodeService.Running {
 
   private final NodeContext node;
   private final GfsNode gfs;
+  private final Optional<WebHdfsPort> webHdfs;
   private final LossAlarm alarm = new LossAlarm(System::nanoTime);
   private final Cancellable tell;
 
-  GfsPart(NodeContext node, GfsNode gfs) {
+  GfsPart(NodeContext node, GfsNode gfs, Optional<WebHdfsPort> webHdfs) {
     this.node = node;
     this.gfs = gfs;
+    this.webHdfs = webHdfs;
     ActorSystem<?> system = node.system();
     Behavior<LostChunks> hearing =
         Behaviors.receiveMessage(
@@ -79,6 +81,7 @@ final class GfsPart implements NodeService.Running {
     ObjectNode details = status.details();
     server.ifPresent(now -> details.setAll(Json.MAPPER.<ObjectNode>valueToTree(now)));
     details.put("master", gfs.masterNode().orElse(""));
+    details.put("webhdfs", webHdfs.map(port -> port.url().toString()).orElse(""));
     if (hasMaster()) {
       details.set("files", Json.MAPPER.valueToTree(gfs.masterStatus()));
     }
@@ -101,6 +104,7 @@ final class GfsPart implements NodeService.Running {
   public void bindTo(MeterRegistry registry) {
     GfsMeters.bind(registry, gfs);
     GfsMasterMeters.bind(registry, gfs);
+    webHdfs.ifPresent(port -> port.bindTo(registry));
   }
 
   @Override
@@ -111,6 +115,7 @@ final class GfsPart implements NodeService.Running {
   @Override
   public void close() {
     tell.cancel();
+    webHdfs.ifPresent(WebHdfsPort::close);
     gfs.stop();
   }
 }

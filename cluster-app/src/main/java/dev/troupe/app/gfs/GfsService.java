@@ -13,6 +13,7 @@ import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Retirement;
 import dev.troupe.gfs.cluster.GfsNode;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The file system: a chunkserver on each node that plays it, and the master on one of them. */
@@ -31,6 +32,12 @@ public final class GfsService implements NodeService {
     GfsSettings.of(config);
     ChunkServerSettings.of(config);
     ClientSettings.of(config);
+    WebHdfsPort.check(config);
+  }
+
+  @Override
+  public List<String> announcements(Config config, NodeSettings node) {
+    return WebHdfsPort.announcements(config, node);
   }
 
   @Override
@@ -51,7 +58,7 @@ public final class GfsService implements NodeService {
     GfsNode gfs = GfsNode.get(node.system());
     RetiringNodes retiring = RetiringNodes.of(node.system());
     gfs.onMasterStatus(now -> retiring.set(now.retiring().stream().map(Retirement::node).toList()));
-    return new GfsPart(node, gfs);
+    return new GfsPart(node, gfs, WebHdfsPort.open(node, gfs));
   }
 
   @Override

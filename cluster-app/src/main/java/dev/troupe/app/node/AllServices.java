@@ -53,6 +53,14 @@ public final class AllServices {
     ALL.forEach(service -> service.check(complete));
   }
 
+  /** The cluster roles by which a node's services tell of themselves. */
+  static List<String> announcements(Config config, NodeSettings node) {
+    return ALL.stream()
+        .filter(service -> node.roles().contains(service.name()))
+        .flatMap(service -> service.announcements(config, node).stream())
+        .toList();
+  }
+
   /** What a node's HTTP port answers at the routes of the services that it does not run. */
   static Map<String, NodeService.Route> routesWithoutRole(ActorSystem<?> system) {
     Map<String, NodeService.Route> routes = new TreeMap<>();

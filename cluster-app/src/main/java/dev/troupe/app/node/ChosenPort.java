@@ -1,8 +1,10 @@
 package dev.troupe.app.node;
 
+import com.typesafe.config.Config;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,25 +20,27 @@ final class ChosenPort {
   private ChosenPort() {}
 
   /**
-   * The settings with all ports of the node's roles: their own, or else chosen ones.
-   *
-   * @param raftLane the port of Raft's own lane, which may have been set to the one behind the
-   *     cluster's; 0 if it is any
+   * The settings with all ports of the node's roles: their own, or else chosen ones. Raft's own
+   * lane and the port for monitoring may have been set to a usual number, and keep it.
    */
-  static NodeSettings in(NodeSettings settings, int raftLane) {
+  static NodeSettings in(NodeSettings settings, Config config) {
+    List<Integer> named =
+        List.of(
+            config.getInt("troupe.raft.lane.port"),
+            MonitoringSettings.of(config, settings).map(MonitoringSettings::port).orElse(0));
     NodeSettings all = settings;
     for (NodePort port : NodePort.values()) {
       if (port.moves() && port.isFor(all.roles()) && !all.ports().containsKey(port)) {
-        all = all.with(port, choose(port, all, raftLane));
+        all = all.with(port, choose(port, all, named));
       }
     }
     return all;
   }
 
-  private static int choose(NodePort kind, NodeSettings settings, int raftLane) {
+  private static int choose(NodePort kind, NodeSettings settings, List<Integer> named) {
     int usual = kind.beside(settings.clusterPort());
     boolean well =
-        usual != raftLane
+        !named.contains(usual)
             && !settings.ports().containsValue(usual)
             && !hasNeighbour(settings, usual)
             && usual <= 65_535

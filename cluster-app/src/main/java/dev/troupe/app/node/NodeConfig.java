@@ -196,6 +196,11 @@ public final class NodeConfig {
     List<String> roles = new ArrayList<>(config.getStringList("pekko.cluster.roles"));
     roles.addAll(MemberDirectory.clusterRoles(settings));
     roles.addAll(MastersElsewhere.clusterRoles(config, settings));
+    try {
+      roles.addAll(AllServices.announcements(config, settings));
+    } catch (ConfigException e) {
+      throw new BadSetting(e.getMessage());
+    }
     return roles;
   }
 

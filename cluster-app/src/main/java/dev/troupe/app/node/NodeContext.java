@@ -1,5 +1,6 @@
 package dev.troupe.app.node;
 
+import com.typesafe.config.Config;
 import dev.troupe.net.Network;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a node gives to its services at the start of an ActorSystem.
@@ -46,5 +48,11 @@ public record NodeContext(
     return files.isPresent()
         ? ClientPortTls.askingForCertificates(port, files.get(), in.bool("redis-tls.required"))
         : connection -> {};
+  }
+
+  /** The certificate that the client ports of a node with these settings show, if it has one. */
+  @InternalApi
+  public static Optional<PemFiles> certificateForClients(Config config) {
+    return new SettingsReader(config).redisTls();
   }
 }

@@ -48,7 +48,7 @@ public final class NodeRuntime {
       NodeSettings settings,
       NodeServices.Factory factory,
       Consumer<NodeSettings> onServing) {
-    this.settings = ChosenPort.in(settings, config.getInt("troupe.raft.lane.port"));
+    this.settings = ChosenPort.in(settings, config);
     this.config = NodeConfig.complete(config, this.settings);
     long missing = NodeConfig.heap(this.config, this.settings).missing(this.config);
     if (missing > 0) {

@@ -40,6 +40,15 @@ public interface NodeService {
    */
   default void check(Config config) {}
 
+  /**
+   * What the other members learn of it, as further cluster roles of a node that plays it.
+   *
+   * @param node without the ports that it chooses itself, while the settings are only checked
+   */
+  default List<String> announcements(Config config, NodeSettings node) {
+    return List.of();
+  }
+
   /** Bytes of the heap that it may take, by its settings; see {@link HeapBudget}. */
   default long heapBytes(Config config) {
     return 0;

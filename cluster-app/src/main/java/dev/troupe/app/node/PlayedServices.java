@@ -54,8 +54,7 @@ final class PlayedServices implements NodeServices {
   static PlayedServices start(ActorSystem<?> system, NodeSettings given, List<NodeService> services)
       throws Exception {
     // A program with an ActorSystem of its own has no NodeRuntime to choose the port.
-    NodeSettings settings =
-        ChosenPort.in(given, system.settings().config().getInt("troupe.raft.lane.port"));
+    NodeSettings settings = ChosenPort.in(given, system.settings().config());
     TroupeJournal.get(system); // a damaged one is said before anything is served
     PlayedServices played = new PlayedServices(system, settings);
     try {

@@ -21,7 +21,9 @@ public enum NodePort {
   /** ZooKeeper's client protocol. */
   ZOOKEEPER("zookeeper"),
   /** The Redis protocol for clients of Redis Cluster, where a node speaks for its own slots. */
-  SLOTS("store");
+  SLOTS("store"),
+  /** WebHDFS, to the files of GFS. It skips a number, which the port for monitoring has. */
+  WEBHDFS("gfs");
 
   /** Null for the ports that every node is given. */
   private final String role;
@@ -46,7 +48,12 @@ public enum NodePort {
 
   /** Its usual number on a node with this cluster port. */
   public int beside(int clusterPort) {
-    return clusterPort + ordinal() - CLUSTER.ordinal();
+    return clusterPort + offset() - CLUSTER.offset();
+  }
+
+  /** How far behind a node's first port it usually is. */
+  int offset() {
+    return compareTo(SLOTS) > 0 ? ordinal() + 1 : ordinal();
   }
 
   /** Its name in settings and in a node's status. */

@@ -53,7 +53,7 @@ public record Place(
   public static Place of(Path clusterData, int basePort, int i) {
     Map<NodePort, Integer> ports = new EnumMap<>(NodePort.class);
     for (NodePort port : NodePort.values()) {
-      ports.put(port, basePort + PORTS_A_NODE * i + port.ordinal());
+      ports.put(port, basePort + PORTS_A_NODE * i + port.offset());
     }
     return new Place("n" + i, clusterData.resolve("n" + i), ports);
   }

@@ -72,8 +72,8 @@ public final class Ports {
 
   private static boolean allFree(int base, int nodes) {
     for (int i = 1; i <= nodes; i++) {
-      for (int port = 0; port < NodePort.values().length; port++) {
-        if (!isFree("127.0.0.1", base + Place.PORTS_A_NODE * i + port)) {
+      for (NodePort port : NodePort.values()) {
+        if (!isFree("127.0.0.1", base + Place.PORTS_A_NODE * i + port.offset())) {
           return false;
         }
       }

@@ -33,8 +33,7 @@ class ChosenPortTest {
             .formatted(cluster, cluster + 10);
     var config = ConfigFactory.parseString(own + more);
     var all = config.withFallback(ConfigFactory.defaultReference()).resolve();
-    int raftLane = all.getInt("troupe.raft.lane.port");
-    return ChosenPort.in(NodeSettings.of(all), raftLane).ports();
+    return ChosenPort.in(NodeSettings.of(all), all).ports();
   }
 
   @Test
@@ -57,6 +56,16 @@ class ChosenPortTest {
           .isNotNull()
           .isNotEqualTo(usual);
     }
+  }
+
+  @Test
+  void theWebHdfsPortLeavesMonitoringItsNumber() {
+    String monitoring = "troupe.node.monitoring { allowed-networks = [\"10.0.0.0/8\"], port = %d }";
+    assertThat(ports(monitoring.formatted(cluster + 5)))
+        .containsEntry(NodePort.WEBHDFS, cluster + 6);
+    assertThat(ports(monitoring.formatted(cluster + 6)).get(NodePort.WEBHDFS))
+        .isNotNull()
+        .isNotEqualTo(cluster + 6);
   }
 
   @Test

@@ -63,6 +63,7 @@ class TemplateTest {
         "journal",
         "net",
         "gfs",
+        "webhdfs",
         "mapreduce",
         "shards",
         "frangipani",
@@ -106,7 +107,8 @@ class TemplateTest {
     ConfigObject troupe = ConfigFactory.parseString(template()).getObject("troupe");
     assertThat(troupe.toConfig().entrySet()).isEmpty();
     assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
-        .isEqualTo("frangipani gfs journal kv mapreduce net node raft redis shards zookeeper");
+        .isEqualTo(
+            "frangipani gfs journal kv mapreduce net node raft redis shards webhdfs zookeeper");
   }
 
   @Test

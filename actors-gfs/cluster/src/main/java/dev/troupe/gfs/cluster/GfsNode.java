@@ -8,10 +8,13 @@ import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
+import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.MasterStatus;
 import dev.troupe.gfs.Retirement;
 import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,10 +93,20 @@ public final class GfsNode implements Extension {
    *     fences the client's requests
    */
   public Gfs connect(Network network) {
+    return connect(network, ClientSettings.of(node.system().settings().config()));
+  }
+
+  /** The same with settings of the caller's. */
+  @InternalApi
+  public Gfs connect(Network network, ClientSettings settings) {
     return Gfs.connect(
         node.system(),
-        new MemberNetwork(network, node.network(), master::address),
-        List.of(node.address(GfsActors.CHUNK_SERVER)));
+        new GfsClientWorld(
+            new MemberNetwork(network, node.network(), master::address),
+            NodeClock.system(),
+            new SecureRandom(),
+            settings,
+            List.of(node.address(GfsActors.CHUNK_SERVER))));
   }
 
   /** The name of the node that has the master now, where known. */

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,12 +84,18 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
     connection.addLast(new Door((InetSocketAddress) connection.channel().remoteAddress()));
   }
 
-  private SslHandler tls() {
+  /** For a new connection of a port that Netty does not serve. */
+  @InternalApi
+  public SSLEngine engine() {
     SSLEngine engine = context.get().createSSLEngine();
     engine.setUseClientMode(false);
     engine.setWantClientAuth(asks);
+    return engine;
+  }
+
+  private SslHandler tls() {
     // Signing takes a millisecond or more, for which other connections would wait.
-    return new SslHandler(engine, ForkJoinPool.commonPool());
+    return new SslHandler(engine(), ForkJoinPool.commonPool());
   }
 
   private void refuse(Channel client, InetSocketAddress peer, String why) {

@@ -1,0 +1,121 @@
+package dev.troupe.gfs.webhdfs;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.gfs.webhdfs.RemoteException.Kind;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Who may use the port: no web page, and on a port that authenticates no stranger. */
+final class Admission {
+
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[?(::1|0:0:0:0:0:0:0:1)]?");
+  private static final String BEARER = "Bearer ";
+
+  private final WebHdfsSettings settings;
+
+  /** What a delegation token carries in place of the token itself. */
+  private final Optional<byte[]> password;
+
+  Admission(WebHdfsSettings settings) {
+    this.settings = settings;
+    this.password = settings.token().map(Admission::digest);
+  }
+
+  private static byte[] digest(String token) {
+    try {
+      return MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  /**
+   * A browser reaches loopback, and shows its user's certificate, for any page. It marks such
+   * requests, but not a URL that the user has typed. A page whose own name leads to loopback passes
+   * for the port's own, and only the host gives it away.
+   */
+  void refuseWebPages(HttpRequest http) {
+    if (http.getHeader("Origin").isPresent()
+        || http.getHeader("Referer").isPresent()
+        || http.getHeader("Sec-Fetch-Site")
+            .filter(site -> !site.value().equals("none"))
+            .isPresent()) {
+      throw Kind.DENIED.because("this port takes no requests of web pages");
+    }
+    String host = http.getUri().getHost().address();
+    if (!settings.authenticates() && !LOOPBACK.matcher(host).matches()) {
+      throw Kind.DENIED.because("this port answers only as localhost or 127.0.0.1, not as " + host);
+    }
+  }
+
+  /** The request of a client that is let in, with the user that its delegation token names. */
+  Request admit(HttpRequest http, Request request) {
+    Optional<DelegationToken> delegation =
+        request
+            .text("delegation")
+            .flatMap(DelegationToken::decode)
+            .filter(it -> isPassword(it.password()));
+    if (delegation.isPresent()) {
+      String user = delegation.get().user();
+      return user.isEmpty() ? request : request.with(Request.USER, user);
+    } else if (!settings.authenticates() || hasToken(http) || hasCertificate(http)) {
+      return request;
+    }
+    throw Kind.UNAUTHENTICATED.because(
+        "this port demands "
+            + Stream.concat(
+                    settings.token().stream().map(any -> "its token (Authorization: Bearer)"),
+                    settings.clientCa().stream().map(any -> "a client certificate"))
+                .collect(Collectors.joining(" or ")));
+  }
+
+  private boolean isPassword(byte[] shown) {
+    return password.filter(own -> MessageDigest.isEqual(own, shown)).isPresent();
+  }
+
+  boolean hasToken(HttpRequest http) {
+    return http.getHeader("Authorization")
+        .map(HttpHeader::value)
+        .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+        .filter(value -> isPassword(digest(value.substring(BEARER.length()))))
+        .isPresent();
+  }
+
+  /** The handshake has checked it. */
+  private boolean hasCertificate(HttpRequest http) {
+    var tls = http.getAttribute(AttributeKeys.sslSession);
+    try {
+      return settings.clientCa().isPresent()
+          && tls.isPresent()
+          && tls.get().getSession().getPeerCertificates().length > 0;
+    } catch (SSLPeerUnverifiedException none) {
+      return false;
+    }
+  }
+
+  /**
+   * The token in the form that Hadoop's client can show. Others get null, as from HDFS without
+   * Kerberos: a certificate must not be a way to a secret that outlasts it.
+   */
+  HttpResponse delegationToken(HttpRequest http, Request request, boolean tls) {
+    if (!hasToken(http)) {
+      return Responses.json("Token", null);
+    }
+    String kind = tls ? "SWEBHDFS delegation" : "WEBHDFS delegation";
+    String text =
+        new DelegationToken(request.user().orElse(""), password.orElseThrow())
+            .encode(kind, request.required("service"));
+    return Responses.json("Token", HdfsJson.object().put("urlString", text));
+  }
+}

@@ -1,0 +1,153 @@
+package dev.troupe.gfs.webhdfs;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.Connection;
+import org.apache.pekko.stream.IgnoreCancel$;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.TLSProtocol.SessionBytes;
+import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
+import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
+import org.apache.pekko.stream.javadsl.BidiFlow;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.TLS;
+import org.apache.pekko.stream.javadsl.TLSPlacebo;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * One client's connection. It is put together here, not by Pekko's {@code bind}, for what that does
+ * not offer: {@link RequestLines}, a limit for headers that trickle in, and a count of connections
+ * that includes those whose last answer is still being sent.
+ */
+final class ClientConnection {
+
+  private final ActorSystem<?> system;
+  private final WebHdfsServer.Setup setup;
+  private final SharedKillSwitch drop = KillSwitches.shared("webhdfs-connection");
+
+  // Guarded by this.
+  private Cancellable timer = Cancellable.alreadyCancelled();
+  private int unanswered;
+  private boolean ended;
+
+  ClientConnection(ActorSystem<?> system, WebHdfsServer.Setup setup) {
+    this.system = system;
+    this.setup = setup;
+  }
+
+  /** Completes when the connection has ended, and never fails: that would end the listening. */
+  CompletionStage<Done> serve(
+      Flow<ByteString, ByteString, ?> socket,
+      BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http,
+      Function<HttpRequest, CompletionStage<HttpResponse>> operations) {
+    RequestLines lines = new RequestLines();
+    BidiFlow<SslTlsOutbound, SslTlsOutbound, SslTlsInbound, SslTlsInbound, NotUsed> escaping =
+        BidiFlow.fromFunctions(
+            out -> out,
+            in ->
+                in instanceof SessionBytes got
+                    ? new SessionBytes(got.session(), lines.escaped(got.bytes()))
+                    : in);
+    Flow<ByteString, ByteString, CompletionStage<Done>> watched =
+        Flow.of(ByteString.class)
+            .via(drop.<ByteString>flow())
+            .watchTermination((none, end) -> quietly(end))
+            .via(socket)
+            .via(drop.<ByteString>flow())
+            .watchTermination((sent, end) -> sent.thenCombine(quietly(end), (both, done) -> done));
+    awaitRequest(setup.settings().requestWait());
+    return Flow.of(HttpRequest.class)
+        .mapAsync(1, request -> answer(request, operations))
+        .join(http.atop(escaping).atop(tls()))
+        .joinMat(watched, Keep.right())
+        .run(system)
+        .whenComplete((done, never) -> end());
+  }
+
+  private static CompletionStage<Done> quietly(CompletionStage<Done> end) {
+    CompletableFuture<Done> ended = new CompletableFuture<>();
+    var unused =
+        end.whenCompleteAsync((done, broken) -> ended.complete(Done.done()), Runnable::run);
+    return ended;
+  }
+
+  private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> tls() {
+    return setup.tls().isPresent()
+        ? TLS.create(setup.tls().get(), IgnoreCancel$.MODULE$)
+        : BidiFlow.<SslTlsOutbound, SslTlsOutbound, SessionBytes, SslTlsInbound>fromFunctions(
+                out -> out, in -> in)
+            .atop(TLSPlacebo.getInstance());
+  }
+
+  private CompletionStage<HttpResponse> answer(
+      HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> operations) {
+    begin();
+    return operations
+        .apply(request)
+        .thenApply(this::watched)
+        .thenApply(
+            response ->
+                request.entity().isKnownEmpty() || response.getHeader("Connection").isPresent()
+                    ? response
+                    : response.addHeader(Connection.create("close")));
+  }
+
+  private HttpResponse watched(HttpResponse response) {
+    HttpEntity body = response.entity();
+    if (body instanceof HttpEntity.Strict) {
+      answered(setup.settings().requestWait());
+      return response;
+    }
+    // The end of a long answer waits in buffers for a slow reader, who must not be dropped sooner.
+    Source<ByteString, ?> bytes =
+        body.getDataBytes()
+            .watchTermination(
+                (none, end) ->
+                    quietly(end).thenRun(() -> answered(setup.settings().stallTimeout())));
+    OptionalLong length = body.getContentLengthOption();
+    return length.isPresent()
+        ? response.withEntity(HttpEntities.create(body.getContentType(), length.getAsLong(), bytes))
+        : response.withEntity(HttpEntities.createChunked(body.getContentType(), bytes));
+  }
+
+  private synchronized void begin() {
+    unanswered++;
+    timer.cancel();
+  }
+
+  private synchronized void answered(Duration wait) {
+    if (--unanswered == 0) {
+      awaitRequest(wait);
+    }
+  }
+
+  private synchronized void awaitRequest(Duration wait) {
+    if (!ended) {
+      timer = system.scheduler().scheduleOnce(wait, this::drop, system.executionContext());
+    }
+  }
+
+  private synchronized void end() {
+    ended = true;
+    timer.cancel();
+  }
+
+  void drop() {
+    drop.abort(new IOException("the WebHDFS port has dropped the connection"));
+  }
+}

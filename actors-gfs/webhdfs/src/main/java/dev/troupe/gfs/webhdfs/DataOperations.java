@@ -1,0 +1,212 @@
+package dev.troupe.gfs.webhdfs;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.webhdfs.RemoteException.Kind;
+import java.io.EOFException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * The operations that move bytes. Most take two steps: the first checks the request and names a
+ * node, and the second, marked by {@code data=true}, carries the bytes there.
+ */
+final class DataOperations {
+
+  private final Call call;
+  private final Request request;
+  private final Gfs gfs;
+  private final Redirects redirects;
+  private final Semaphore transfers;
+
+  DataOperations(Call call, Redirects redirects, Semaphore transfers) {
+    this.call = call;
+    this.request = call.request();
+    this.gfs = call.gfs();
+    this.redirects = redirects;
+    this.transfers = transfers;
+  }
+
+  private boolean isFirstStep() {
+    return !request.flag(Redirects.SECOND_STEP, false);
+  }
+
+  CompletionStage<HttpResponse> open(Lookup at) {
+    FileStatus file = at.plainFile(Lookup.READ);
+    long offset = request.offset();
+    long length = request.end(file.length()) - offset;
+    if (offset > file.length()) {
+      throw Kind.BEHIND_THE_END.because(
+          "offset " + offset + " is behind the end of " + at.path() + ", " + file.length());
+    } else if (isFirstStep()) {
+      return toHolder(file, offset);
+    } else if (length == 0) {
+      return completedFuture(Responses.empty());
+    }
+    Source<ByteString, NotUsed> bytes = gfs.read(file.path(), offset, length);
+    beginTransfer();
+    return Responses.bytes(
+        length,
+        bytes.watchTermination(
+            (none, end) ->
+                end.whenCompleteAsync((done, failure) -> transfers.release(), Runnable::run)),
+        call.system());
+  }
+
+  CompletionStage<HttpResponse> checksum(Lookup at) {
+    FileStatus file = at.plainFile(Lookup.READ);
+    if (isFirstStep()) {
+      return toHolder(file, 0);
+    }
+    var sum = Sink.fold(new FileChecksum(file.chunkSize()), FileChecksum::add);
+    return transfer(() -> gfs.read(file.path(), 0, file.length()).runWith(sum, call.system()))
+        .thenApply(all -> Responses.json("FileChecksum", all.json()));
+  }
+
+  private CompletionStage<HttpResponse> toHolder(FileStatus file, long offset) {
+    return gfs.locations(file.path(), (int) (offset / file.chunkSize()), 1)
+        .thenApply(
+            chunks ->
+                redirects.to(
+                    request, node -> chunks.stream().anyMatch(it -> it.nodes().contains(node))));
+  }
+
+  CompletionStage<HttpResponse> create(Lookup at, HttpEntity body) {
+    List<String> flags =
+        request.options(
+            "createflag", "CREATE", "OVERWRITE", "SYNC_BLOCK", "LAZY_PERSIST", "NO_LOCAL_WRITE");
+    WriteOptions options =
+        new WriteOptions(
+            request.flag("overwrite", false) || flags.contains("OVERWRITE"),
+            request.replication().orElse(0),
+            request
+                .number("blocksize", GfsSettings.LEAST_CHUNK, GfsSettings.MOST_CHUNK)
+                .orElse(0L));
+    int permission = request.permission().orElse(NameOperations.FILE_PERMISSION);
+    if (at.hasFolder() || (at.found().isPresent() && !options.overwrite())) {
+      throw Kind.EXISTS.because(
+          at.path() + " already exists" + (at.hasFolder() ? " as a folder" : ""));
+    }
+    at.mayChangeName();
+    if (at.found().isPresent()) {
+      at.file(Lookup.WRITE);
+    } else if (!request.flag("createparent", true) && !at.hasParent()) {
+      throw Kind.NOT_FOUND.because("Parent directory doesn't exist: " + at.path());
+    }
+    if (isFirstStep()) {
+      return completedFuture(redirects.to(request, node -> true));
+    }
+    return transfer(() -> whole(body).runWith(gfs.write(at.path(), options), call.system()))
+        .thenCompose(file -> call.label(at.path(), permission))
+        .thenApply(done -> Responses.empty().withStatus(201).addHeader(redirects.created(request)));
+  }
+
+  /** The redirect names the file by its number, so the bytes follow a file that is renamed. */
+  CompletionStage<HttpResponse> append(Lookup at, HttpEntity body) {
+    Optional<Long> id = request.number("fileid", 1, Long.MAX_VALUE).filter(any -> !isFirstStep());
+    boolean moved = id.isPresent() && !id.equals(at.found().map(FileStatus::fileId));
+    FileStatus file =
+        moved
+            ? new FileStatus(at.path(), id.orElseThrow(), FileKind.PLAIN, 0, 0, 0, 0, 0)
+            : at.plainFile(Lookup.WRITE);
+    return isFirstStep()
+        ? completedFuture(redirects.to(request.with("fileid", file.fileId()), node -> true))
+        : transfer(() -> whole(body).runWith(gfs.appendTo(file.path()), call.system()))
+            .thenApply(done -> Responses.empty());
+  }
+
+  /** The file is ready at once, so the answer is always true. */
+  CompletionStage<Boolean> truncate(Lookup at) {
+    FileStatus file = at.plainFile(Lookup.WRITE);
+    long length =
+        request
+            .number("newlength", 0, file.length())
+            .orElseThrow(() -> RemoteException.badParameter("newlength", "it is missing"));
+    return transfer(() -> gfs.truncate(at.path(), length)).thenApply(done -> true);
+  }
+
+  CompletionStage<FileStatus> concat(Lookup at) {
+    at.plainFile(Lookup.WRITE);
+    List<String> sources =
+        Stream.of(request.required("sources").split(",", -1)).map(Request::checked).toList();
+    CompletionStage<?> checked = completedFuture(Done.done());
+    for (String source : sources) {
+      checked =
+          checked
+              .thenCompose(before -> call.lookup(source))
+              .thenAccept(
+                  found -> {
+                    found.plainFile(Lookup.READ);
+                    found.mayChangeName();
+                  });
+    }
+    return checked.thenCompose(all -> transfer(() -> gfs.concat(at.path(), sources)));
+  }
+
+  /** Refuses rather than waits: a client that holds one transfer may need a second to end it. */
+  private void beginTransfer() {
+    if (!transfers.tryAcquire()) {
+      throw Kind.BUSY.because(
+          "this node carries too many transfers ("
+              + WebHdfsSettings.SECTION
+              + ".max-transfers); try again");
+    }
+  }
+
+  private <T> CompletionStage<T> transfer(Supplier<CompletionStage<T>> work) {
+    beginTransfer();
+    return completedFuture(work)
+        .thenComposeAsync(Supplier::get, call.system().executionContext())
+        .whenComplete((result, failure) -> transfers.release());
+  }
+
+  /**
+   * Fails unless the body ends as its framing says. Pekko may end it without an error when the
+   * connection closes, and a part must not be published as the file.
+   */
+  private static Source<ByteString, ?> whole(HttpEntity body) {
+    AtomicLong lacking = new AtomicLong(body.getContentLengthOption().orElse(1));
+    Source<ByteString, ?> bytes =
+        body instanceof HttpEntity.Chunked chunked
+            ? chunked
+                .getChunks()
+                .map(
+                    chunk -> {
+                      lacking.set(chunk.isLastChunk() ? 0 : 1);
+                      return chunk.data();
+                    })
+            : body.getDataBytes()
+                .map(
+                    part -> {
+                      lacking.addAndGet(-part.size());
+                      return part;
+                    });
+    return bytes
+        .concatLazy(
+            Source.<ByteString, NotUsed>lazySource(
+                () ->
+                    lacking.get() == 0
+                        ? Source.empty()
+                        : Source.failed(new EOFException("it ends early"))))
+        .mapError(
+            Exception.class,
+            broken -> Kind.BAD_ARGUMENT.because("the body is broken: " + broken.getMessage()));
+  }
+}

@@ -1,0 +1,142 @@
+package dev.troupe.gfs.webhdfs;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.gfs.GfsSettings;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+
+/** Answers the requests of all connections. */
+final class Operations {
+
+  private final ActorSystem<?> system;
+  private final WebHdfsServer.Setup setup;
+  private final WebHdfsSettings settings;
+  private final Admission admission;
+  private final Semaphore transfers;
+
+  Operations(ActorSystem<?> system, WebHdfsServer.Setup setup) {
+    this.system = system;
+    this.setup = setup;
+    this.settings = setup.settings();
+    this.admission = new Admission(settings);
+    this.transfers = new Semaphore(settings.maxTransfers());
+  }
+
+  int transfers() {
+    return settings.maxTransfers() - transfers.availablePermits();
+  }
+
+  /** Never fails. A browser neither runs nor embeds the answer, whatever a file holds. */
+  CompletionStage<HttpResponse> answer(HttpRequest http, InetAddress client) {
+    return completedFuture(http)
+        .thenCompose(same -> admit(http, client))
+        .exceptionally(failure -> RemoteException.of(failure).response())
+        .thenApply(
+            response ->
+                response
+                    .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
+                    .addHeader(RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"))
+                    .addHeader(RawHeader.create("Cache-Control", "no-store")));
+  }
+
+  private CompletionStage<HttpResponse> admit(HttpRequest http, InetAddress client) {
+    admission.refuseWebPages(http);
+    // Pekko puts its own header first. Its parsed URI has lost ".." and bad UTF-8.
+    String target = http.getHeader("Raw-Request-URI").orElseThrow().value();
+    Request request = admission.admit(http, Request.parse(http.method().value(), target));
+    String home = "/user/" + request.user().orElse("gfs");
+    return switch (request.op()) {
+      case GETHOMEDIRECTORY -> completedFuture(Responses.json("Path", home));
+      case GETTRASHROOT -> completedFuture(Responses.json("Path", home + "/.Trash"));
+      case GETDELEGATIONTOKEN ->
+          completedFuture(admission.delegationToken(http, request, setup.tls().isPresent()));
+      case GETSERVERDEFAULTS ->
+          completedFuture(
+              Responses.json(
+                  "FsServerDefaults",
+                  HdfsJson.serverDefaults(GfsSettings.of(system.settings().config()))));
+      default -> {
+        Optional<String> checked = request.user().filter(any -> settings.checkPermissions());
+        Call call = new Call(request, setup.gfs().get(), checked, system);
+        yield call.lookup()
+            .thenCompose(at -> atPath(call, at, http.entity(), redirects(http, client)));
+      }
+    };
+  }
+
+  private Redirects redirects(HttpRequest http, InetAddress client) {
+    String host =
+        http.getHeader("Host")
+            .map(HttpHeader::value)
+            .filter(value -> !value.isEmpty())
+            .orElse("localhost:" + setup.port());
+    String origin = (setup.tls().isPresent() ? "https://" : "http://") + host;
+    // Clients drop the header with the token when they are sent to another host or port.
+    boolean elsewhere = settings.redirectToOthers() && !admission.hasToken(http);
+    return new Redirects(setup.nodes().get(), setup.name(), origin, client, elsewhere);
+  }
+
+  private CompletionStage<HttpResponse> atPath(
+      Call call, Lookup at, HttpEntity body, Redirects redirects) {
+    NameOperations names = new NameOperations(call);
+    ListOperations lists = new ListOperations(call);
+    SnapshotOperations snapshots = new SnapshotOperations(call);
+    DataOperations data = new DataOperations(call, redirects, transfers);
+    return switch (call.request().op()) {
+      case GETFILESTATUS, GETFILELINKSTATUS ->
+          completedFuture(Responses.json("FileStatus", HdfsJson.status(at.existing(0), "")));
+      case GETCONTENTSUMMARY -> summary("ContentSummary", call, at);
+      case GETQUOTAUSAGE -> summary("QuotaUsage", call, at);
+      case CHECKACCESS -> empty(completedFuture(at.existing(rights(call.request()))));
+      case LISTSTATUS -> lists.listStatus(at);
+      case LISTSTATUS_BATCH -> lists.listBatch(at);
+      case GETFILEBLOCKLOCATIONS -> lists.blockLocations(at, redirects);
+      case GET_BLOCK_LOCATIONS -> lists.locatedBlocks(at, redirects);
+      case OPEN -> data.open(at);
+      case GETFILECHECKSUM -> data.checksum(at);
+      case CREATE -> data.create(at, body);
+      case APPEND -> data.append(at, body);
+      case CONCAT -> empty(data.concat(at));
+      case TRUNCATE -> data.truncate(at).thenApply(Responses::bool);
+      case MKDIRS -> names.mkdirs(at).thenApply(Responses::bool);
+      case DELETE -> names.delete(at).thenApply(Responses::bool);
+      case RENAME -> names.rename(at);
+      case SETREPLICATION -> names.setReplication(at).thenApply(Responses::bool);
+      case SETTIMES -> empty(names.setTimes(at));
+      case SETPERMISSION -> empty(names.setPermission(at));
+      case SETOWNER -> empty(names.setOwner(at));
+      case ALLOWSNAPSHOT -> empty(completedFuture(at).thenAccept(SnapshotOperations::allow));
+      case CREATESNAPSHOT -> snapshots.create(at).thenApply(path -> Responses.json("Path", path));
+      case RENAMESNAPSHOT -> empty(snapshots.rename(at));
+      case DELETESNAPSHOT -> empty(snapshots.delete(at));
+      default -> throw new IllegalStateException(call.request().op() + " has no path");
+    };
+  }
+
+  private static CompletionStage<HttpResponse> empty(CompletionStage<?> work) {
+    return work.thenApply(done -> Responses.empty());
+  }
+
+  private static CompletionStage<HttpResponse> summary(String key, Call call, Lookup at) {
+    return call.gfs()
+        .contentSummary(at.existing(0).path())
+        .thenApply(summary -> Responses.json(key, HdfsJson.summary(summary)));
+  }
+
+  private static int rights(Request request) {
+    String action = request.required("fsaction");
+    if (!action.matches("[r-][w-][x-]")) {
+      throw RemoteException.badParameter("fsaction", "it has the form rwx or r--, not " + action);
+    }
+    return Integer.parseInt(action.replaceAll("[rwx]", "1").replace('-', '0'), 2);
+  }
+}

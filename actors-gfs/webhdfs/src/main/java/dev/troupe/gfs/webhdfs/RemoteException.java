@@ -1,0 +1,121 @@
+package dev.troupe.gfs.webhdfs;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Refusal;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.Connection;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An error as the protocol tells it. Hadoop's client throws the class that its kind names. */
+final class RemoteException extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteException.class);
+  private static final int MOST_SHOWN = 1000;
+
+  /** The statuses are those of "Error Responses" in WebHDFS' manual, but for 503. */
+  enum Kind {
+    BAD_ARGUMENT(400, "java.lang.IllegalArgumentException"),
+    UNSUPPORTED(400, "java.lang.UnsupportedOperationException"),
+    UNAUTHENTICATED(401, "java.lang.SecurityException"),
+    DENIED(403, "org.apache.hadoop.security.AccessControlException"),
+    READ_ONLY(403, "org.apache.hadoop.hdfs.protocol.SnapshotAccessControlException"),
+    EXISTS(403, "org.apache.hadoop.fs.FileAlreadyExistsException"),
+    PARENT_IS_A_FILE(403, "org.apache.hadoop.fs.ParentNotDirectoryException"),
+    NOT_EMPTY(403, "org.apache.hadoop.fs.PathIsNotEmptyDirectoryException"),
+    BEHIND_THE_END(403, "java.io.EOFException"),
+    FAILED(403, "java.io.IOException"),
+    NOT_FOUND(404, "java.io.FileNotFoundException"),
+    INTERNAL(500, "java.lang.RuntimeException"),
+    BUSY(503, "org.apache.hadoop.ipc.RetriableException");
+
+    private final int status;
+    private final String javaClass;
+
+    Kind(int status, String javaClass) {
+      this.status = status;
+      this.javaClass = javaClass;
+    }
+
+    RemoteException because(String message) {
+      return new RemoteException(this, message);
+    }
+  }
+
+  private final Kind kind;
+
+  private RemoteException(Kind kind, String message) {
+    super(message, null, false, false);
+    this.kind = kind;
+  }
+
+  /** Hadoop's client looks for these first words. */
+  static RemoteException badParameter(String name, String why) {
+    return Kind.BAD_ARGUMENT.because(
+        "Invalid value for webhdfs parameter \"" + name + "\": " + why);
+  }
+
+  static RemoteException of(Throwable failure) {
+    Throwable cause = unwrapped(failure);
+    if (cause instanceof RemoteException known) {
+      return known;
+    } else if (cause instanceof GfsException refused) {
+      return kindOf(refused.why()).because(refused.getMessage());
+    }
+    LOG.warn("a WebHDFS request has failed", cause);
+    return Kind.INTERNAL.because(cause.toString());
+  }
+
+  /** For {@code exceptionally}: the value if GFS has refused for one of these reasons. */
+  static <T> Function<Throwable, T> onRefusal(T value, Refusal... reasons) {
+    return failure -> {
+      if (unwrapped(failure) instanceof GfsException refused
+          && List.of(reasons).contains(refused.why())) {
+        return value;
+      }
+      throw new CompletionException(unwrapped(failure));
+    };
+  }
+
+  private static Throwable unwrapped(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? unwrapped(failure.getCause())
+        : failure;
+  }
+
+  private static Kind kindOf(Refusal why) {
+    return switch (why) {
+      case NOT_FOUND -> Kind.NOT_FOUND;
+      case ALREADY_EXISTS, IS_A_FOLDER -> Kind.EXISTS;
+      case NOT_A_FOLDER -> Kind.PARENT_IS_A_FILE;
+      case NOT_EMPTY -> Kind.NOT_EMPTY;
+      case BAD_REQUEST -> Kind.BAD_ARGUMENT;
+      default -> Kind.FAILED;
+    };
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  HttpResponse response() {
+    String message = getMessage();
+    ObjectNode error =
+        HdfsJson.object()
+            .put("exception", kind.javaClass.substring(kind.javaClass.lastIndexOf('.') + 1))
+            .put("javaClassName", kind.javaClass)
+            .put("message", message.substring(0, Math.min(message.length(), MOST_SHOWN)));
+    HttpResponse response = Responses.json("RemoteException", error).withStatus(kind.status);
+    return kind == Kind.UNAUTHENTICATED
+        ? response
+            .addHeader(RawHeader.create("WWW-Authenticate", "Bearer"))
+            .addHeader(Connection.create("close"))
+        : response;
+  }
+}

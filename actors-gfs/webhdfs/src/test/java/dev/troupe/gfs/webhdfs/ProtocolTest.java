@@ -1,0 +1,225 @@
+package dev.troupe.gfs.webhdfs;
+
+import static dev.troupe.gfs.webhdfs.Nodes.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.gfs.WriteOptions;
+import java.io.IOException;
+import java.net.SocketException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The protocol as curl sees it, and what the port does with bad and stalled clients. */
+@Timeout(120)
+class ProtocolTest {
+
+  private static final int LARGE = 24 << 20;
+
+  private static Nodes nodes;
+  private static WebHdfsServer port;
+
+  @BeforeAll
+  static void start() {
+    nodes = new Nodes(1);
+    port = nodes.port(0);
+    await(nodes.gfs().writeString("/d/f", "0123456789"));
+    await(nodes.gfs().append("/records", ByteString.fromString("one")));
+    await(
+        Source.single(ByteString.fromArrayUnsafe(new byte[LARGE]))
+            .runWith(nodes.gfs().write("/large", WriteOptions.create()), nodes.system()));
+  }
+
+  @AfterAll
+  static void stop() {
+    nodes.close();
+  }
+
+  private static Wire.Answer ask(String request, String... headers) throws IOException {
+    return Wire.ask(port, request, headers);
+  }
+
+  private static void awaitThat(Callable<Boolean> condition) throws Exception {
+    while (!condition.call()) {
+      TimeUnit.MILLISECONDS.sleep(10); // until the test's timeout
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          GET /none?op=OPEN                                 | 404 FileNotFoundException
+          GET /d?op=OPEN                                    | 404 FileNotFoundException
+          GET /d/f/below?op=GETFILESTATUS                   | 404 FileNotFoundException
+          GET /d/f?op=OPEN&offset=11                        | 403 EOFException
+          GET /d/f?op=OPEN&length=-1                        | 400 IllegalArgumentException
+          GET /records?op=OPEN                              | 403 IOException
+          GET /d/../d/f?op=OPEN                             | 400 IllegalArgumentException
+          GET /d//f?op=OPEN                                 | 400 IllegalArgumentException
+          GET /d/%ff?op=OPEN                                | 400 IllegalArgumentException
+          GET /d/%zz?op=OPEN                                | 400 IllegalArgumentException
+          GET /none/a%00?op=GETFILESTATUS                   | 400 IllegalArgumentException
+          GET /d/f                                          | 400 IllegalArgumentException
+          GET /d/f?op=DELETE                                | 400 IllegalArgumentException
+          GET /d/f?op=GETXATTRS                             | 400 UnsupportedOperationException
+          PUT /d/f?op=CREATE                                | 403 FileAlreadyExistsException
+          PUT /d?op=CREATE&overwrite=true                   | 403 FileAlreadyExistsException
+          PUT /d/f/g/h?op=CREATE                            | 403 ParentNotDirectoryException
+          PUT /none/g?op=CREATE&createparent=false          | 404 FileNotFoundException
+          PUT /g?op=CREATE&blocksize=1                      | 400 IllegalArgumentException
+          PUT /g?op=CREATE&replication=0                    | 400 IllegalArgumentException
+          PUT /g?op=CREATE&overwrite=yes                    | 400 IllegalArgumentException
+          PUT /g?op=MKDIRS&permission=888                   | 400 IllegalArgumentException
+          PUT /d/f?op=MKDIRS                                | 403 FileAlreadyExistsException
+          PUT /d/f?op=RENAME&destination=relative           | 400 IllegalArgumentException
+          PUT /d/f?op=SETOWNER                              | 400 IllegalArgumentException
+          PUT /d/.snapshot/s/g?op=CREATE                    | 403 SnapshotAccessControlException
+          PUT /d/f?op=RENAME&destination=/.snapshots        | 403 SnapshotAccessControlException
+          PUT /d?op=CREATESNAPSHOT&snapshotname=a/b         | 400 IllegalArgumentException
+          POST /none?op=APPEND                              | 404 FileNotFoundException
+          POST /d/f?op=TRUNCATE&newlength=11                | 400 IllegalArgumentException
+          POST /d/f?op=CONCAT&sources=/none                 | 404 FileNotFoundException
+          DELETE /d?op=DELETE                               | 403 PathIsNotEmptyDirectoryException
+          """)
+  void whatIsWrongGetsTheProtocolsError(String request, String error) throws IOException {
+    assertThat(ask(request).error()).isEqualTo(error);
+  }
+
+  @Test
+  void longPathsAreRefusedAndDeepOnesWork() throws IOException {
+    assertThat(ask("PUT /" + "a".repeat(10_000) + "?op=MKDIRS").error())
+        .isEqualTo("400 IllegalArgumentException");
+    assertThat(ask("PUT /" + "a".repeat(70_000) + "?op=MKDIRS").error())
+        .isEqualTo("414 IllegalArgumentException");
+    String deep = "/deep".repeat(16);
+    await(nodes.gfs().mkdirs(deep));
+    assertThat(ask("PUT " + deep + "/f?op=CREATE&createparent=false").status()).isEqualTo(307);
+    assertThat(ask("PUT " + deep + "/e/f?op=CREATE&createparent=false").status()).isEqualTo(404);
+  }
+
+  @Test
+  void aFileIsWrittenAndReadInTwoStepsUnderANameThatIsNotEscaped() throws IOException {
+    Wire.Answer first = ask("PUT /é%20+世?op=CREATE", "Host: localhost:77");
+    assertThat(first.status()).isEqualTo(307);
+    assertThat(first.header("Location"))
+        .isEqualTo("http://localhost:77/webhdfs/v1/%C3%A9%20%2B%E4%B8%96?op=CREATE&data=true");
+    assertThat(ask("GET /é%20+世?op=GETFILESTATUS").status()).isEqualTo(404);
+
+    assertThat(Wire.upload(port, "PUT /é%20+世?op=CREATE", "é\r\n\r\nGET /é").status())
+        .isEqualTo(201);
+
+    assertThat(await(nodes.gfs().readString("/é +世"))).isEqualTo("é\r\n\r\nGET /é");
+    assertThat(
+            ask("GET /d/f?op=OPEN&offset=7&length=9&noredirect=true")
+                .json()
+                .path("Location")
+                .asText())
+        .isEqualTo("http://localhost/webhdfs/v1/d/f?op=OPEN&data=true&length=9&offset=7");
+    assertThat(ask("GET /d/f?op=OPEN&offset=7&length=9&data=true").body()).isEqualTo("789");
+    assertThat(ask("GET /d/f?op=OPEN&offset=10&data=true").status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Origin: null",
+        "Referer: http://localhost:3000/",
+        "Sec-Fetch-Site: same-site",
+        "Host: rebound.example"
+      })
+  void aWebPageGetsNothing(String header) throws IOException {
+    assertThat(ask("GET /d/f?op=OPEN&data=true", header).error())
+        .isEqualTo("403 AccessControlException");
+    assertThat(ask("POST /d/f?op=TRUNCATE&newlength=0", header).status()).isEqualTo(403);
+
+    Wire.Answer typed = ask("GET /d/f?op=OPEN&data=true", "Sec-Fetch-Site: none");
+    assertThat(typed.body()).isEqualTo("0123456789");
+    assertThat(typed.header("X-Content-Type-Options")).isEqualTo("nosniff");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Content-Length: 9          | abc
+          Transfer-Encoding: chunked | 3~abc~
+          Transfer-Encoding: chunked | 3~abc~xyz~0~~
+          Transfer-Encoding: chunked | 200000~abc
+          """)
+  void aBrokenBodyLeavesTheOldFile(String framing, String body) throws IOException {
+    try (Wire wire = new Wire(port)) {
+      wire.send(
+          Wire.head("PUT /d/f?op=CREATE&overwrite=true&data=true", framing)
+              + body.replace("~", "\r\n"));
+      wire.socket.shutdownOutput();
+      assertThat(wire.answer().error()).isEqualTo("400 IllegalArgumentException");
+    }
+    assertThat(await(nodes.gfs().readString("/d/f"))).isEqualTo("0123456789");
+  }
+
+  @Test
+  void aRefusedUploadCanBeFinishedAndTheReasonRead() throws IOException {
+    assertThat(Wire.upload(port, "PUT /d/f?op=CREATE", "x".repeat(LARGE)).error())
+        .isEqualTo("403 FileAlreadyExistsException");
+  }
+
+  @Test
+  void transfersAreLimitedAndAClientThatLeavesFreesItsOwn() throws Exception {
+    WebHdfsServer small = nodes.open("max-transfers = 1");
+    try (Wire reader = new Wire(small)) {
+      reader.send(Wire.head("GET /large?op=OPEN&data=true")).answerHead();
+
+      assertThat(Wire.upload(small, "PUT /more?op=CREATE", "x").error())
+          .isEqualTo("503 RetriableException");
+      assertThat(Wire.ask(small, "GET /d?op=LISTSTATUS").status()).isEqualTo(200);
+    }
+    awaitThat(() -> small.transfers() + small.connections() == 0);
+    assertThat(Wire.upload(small, "PUT /more?op=CREATE", "x").status()).isEqualTo(201);
+  }
+
+  @Test
+  @Tag("slow")
+  void clientsThatStallAreDropped() throws Exception {
+    WebHdfsServer strict = nodes.open("stall-timeout = 3s");
+    try (Wire reader = new Wire(strict);
+        Wire writer = new Wire(strict)) {
+      reader.send(Wire.head("GET /large?op=OPEN&data=true", "Connection: close"));
+      writer.send(Wire.head("PUT /stalled?op=CREATE&data=true", "Content-Length: 9") + "abc");
+      reader.answerHead();
+
+      assertThat(writer.drain()).isZero();
+      awaitThat(() -> strict.transfers() + strict.connections() == 0);
+      assertThat(reader.drain()).as("what the port has read ahead").isLessThan(LARGE / 2);
+    }
+    assertThat(ask("GET /stalled?op=GETFILESTATUS").status()).isEqualTo(404);
+  }
+
+  @Test
+  @Tag("slow")
+  void headersThatTrickleAreDroppedAndASlowDownloadIsNot() throws Exception {
+    WebHdfsServer strict = nodes.open("request-wait = 2s, max-connections = 2");
+    try (Wire reader = new Wire(strict);
+        Wire trickle = new Wire(strict)) {
+      reader.send(Wire.head("GET /large?op=OPEN&data=true", "Connection: close")).answerHead();
+      trickle.send("GET /");
+      assertThatThrownBy(() -> awaitThat(() -> trickle.send("a").socket.isClosed()))
+          .isInstanceOf(SocketException.class);
+
+      assertThat(Wire.ask(strict, "GET /d?op=LISTSTATUS").status()).isEqualTo(200);
+      assertThat(reader.drain()).isEqualTo(LARGE);
+    }
+  }
+}
