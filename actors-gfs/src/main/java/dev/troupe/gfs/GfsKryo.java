@@ -122,5 +122,15 @@ public final class GfsKryo implements KryoModule {
 
     table.add(70_080, GfsMessage.ReportWanted.class);
     table.add(70_081, GfsMessage.Report.class);
+    table.add(70_082, GfsMessage.Check.class);
+    table.add(70_083, GfsMessage.Checked.class);
+    table.add(70_084, CheckedFiles.class);
+    table.add(70_085, FileHealth.class);
+    table.add(70_086, GfsMessage.AskUsage.class);
+    table.add(70_087, GfsMessage.Usage.class);
+    table.add(70_088, ChunkServerUsage.class);
+    table.add(70_089, GfsMessage.Balance.class);
+    table.add(70_090, GfsMessage.Balanced.class);
+    table.add(70_091, Balancing.class);
   }
 }

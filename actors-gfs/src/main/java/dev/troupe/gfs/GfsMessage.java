@@ -200,6 +200,40 @@ public sealed interface GfsMessage extends KryoMessage {
       long accessedMillis)
       implements NewRequest {}
 
+  // ---- Operators and the master: replicas and disks ----
+
+  /** A request that leaves nothing in the operation log, and is answered anew each time. */
+  sealed interface OperatorRequest extends MasterRequest {}
+
+  /**
+   * Checks the next files at or below a path. Answer: {@link Checked}.
+   *
+   * @param after the path of the last file that is checked; empty for the first step
+   * @param begun what the last step has found of a file that it has not finished; else null
+   */
+  record Check(Address replyTo, long id, String path, String after, FileHealth begun)
+      implements OperatorRequest {}
+
+  /** One step; if there are {@code more}, the next request has this {@code after} and file. */
+  record Checked(long id, CheckedFiles step, boolean more, String after, FileHealth begun)
+      implements Answer {}
+
+  /**
+   * How full the chunkservers are, by name. Answer: {@link Usage}.
+   *
+   * @param after the name behind which to begin; empty for the first page
+   */
+  record AskUsage(Address replyTo, long id, String after) implements OperatorRequest {}
+
+  /** One page; {@code more} if there may be another one. */
+  record Usage(long id, List<ChunkServerUsage> servers, boolean more) implements Answer {}
+
+  /** The master is to balance at full speed for the next seconds. Answer: {@link Balanced}. */
+  record Balance(Address replyTo, long id, int percent) implements OperatorRequest {}
+
+  /** How far it is. */
+  record Balanced(long id, Balancing progress) implements Answer {}
+
   // ---- Operators and the master: chunkservers that leave for good ----
 
   /**

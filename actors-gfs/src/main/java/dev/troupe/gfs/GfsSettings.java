@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param lease how long a primary may order mutations without hearing from the master
  * @param heartbeat how often a chunkserver shows the master that it lives
  * @param serverLease how long a chunkserver serves reads without hearing from the master
+ * @param balanceThreshold {@code master.balance-threshold}, in percent
  */
 public record GfsSettings(
     long chunkSize,
@@ -23,9 +24,10 @@ public record GfsSettings(
     Duration heartbeat,
     Duration serverLease,
     Master master,
-    Names names) {
+    Names names,
+    int balanceThreshold) {
 
-  /** With {@link Names#RELEASED}. */
+  /** With {@link Names#RELEASED}, and a master that balances only when it is asked to. */
   public GfsSettings(
       long chunkSize,
       int replication,
@@ -33,7 +35,7 @@ public record GfsSettings(
       Duration heartbeat,
       Duration serverLease,
       Master master) {
-    this(chunkSize, replication, lease, heartbeat, serverLease, master, Names.RELEASED);
+    this(chunkSize, replication, lease, heartbeat, serverLease, master, Names.RELEASED, 0);
   }
 
   /**
@@ -114,7 +116,8 @@ public record GfsSettings(
         heartbeat,
         serverLease,
         master(config),
-        names(config));
+        names(config),
+        config.count("master.balance-threshold", 0, 100));
   }
 
   private static Names names(CheckedConfig config) {

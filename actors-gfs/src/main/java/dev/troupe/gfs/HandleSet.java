@@ -21,6 +21,10 @@ final class HandleSet {
     return size == 0;
   }
 
+  boolean contains(long handle) {
+    return (words.getOrDefault(handle >> SHIFT, 0L) & bit(handle)) != 0;
+  }
+
   void add(long handle) {
     long word = words.getOrDefault(handle >> SHIFT, 0L);
     if ((word & bit(handle)) == 0) {

@@ -82,7 +82,13 @@ final class MasterCopies {
 
   /** Looks at some chunks, and begins copies. */
   void tick(MasterTurn turn) {
-    triedNanos.values().removeIf(tried -> turn.nanos() - tried > PAUSE.toNanos());
+    for (var all = triedNanos.entrySet().iterator(); all.hasNext(); ) {
+      var tried = all.next();
+      if (turn.nanos() - tried.getValue() > PAUSE.toNanos()) {
+        servers.changed(tried.getKey());
+        all.remove();
+      }
+    }
     severalRacks = locations.hasSeveralRacks(turn);
     learned = 0;
     if (!locations.takesFirstReports(turn)) {
@@ -133,16 +139,18 @@ final class MasterCopies {
 
   /** Null if nothing is to be done now. */
   private Need need(MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> good) {
-    if (good.isEmpty() || chunks.moving(chunk.handle()) != null) {
+    if (good.isEmpty()
+        || chunks.moving(chunk.handle()) != null
+        || triedNanos.containsKey(chunk.handle())) {
       return null;
     }
-    boolean pauses = triedNanos.containsKey(chunk.handle());
     if (missing(turn, chunk, file, good) > 0) {
-      return pauses ? null : new Need(good.size(), leases.isInUse(chunk, file, turn.nanos()));
+      return new Need(file.isHidden(), good.size(), leases.isInUse(chunk, file, turn.nanos()));
     }
     boolean untidy =
         hasTooMany(turn, file, good)
-            || (!pauses && (canMendTorn(turn, chunk, good) || canSpread(turn, chunk, good)));
+            || canMendTorn(turn, chunk, good)
+            || canSpread(turn, chunk, good);
     return untidy ? Need.TIDYING : null;
   }
 
@@ -182,7 +190,7 @@ final class MasterCopies {
       // A copy's version would have mended it; with too few chunkservers none ever comes.
       boolean mends = tried == Tried.NO_JOINER && canMendTorn(turn, chunk, good);
       return mends ? mendTorn(turn, chunk, file, good) : tried;
-    } else if (canMendTorn(turn, chunk, good) && !triedNanos.containsKey(chunk.handle())) {
+    } else if (canMendTorn(turn, chunk, good)) {
       return mendTorn(turn, chunk, file, good);
     }
     return hasTooMany(turn, file, good)
@@ -217,6 +225,7 @@ final class MasterCopies {
     return !locations.awaitsReports(turn)
         && leases.of(chunk.handle()) == null
         && chunks.moving(chunk.handle()) == null
+        && !triedNanos.containsKey(chunk.handle())
         && servers.areHeard(good, turn.nanos())
         && locations.staying(turn, good).size() == good.size();
   }
@@ -226,6 +235,11 @@ final class MasterCopies {
     leaving.put(chunk.handle(), from.node());
     to.placed++;
     chunks.begin(turn, chunk, List.of(to.address), false);
+  }
+
+  /** Whether the chunk waits for its chunkservers, to lose a replica or to be mended. */
+  boolean isTidying(long handle) {
+    return needs.containsKey(Need.TIDYING) && needs.get(Need.TIDYING).contains(handle);
   }
 
   void moveEnded(long handle) {
@@ -251,6 +265,7 @@ final class MasterCopies {
     }
     Set<String> nodes = new TreeSet<>();
     others.forEach(server -> nodes.add(server.node()));
+    triedNanos.put(chunk.handle(), turn.nanos());
     chunks.begin(turn, chunk, nodes, List.of(), false);
     return Tried.BEGUN;
   }

@@ -50,6 +50,8 @@ final class MasterDesk {
   private final MasterRegistrations registrations;
   private final MasterChunks chunks;
   private final MasterCopies copies;
+  private final MasterBalance balance;
+  private final MasterOperators operators;
   private final MasterRetirements retirements;
   private final MasterGarbage garbage;
   private final MasterRevocations revocations;
@@ -70,6 +72,8 @@ final class MasterDesk {
     this.registrations = new MasterRegistrations(settings, servers, locations, leases, self);
     this.chunks = new MasterChunks(settings, servers, locations, leases, self, random);
     this.copies = new MasterCopies(settings, servers, locations, leases, chunks, random);
+    this.balance = new MasterBalance(settings, servers, locations, chunks, copies, sinceNanos);
+    this.operators = new MasterOperators(servers, locations, balance);
     this.retirements = new MasterRetirements(settings, servers, locations, leases, chunks);
     this.garbage = new MasterGarbage(servers, chunks);
     this.revocations =
@@ -106,7 +110,7 @@ final class MasterDesk {
       renewDraft(turn, ask);
     } else if (request instanceof AskRetirement ask) {
       turn.send(ask.replyTo(), retirements.answer(turn, ask));
-    } else if (MasterReads.isOne(request)) {
+    } else if (MasterReads.isOne(request) || request instanceof GfsMessage.OperatorRequest) {
       turn.send(request.replyTo(), decideSafely(turn, request).answer());
     } else {
       change(turn, request, turn.nanos() + settings.master().requestTimeout().toNanos());
@@ -172,6 +176,8 @@ final class MasterDesk {
       return MasterDecision.answer(MasterReads.list(state.names(), ask));
     } else if (request instanceof Locate ask) {
       return MasterDecision.answer(MasterReads.locate(turn, servers, locations, ask));
+    } else if (request instanceof GfsMessage.OperatorRequest ask) {
+      return MasterDecision.answer(operators.answer(turn, ask));
     } else if (request instanceof MakeFolder ask) {
       return NamespaceRules.makeFolder(state.names(), ask);
     } else if (request instanceof Delete ask) {
@@ -310,6 +316,7 @@ final class MasterDesk {
       copies.look(turn, done.handle());
       copies.goOn(turn);
       retirements.goOn(turn);
+      balance.goOn(turn, done.handle());
     }
   }
 
@@ -372,6 +379,7 @@ final class MasterDesk {
     }
     copies.tick(turn);
     retirements.tick(turn);
+    balance.tick(turn);
     deletions.tick(turn);
     garbage.tick(turn);
   }

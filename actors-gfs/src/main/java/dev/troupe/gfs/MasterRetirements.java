@@ -183,7 +183,7 @@ final class MasterRetirements {
     }
     List<MasterServer> good = servers.withGood(chunk);
     count.chunks++;
-    count.bytes += length(chunk, file, good);
+    count.bytes += MasterServers.length(chunk, file, good);
     if (lost) {
       count.lost++;
       count.lostFiles.add(file);
@@ -200,15 +200,6 @@ final class MasterRetirements {
     } else {
       ready.add(chunk.handle());
     }
-  }
-
-  /** Of a chunk that still grows the master knows only what it had at its last version. */
-  private static long length(MasterChunk chunk, MasterFile file, List<MasterServer> good) {
-    long length = file.leastLength(chunk.index());
-    for (MasterServer server : good) {
-      length = Math.max(length, server.replica(chunk.handle()).length());
-    }
-    return length;
   }
 
   /** Notes why the chunk cannot be copied, if it cannot. */

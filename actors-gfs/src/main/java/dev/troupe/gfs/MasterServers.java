@@ -142,6 +142,15 @@ final class MasterServers {
     return good;
   }
 
+  /** Of a chunk that still grows the master knows only what it had at its last version. */
+  static long length(MasterChunk chunk, MasterFile file, List<MasterServer> good) {
+    long length = file.leastLength(chunk.index());
+    for (MasterServer server : good) {
+      length = Math.max(length, server.replica(chunk.handle()).length());
+    }
+    return length;
+  }
+
   /** Those of them that are not suspected; all if there is no other. */
   List<MasterServer> readable(MasterChunk chunk, long nanos) {
     List<MasterServer> good = withGood(chunk);

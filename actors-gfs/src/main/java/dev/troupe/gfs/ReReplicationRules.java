@@ -14,17 +14,20 @@ final class ReReplicationRules {
   /**
    * How urgently a chunk needs more replicas.
    *
+   * @param hidden whether its file is deleted, and can be undeleted
    * @param good how many it has
    * @param inUse whether somebody writes to it
    */
-  record Need(int good, boolean inUse) implements Comparable<Need> {
+  record Need(boolean hidden, int good, boolean inUse) implements Comparable<Need> {
 
     /** Of a chunk that has enough replicas, but too many, torn ones, or all in one rack. */
-    static final Need TIDYING = new Need(Integer.MAX_VALUE, false);
+    static final Need TIDYING = new Need(true, Integer.MAX_VALUE, false);
 
-    /** The fewest copies first, then those that clients work with. */
+    /** Live files first; of these the fewest copies, then those that clients work with. */
     private static final Comparator<Need> ORDER =
-        Comparator.comparingInt(Need::good).thenComparing(Need::inUse, Comparator.reverseOrder());
+        Comparator.comparing(Need::hidden)
+            .thenComparingInt(Need::good)
+            .thenComparing(Need::inUse, Comparator.reverseOrder());
 
     @Override
     public int compareTo(Need other) {
@@ -98,7 +101,7 @@ final class ReReplicationRules {
     return others;
   }
 
-  private static boolean sharesRack(MasterServer server, List<MasterServer> holders) {
+  static boolean sharesRack(MasterServer server, List<MasterServer> holders) {
     return holders.stream().filter(one -> one.rack.equals(server.rack)).count() > 1;
   }
 }

@@ -93,11 +93,14 @@ class MasterRulesTest {
 
   @Test
   void theFewestCopiesComeFirstThenWhatIsWritten() {
-    TreeSet<Need> needs =
-        new TreeSet<>(
-            List.of(Need.TIDYING, new Need(2, false), new Need(2, true), new Need(1, false)));
-    assertThat(needs)
-        .containsExactly(new Need(1, false), new Need(2, true), new Need(2, false), Need.TIDYING);
+    List<Need> urgentFirst =
+        List.of(
+            new Need(false, 1, false),
+            new Need(false, 2, true),
+            new Need(false, 2, false),
+            new Need(true, 1, false),
+            Need.TIDYING);
+    assertThat(new TreeSet<>(urgentFirst)).containsExactlyElementsOf(urgentFirst);
   }
 
   @Test

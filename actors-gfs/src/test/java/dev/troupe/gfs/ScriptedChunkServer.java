@@ -52,6 +52,10 @@ final class ScriptedChunkServer {
   Predicate<ReplicaOrder> failing = order -> false;
 
   long freeBytes = 10L << 30;
+
+  /** Whether its heartbeats count the bytes of its replicas. */
+  boolean tellsUse;
+
   boolean registered;
   private SimulatedNetwork network;
   private Address self;
@@ -119,7 +123,7 @@ final class ScriptedChunkServer {
               life,
               network.monotonicNanos(),
               freeBytes,
-              0,
+              tellsUse ? replicas.values().stream().mapToLong(ReplicaReport::length).sum() : 0,
               List.copyOf(leases),
               List.copyOf(damaged),
               false,

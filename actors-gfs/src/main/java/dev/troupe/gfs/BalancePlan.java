@@ -1,0 +1,124 @@
+package dev.troupe.gfs;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How full the chunkservers will be after the moves that have begun, and which moves help (§4.3). A
+ * chunkserver's share is the part of all bytes that its room is of all room.
+ */
+final class BalancePlan {
+
+  /** One chunkserver. */
+  static final class Share {
+    final MasterServer server;
+    private final double room;
+    private final double fair;
+    private final double tolerance;
+    private long used;
+
+    /** Moves from or to it that are under way. */
+    int moves;
+
+    /** A move to it has failed, so it gets no more by this plan. */
+    boolean failed;
+
+    private Share(MasterServer server, double mean, int percent, long leastBytes) {
+      this.server = server;
+      this.room = room(server);
+      this.fair = mean * room;
+      this.tolerance = Math.max((double) leastBytes, fair * percent / 100);
+      this.used = server.usedBytes;
+    }
+
+    double fullness() {
+      return used / room;
+    }
+
+    private double excess() {
+      return used - fair;
+    }
+
+    private boolean isOff() {
+      return Math.abs(excess()) > tolerance;
+    }
+  }
+
+  private final Map<String, Share> byNode = new HashMap<>();
+  private final List<Share> all = new ArrayList<>();
+
+  /**
+   * @param percent of its share that a chunkserver may have more or less
+   * @param leastBytes that it may have more or less in any case
+   */
+  BalancePlan(List<MasterServer> servers, int percent, long leastBytes) {
+    double used = servers.stream().mapToDouble(server -> server.usedBytes).sum();
+    double mean = used / servers.stream().mapToDouble(BalancePlan::room).sum();
+    for (MasterServer server : servers) {
+      Share share = new Share(server, mean, percent, leastBytes);
+      all.add(share);
+      byNode.put(server.node(), share);
+    }
+  }
+
+  private static double room(MasterServer server) {
+    return Math.max(1.0, (double) server.usedBytes + server.freeBytes);
+  }
+
+  /** Null for one that takes no part. */
+  Share of(MasterServer server) {
+    Share share = byNode.get(server.node());
+    return share != null && share.server == server ? share : null;
+  }
+
+  /** Those that have less than their shares. */
+  List<Share> targets() {
+    return all.stream().filter(share -> share.excess() < 0 && !share.failed).toList();
+  }
+
+  /** The bytes beyond the tolerance, on the side where they are more. */
+  long bytesToMove() {
+    double over = 0;
+    double under = 0;
+    for (Share share : all) {
+      over += Math.max(0, share.excess() - share.tolerance);
+      under += Math.max(0, -share.excess() - share.tolerance);
+    }
+    return (long) Math.ceil(Math.max(over, under));
+  }
+
+  /** Whether it has more than its share. */
+  static boolean mayGive(Share share) {
+    return share != null && share.excess() > 0;
+  }
+
+  /**
+   * Whether a replica should move. The two must end clearly closer to each other than they were,
+   * else it would be moved back. And the chunk must not lose a rack by it.
+   *
+   * @param good the chunk's holders, {@code from} among them
+   */
+  static boolean helps(Share from, Share to, long bytes, List<MasterServer> good) {
+    double step = bytes / from.room + bytes / to.room;
+    return to.excess() < 0
+        && (from.isOff() || to.isOff())
+        && from.fullness() - to.fullness() >= 0.75 * step
+        && keepsRacks(from.server, to.server, good);
+  }
+
+  /** As {@link ReReplicationRules#superfluous} chooses, which ends the move. */
+  private static boolean keepsRacks(MasterServer from, MasterServer to, List<MasterServer> good) {
+    List<MasterServer> with = new ArrayList<>(good);
+    with.add(to);
+    return ReReplicationRules.sharesRack(from, with)
+        || with.stream().noneMatch(server -> ReReplicationRules.sharesRack(server, with));
+  }
+
+  /** A move begins; with negative bytes, it has failed. */
+  static void move(Share from, Share to, long bytes) {
+    from.used -= bytes;
+    to.used += bytes;
+  }
+}
