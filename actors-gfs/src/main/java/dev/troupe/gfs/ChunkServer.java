@@ -2,18 +2,16 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import dev.troupe.gfs.disk.ChunkFiles;
-import dev.troupe.gfs.disk.ChunkStore;
-import dev.troupe.gfs.disk.StoredReplica;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -40,8 +38,6 @@ public final class ChunkServer {
    */
   private static final Duration DISK_AGAIN = Duration.ofMillis(500);
 
-  private static final int FAILURES_FOR_A_LINE = 60;
-
   private ChunkServer() {}
 
   /** What the actor understands; other nodes send {@link ToChunkServer} through the network. */
@@ -67,7 +63,7 @@ public final class ChunkServer {
       Network network,
       NodeClock clock,
       RandomGenerator random,
-      ChunkFiles files,
+      Map<String, ChunkFiles> folders,
       Executor executor,
       Consumer<ChunkServerStatus> watcher) {}
 
@@ -86,7 +82,29 @@ public final class ChunkServer {
       ChunkFiles files,
       Executor executor,
       Consumer<ChunkServerStatus> watcher) {
-    Parts parts = new Parts(settings, network, clock, random, files, executor, watcher);
+    return withDisks(settings, network, clock, random, Map.of("gfs", files), executor, watcher);
+  }
+
+  /**
+   * The same with several disks. If one fails, the chunkserver goes on with the others.
+   *
+   * @param folders one on each disk, by the names under which its status and log show them
+   * @throws IllegalArgumentException if there is none
+   */
+  public static Behavior<Command> withDisks(
+      ChunkServerSettings settings,
+      Network network,
+      NodeClock clock,
+      RandomGenerator random,
+      Map<String, ChunkFiles> folders,
+      Executor executor,
+      Consumer<ChunkServerStatus> watcher) {
+    if (folders.isEmpty()) {
+      throw new IllegalArgumentException("a chunkserver needs a folder");
+    }
+    Parts parts =
+        new Parts(
+            settings, network, clock, random, new LinkedHashMap<>(folders), executor, watcher);
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> begin(context, timers, parts)));
   }
@@ -104,15 +122,15 @@ public final class ChunkServer {
             parts.network,
             parts.clock,
             self,
-            parts.random.nextLong(),
-            new ChunkStore(parts.files, parts.settings.sync()),
+            parts.random,
+            parts.folders,
             new ChunkServerWorld.Disk() {
               @Override
               public <T> void run(Callable<T> work, BiConsumer<T, Throwable> then) {
                 ChunkServer.run(context, parts.executor, work, then);
               }
             });
-    return new Opening(context, timers, world, parts.watcher, new AtomicLong()).begin();
+    return new Opening(context, timers, world, parts.watcher, world.now()).begin();
   }
 
   private static <T> void run(
@@ -137,13 +155,13 @@ public final class ChunkServer {
     return failure instanceof CompletionException ? failure.getCause() : failure;
   }
 
-  /** Looks at the disk; until it has, nobody gets an answer. */
+  /** Looks at the disks; until it has, nobody gets an answer. */
   private record Opening(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ChunkServerWorld world,
       Consumer<ChunkServerStatus> watcher,
-      AtomicLong failures) {
+      long sinceNanos) {
 
     Behavior<Command> begin() {
       open();
@@ -156,20 +174,18 @@ public final class ChunkServer {
     }
 
     private void open() {
-      world.disk.run(world.store::open, this::found);
+      world.disks.open(this::tried);
     }
 
-    private void found(List<StoredReplica> replicas, Throwable failure) {
-      if (failure == null) {
-        replicas.forEach(found -> world.replicas.put(found.handle(), new Replica(world, found)));
-        world.opened = true;
-      } else {
-        if (failures.getAndIncrement() % FAILURES_FOR_A_LINE == 0) {
-          context.getLog().error("The folder of chunks cannot be read; it is tried again", failure);
-        }
-        watcher.accept(
-            new ChunkServerStatus(
-                ChunkServerStatus.WITHOUT_FOLDER, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+    /** A registration without a disk has its replicas copied, so that disk gets some time. */
+    private void tried() {
+      if (world.opened || !world.disks.areIdle()) {
+        return;
+      }
+      boolean late = world.now() - sinceNanos >= world.settings.storage().diskTimeout().toNanos();
+      world.opened = world.disks.allServe() || (late && !world.disks.serving().isEmpty());
+      if (!world.opened) {
+        watcher.accept(ChunkServerStatus.withoutFolder(world.disks.status()));
         timers.startSingleTimer(Timer.OPEN, DISK_AGAIN);
       }
     }

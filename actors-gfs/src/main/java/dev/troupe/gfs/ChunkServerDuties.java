@@ -14,10 +14,7 @@ import dev.troupe.gfs.GfsMessage.ReportWanted;
 import dev.troupe.gfs.GfsMessage.ToChunkServer;
 import dev.troupe.gfs.GfsMessage.Write;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What a chunkserver does in all of its states. */
 final class ChunkServerDuties {
@@ -28,8 +25,6 @@ final class ChunkServerDuties {
   /** Replicas whose files are looked after with each heartbeat. */
   private static final int INSPECTED = 20;
 
-  private static final Logger LOG = LoggerFactory.getLogger(ChunkServerDuties.class);
-
   final ChunkServerReports reports;
   private final ChunkServerWorld world;
   private final ReplicaReads reads;
@@ -37,8 +32,9 @@ final class ChunkServerDuties {
   private final ReplicaCopies copies;
   private final ReplicaOrders orders;
   private final ReplicaRereads rereads;
+  private final ReplicaScrubber scrubber;
   private final Sweep sample = new Sweep(INSPECTED);
-  private long inspected = Long.MIN_VALUE;
+  private final Sweep inspected = new Sweep(INSPECTED);
 
   ChunkServerDuties(ChunkServerWorld world) {
     this.world = world;
@@ -48,6 +44,7 @@ final class ChunkServerDuties {
     this.copies = new ReplicaCopies(world);
     this.orders = new ReplicaOrders(world, copies);
     this.rereads = new ReplicaRereads(world);
+    this.scrubber = new ReplicaScrubber(world);
   }
 
   void take(ToChunkServer message) {
@@ -76,29 +73,21 @@ final class ChunkServerDuties {
 
   /** Time has gone on. */
   void tick() {
-    for (Replica replica : world.replicas.values()) {
-      if (replica.primary != null) {
-        replica.primary.tick();
-      }
-    }
+    world.roles.tick();
+    scrubber.tick();
     copies.tick();
     world.buffer.expire(world.now());
   }
 
   /** Shows the master that this chunkserver lives. */
   void heartbeat() {
-    List<Long> leases = new ArrayList<>();
-    List<Long> damaged = new ArrayList<>();
-    long used = 0;
-    for (Replica replica : world.replicas.values()) {
-      used += replica.tail();
-      if (replica.primary != null && replica.primary.isNeeded()) {
-        leases.add(replica.handle);
-      }
-      if (replica.isDamaged() && damaged.size() < MOST_DAMAGED) {
-        damaged.add(replica.handle);
-      }
-    }
+    List<Long> leases =
+        world.roles.primaries().stream()
+            .filter(replica -> replica.primary.isNeeded())
+            .map(replica -> replica.handle)
+            .toList();
+    List<Long> damaged =
+        world.damaged().stream().limit(MOST_DAMAGED).map(replica -> replica.handle).toList();
     world.send(
         world.master,
         new GfsMessage.Heartbeat(
@@ -106,9 +95,9 @@ final class ChunkServerDuties {
             world.life,
             world.now(),
             world.free(),
-            used,
-            List.copyOf(leases),
-            List.copyOf(damaged),
+            world.disks.usedBytes(),
+            leases,
+            damaged,
             world.draining,
             sample.next(world.replicas).stream().map(replica -> replica.handle).toList()));
   }
@@ -128,10 +117,7 @@ final class ChunkServerDuties {
   /** Looks after a few replicas, others each time, and after those that were unreadable. */
   void inspect() {
     rereads.look();
-    List<Replica> next =
-        world.replicas.tailMap(inspected, false).values().stream().limit(INSPECTED).toList();
-    inspected = next.size() < INSPECTED ? Long.MIN_VALUE : next.get(INSPECTED - 1).handle;
-    for (Replica replica : next) {
+    for (Replica replica : inspected.next(world.replicas)) {
       if (replica.stored() != null && !replica.isDamaged() && !replica.leaving) {
         replica.change(
             stored -> {
@@ -143,53 +129,34 @@ final class ChunkServerDuties {
     }
   }
 
-  /** Looks whether the folder can be read, and how much room the disk has. */
+  /** Looks after the disks, and after roles that are over. */
   void measure() {
-    world.disk.run(
-        () -> {
-          world.store.checkFolder();
-          return world.store.free();
-        },
-        this::measured);
-  }
-
-  private void measured(Long free, Throwable failure) {
-    if (failure != null && !world.folderUnreadable) {
-      LOG.error("The folder of chunks cannot be read; it is tried again", failure);
-    } else if (failure == null && world.folderUnreadable) {
-      LOG.info("The folder of chunks can be read again");
-    }
-    world.folderUnreadable = failure != null;
-    world.freeOnDisk(failure == null ? free : 0);
+    world.disks.measure();
+    world.roles.expire();
+    scrubber.save();
   }
 
   ChunkServerStatus status(String state) {
-    int damaged = 0;
-    int leases = 0;
-    long used = 0;
-    for (Replica replica : world.replicas.values()) {
-      used += replica.tail();
-      damaged += replica.isDamaged() ? 1 : 0;
-      leases += replica.primary != null && replica.primary.mayOrder() ? 1 : 0;
-    }
+    long leases = world.roles.primaries().stream().filter(one -> one.primary.mayOrder()).count();
     return new ChunkServerStatus(
         state,
         world.master == null ? "" : world.master.node(),
         world.replicas.size(),
-        damaged,
-        used,
+        world.damaged().size(),
+        world.disks.usedBytes(),
         world.free(),
         world.budget.used(),
-        leases,
+        (int) leases,
         world.counters.reads,
         world.counters.readBytes,
         world.counters.writes,
-        world.counters.writtenBytes);
+        world.counters.writtenBytes,
+        world.disks.status(),
+        scrubber.status());
   }
 
   /** Whether it has finished all that it has ordered as a primary. */
   boolean isIdle() {
-    return world.replicas.values().stream()
-        .allMatch(replica -> replica.primary == null || replica.primary.isIdle());
+    return world.roles.areIdle();
   }
 }

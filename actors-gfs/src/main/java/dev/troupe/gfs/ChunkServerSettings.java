@@ -2,8 +2,12 @@ package dev.troupe.gfs;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.gfs.disk.JournalLimits;
 import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 
 /**
  * {@code troupe.gfs.chunkserver}, and what of {@code troupe.gfs} concerns a chunkserver, read once
@@ -19,6 +23,7 @@ import java.time.Duration;
  * @param dataKept for how long pushed data waits, if need be, for the order to write it
  * @param repeatAfter when a primary repeats what a secondary has not answered
  * @param secondaryTimeout when it gives a secondary up
+ * @param storage its disks
  */
 public record ChunkServerSettings(
     boolean sync,
@@ -29,7 +34,75 @@ public record ChunkServerSettings(
     int openFiles,
     Duration dataKept,
     Duration repeatAfter,
-    Duration secondaryTimeout) {
+    Duration secondaryTimeout,
+    Storage storage) {
+
+  /**
+   * What concerns the disks.
+   *
+   * @param folders one on each disk, for a member of a cluster
+   * @param diskTimeout when one of several disks is given up
+   * @param journalBytes how large a disk's journal may get; 0 for none
+   * @param smallAppend appends up to so many bytes are synced in the journal alone
+   * @param checkpointAfter how long changes stay in the journal while it has room
+   * @param scrubBytesPerSecond how fast each disk is scrubbed; 0 for never
+   * @param scrubInterval the least time from the start of one pass to that of the next
+   */
+  public record Storage(
+      List<String> folders,
+      Duration diskTimeout,
+      long journalBytes,
+      int smallAppend,
+      Duration checkpointAfter,
+      long scrubBytesPerSecond,
+      Duration scrubInterval) {
+
+    private static Storage of(Config application) {
+      CheckedConfig config = new CheckedConfig(application, "troupe.gfs.chunkserver");
+      List<String> folders = application.getStringList("troupe.gfs.chunkserver.folders");
+      if (folders.isEmpty()
+          || folders.stream().anyMatch(String::isBlank)
+          || Set.copyOf(folders).size() < folders.size()) {
+        throw config.bad("folders", "must name one or more different folders, but is " + folders);
+      }
+      return new Storage(
+          List.copyOf(folders),
+          config.duration("disk-timeout"),
+          config.bytes("journal.size", 0, 1L << 30),
+          (int) config.bytes("journal.small-append", 0, GfsLimits.PIECE),
+          config.duration("journal.checkpoint-after"),
+          config.bytes("scrub.bytes-per-second", 0, Long.MAX_VALUE),
+          config.duration("scrub.interval"));
+    }
+
+    JournalLimits journal() {
+      return new JournalLimits(journalBytes, smallAppend, checkpointAfter);
+    }
+  }
+
+  /** With the disks as {@code reference.conf} has them. */
+  public ChunkServerSettings(
+      boolean sync,
+      Duration heartbeat,
+      String rack,
+      long memory,
+      long keptFree,
+      int openFiles,
+      Duration dataKept,
+      Duration repeatAfter,
+      Duration secondaryTimeout) {
+    this(
+        sync,
+        heartbeat,
+        rack,
+        memory,
+        keptFree,
+        openFiles,
+        dataKept,
+        repeatAfter,
+        secondaryTimeout,
+        Storage.of(ConfigFactory.defaultReference(ChunkServerSettings.class.getClassLoader())));
+  }
 
   /** Room for some pieces under way; with less a single client would be refused. */
   private static final long LEAST_MEMORY = 8L * GfsLimits.PIECE;
@@ -59,7 +132,8 @@ public record ChunkServerSettings(
         config.count("chunkserver.open-files", 16, Integer.MAX_VALUE),
         config.duration("chunkserver.data-kept"),
         repeat,
-        timeout);
+        timeout,
+        Storage.of(application));
   }
 
   /** The same with another bound on memory. */
@@ -73,6 +147,7 @@ public record ChunkServerSettings(
         openFiles,
         dataKept,
         repeatAfter,
-        secondaryTimeout);
+        secondaryTimeout,
+        storage);
   }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.gfs;
 
+import java.util.List;
+
 /**
  * How a chunkserver stands, for people and for metrics.
  *
@@ -15,6 +17,8 @@ package dev.troupe.gfs;
  * @param readBytes the same in bytes
  * @param writes ordered as primary since its start
  * @param writtenBytes the same in bytes
+ * @param disks all of them, failed ones too
+ * @param scrubbing of idle replicas (§5.2)
  */
 public record ChunkServerStatus(
     String state,
@@ -28,7 +32,70 @@ public record ChunkServerStatus(
     long reads,
     long readBytes,
     long writes,
-    long writtenBytes) {
+    long writtenBytes,
+    List<Disk> disks,
+    Scrubbing scrubbing) {
+
+  /**
+   * One disk.
+   *
+   * @param folder its name
+   * @param failed whether the chunkserver goes on without it
+   * @param failure what was wrong when it was last tried; empty if nothing
+   * @param usedBytes of its replicas
+   * @param freeBytes that new chunks may take
+   * @param journalBytes the size of its journal
+   */
+  public record Disk(
+      String folder,
+      boolean failed,
+      String failure,
+      long usedBytes,
+      long freeBytes,
+      long journalBytes) {}
+
+  /**
+   * How far the check of all replicas is.
+   *
+   * @param bytes that it has checked since the chunkserver's start
+   * @param damaged replicas that it has found damaged since then
+   * @param passes over all replicas that it has finished, before that start too
+   * @param passMillis for how long the current pass has run; 0 between two
+   */
+  public record Scrubbing(long bytes, long damaged, long passes, long passMillis) {
+    private static final Scrubbing NONE = new Scrubbing(0, 0, 0, 0);
+  }
+
+  /** Without disks and scrubbing. */
+  public ChunkServerStatus(
+      String state,
+      String master,
+      int replicas,
+      int damaged,
+      long usedBytes,
+      long freeBytes,
+      long bufferedBytes,
+      int leases,
+      long reads,
+      long readBytes,
+      long writes,
+      long writtenBytes) {
+    this(
+        state,
+        master,
+        replicas,
+        damaged,
+        usedBytes,
+        freeBytes,
+        bufferedBytes,
+        leases,
+        reads,
+        readBytes,
+        writes,
+        writtenBytes,
+        List.of(),
+        Scrubbing.NONE);
+  }
 
   /** The state while its folder as a whole cannot be read. */
   static final String WITHOUT_FOLDER = "unable to read its folder";
@@ -36,4 +103,9 @@ public record ChunkServerStatus(
   /** Before it has looked at its disk. */
   public static final ChunkServerStatus STARTING =
       new ChunkServerStatus("starting", "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+
+  static ChunkServerStatus withoutFolder(List<Disk> disks) {
+    return new ChunkServerStatus(
+        WITHOUT_FOLDER, "", 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, disks, Scrubbing.NONE);
+  }
 }

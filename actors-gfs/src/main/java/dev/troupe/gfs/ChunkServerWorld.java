@@ -1,6 +1,6 @@
 package dev.troupe.gfs;
 
-import dev.troupe.gfs.disk.ChunkStore;
+import dev.troupe.gfs.disk.ChunkFiles;
 import dev.troupe.gfs.disk.DamagedException;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -46,10 +47,11 @@ final class ChunkServerWorld {
   final NodeClock clock;
   final Address self;
 
-  /** Drawn at each start, so that nobody mistakes this start for an earlier one. */
-  final long life;
+  /** Drawn at each start, and when a disk is given up, so that the master forgets what it knew. */
+  long life;
 
-  final ChunkStore store;
+  final ChunkDisks disks;
+  final ReplicaRoles roles = new ReplicaRoles(this);
   final Disk disk;
   final Budget budget;
   final DataBuffer buffer;
@@ -76,7 +78,7 @@ final class ChunkServerWorld {
   /** Whether all replicas on disk are known. */
   boolean opened;
 
-  /** Whether the folder as a whole could not be read when that was last tried. */
+  /** Whether no folder could be read when that was last tried. */
   boolean folderUnreadable;
 
   /** Whether it has replicas whose versions its registration did not tell. */
@@ -88,24 +90,29 @@ final class ChunkServerWorld {
   /** Kept here, as a draining chunkserver may have to register again meanwhile. */
   final List<ActorRef<Done>> awaitingDrain = new ArrayList<>();
 
+  private final RandomGenerator random;
+
+  /** Handles of the replicas that were damaged when they were last looked at. */
+  private final TreeSet<Long> damaged = new TreeSet<>();
+
   private boolean answeredOnce;
   private long servesUntil;
-  private long free;
 
   ChunkServerWorld(
       ChunkServerSettings settings,
       Network network,
       NodeClock clock,
       Address self,
-      long life,
-      ChunkStore store,
+      RandomGenerator random,
+      Map<String, ChunkFiles> folders,
       Disk disk) {
     this.settings = settings;
     this.network = network;
     this.clock = clock;
     this.self = self;
-    this.life = life;
-    this.store = store;
+    this.random = random;
+    this.life = random.nextLong();
+    this.disks = new ChunkDisks(this, folders);
     this.disk = disk;
     this.budget = new Budget(settings.memory());
     this.buffer = new DataBuffer(budget, settings.dataKept().toNanos());
@@ -139,23 +146,29 @@ final class ChunkServerWorld {
     return answeredOnce && servesUntil - now() > 0;
   }
 
+  /** From now on it is another chunkserver to the master, as after a restart. */
+  void beginNewLife() {
+    life = random.nextLong();
+    mustRegister = true;
+  }
+
   /** What new bytes may take. */
   long free() {
-    return free;
+    return disks.free();
   }
 
-  /** What the disk says; the kept part is taken off. */
-  void freeOnDisk(long bytes) {
-    free = Math.max(0, bytes - settings.keptFree());
-  }
-
-  /** Takes room on the disk for bytes that are to be appended; false if there is none. */
-  boolean takeRoom(long bytes) {
-    if (bytes > free) {
-      return false;
+  /** Remembers a replica if it is damaged. */
+  void watchDamage(Replica replica) {
+    if (replica.isDamaged()) {
+      damaged.add(replica.handle);
     }
-    free -= bytes;
-    return true;
+  }
+
+  /** The damaged replicas, in the order of their handles. */
+  List<Replica> damaged() {
+    disks.serving().forEach(one -> one.store.takeDamaged(damaged::add));
+    damaged.removeIf(handle -> !replicas.containsKey(handle) || !replicas.get(handle).isDamaged());
+    return damaged.stream().map(replicas::get).toList();
   }
 
   /** Why no new replica comes here. */

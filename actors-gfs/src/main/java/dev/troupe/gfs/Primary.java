@@ -161,7 +161,7 @@ final class Primary {
   }
 
   private void append(Write write, Piece piece) {
-    if (!world.takeRoom(piece.count())) {
+    if (!replica.takeRoom(piece.count())) {
       refuse(write, Refusal.NO_ROOM, ChunkServerWorld.FULL);
       return;
     }
@@ -172,7 +172,7 @@ final class Primary {
   }
 
   private void pad(Write write, long zeros) {
-    if (world.takeRoom(zeros)) {
+    if (replica.takeRoom(zeros)) {
       order(write, null, null, zeros, PrimaryRules.zeros(zeros));
     } else {
       refuse(write, Refusal.NO_ROOM, ChunkServerWorld.FULL);
@@ -198,7 +198,7 @@ final class Primary {
 
   private void compare(Write write, Piece piece) {
     var stored = replica.stored();
-    world.disk.run(
+    replica.disk.run(
         () -> stored.holds(write.offset(), piece.bytes()),
         (same, failure) -> {
           if (failure != null) {

@@ -24,6 +24,7 @@ final class Replica {
   private record Job(Piece piece, Change change, Consumer<Refusal> then) {}
 
   final long handle;
+  final ChunkDisk disk;
 
   /** The highest version that it has taken, or is about to take. */
   long version;
@@ -37,22 +38,29 @@ final class Replica {
   /** Whether it is being deleted. */
   boolean leaving;
 
+  /** How often it was read again as a duplicate. */
+  int rereads;
+
   private final ChunkServerWorld world;
-  private final ArrayDeque<Job> jobs = new ArrayDeque<>();
+
+  /** Null while it has nothing to do, as most replicas. */
+  private ArrayDeque<Job> jobs;
+
   private StoredReplica stored;
   private long tail;
   private boolean working;
 
-  Replica(ChunkServerWorld world, long handle, long version) {
+  Replica(ChunkServerWorld world, ChunkDisk disk, long handle, long version) {
     this.world = world;
+    this.disk = disk;
     this.handle = handle;
     this.version = version;
   }
 
-  Replica(ChunkServerWorld world, StoredReplica stored) {
-    this(world, stored.handle(), stored.version());
+  Replica(ChunkServerWorld world, ChunkDisk disk, StoredReplica stored) {
+    this(world, disk, stored.handle(), stored.version());
     this.stored = stored;
-    this.tail = stored.length();
+    endAt(stored.length());
   }
 
   /** What is on disk; null while it is being made. */
@@ -63,6 +71,21 @@ final class Replica {
   /** Where the next append begins. */
   long tail() {
     return tail;
+  }
+
+  private void endAt(long length) {
+    disk.usedBytes += length - tail;
+    tail = length;
+  }
+
+  /** Takes room on its disk for bytes that are to be appended; false if there is none. */
+  boolean takeRoom(long bytes) {
+    return disk.takeRoom(bytes);
+  }
+
+  /** Whether nothing is on its way to the disk. */
+  boolean isIdle() {
+    return !working && (jobs == null || jobs.isEmpty());
   }
 
   /** Whoever ordered mutations of it, or followed the orders, does so no more. */
@@ -95,28 +118,52 @@ final class Replica {
   long append(List<Piece> pieces, Consumer<Refusal> then) {
     long offset = tail;
     for (int i = 0; i < pieces.size(); i++) {
-      tail += pieces.get(i).count();
-      jobs.add(new Job(pieces.get(i), null, i == pieces.size() - 1 ? then : ignored -> {}));
+      endAt(tail + pieces.get(i).count());
+      queue(new Job(pieces.get(i), null, i == pieces.size() - 1 ? then : ignored -> {}));
     }
+    world.roles.appending(this);
     next();
     return offset;
   }
 
   /** Does something else in its turn. */
   void change(Change change, Consumer<Refusal> then) {
-    jobs.add(new Job(null, change, then));
+    queue(new Job(null, change, then));
     next();
   }
 
+  /** Removes its files. */
+  void delete(Consumer<Refusal> then) {
+    leaving = true;
+    change(
+        now -> {
+          if (now != null) {
+            disk.store.delete(now);
+          }
+          return null;
+        },
+        then);
+  }
+
+  private void queue(Job job) {
+    if (jobs == null) {
+      jobs = new ArrayDeque<>();
+    }
+    jobs.add(job);
+  }
+
   private void next() {
-    if (working || jobs.isEmpty()) {
+    if (isIdle()) {
+      jobs = null;
+    }
+    if (working || jobs == null) {
       return;
     }
     working = true;
     StoredReplica now = stored;
     if (jobs.getFirst().piece() == null) {
       Job job = jobs.remove();
-      world.disk.run(() -> job.change().on(now), (after, failure) -> changed(job, after, failure));
+      disk.run(() -> job.change().on(now), (after, failure) -> changed(job, after, failure));
       return;
     }
     List<Job> batch = new ArrayList<>();
@@ -130,7 +177,7 @@ final class Replica {
       batch.add(jobs.remove());
       pieces.add(batch.get(batch.size() - 1).piece());
     }
-    world.disk.run(
+    disk.run(
         () -> {
           now.append(pieces);
           return null;
@@ -143,9 +190,10 @@ final class Replica {
     if (failure == null) {
       stored = after;
     }
-    if (jobs.isEmpty() && stored != null) {
-      tail = stored.length();
+    if (jobs.isEmpty()) {
+      endAt(stored == null ? 0 : stored.length());
     }
+    world.watchDamage(this);
     job.then().accept(ChunkServerWorld.refusal(failure));
     next();
   }
@@ -157,7 +205,7 @@ final class Replica {
       // What was to come behind these bytes has no place any more, whatever stands between.
       jobs.stream().filter(job -> job.piece() != null).forEach(batch::add);
       jobs.removeIf(job -> job.piece() != null);
-      tail = stored.length();
+      endAt(stored.length());
     }
     next();
     batch.forEach(job -> job.then().accept(refusal));

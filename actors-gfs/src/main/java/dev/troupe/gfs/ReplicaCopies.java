@@ -43,13 +43,20 @@ final class ReplicaCopies {
           Refusal.STALE,
           "another copy is wanted",
           () -> begin(order, world.replicas.get(order.handle())));
-    } else if (world.draining || world.free() < order.length()) {
-      refuse(order, Refusal.NO_ROOM, world.whyNoRoom());
     } else {
-      ReplicaCopy begun = new ReplicaCopy(world, this, order);
-      copies.put(order.handle(), begun);
-      begun.begin();
+      start(order, known == null ? world.disks.choose(order.handle(), order.length()) : known.disk);
     }
+  }
+
+  /** A copy replaces an older replica by a rename, so it goes to the same disk. */
+  private void start(CopyReplica order, ChunkDisk disk) {
+    if (world.draining || disk == null || disk.free() < order.length()) {
+      refuse(order, Refusal.NO_ROOM, world.whyNoRoom());
+      return;
+    }
+    ReplicaCopy begun = new ReplicaCopy(world, this, disk, order);
+    copies.put(order.handle(), begun);
+    begun.begin();
   }
 
   private void refuse(CopyReplica order, Refusal why, String text) {

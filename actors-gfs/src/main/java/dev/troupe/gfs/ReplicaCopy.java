@@ -45,6 +45,7 @@ final class ReplicaCopy {
 
   private final ChunkServerWorld world;
   private final ReplicaCopies copies;
+  private final ChunkDisk disk;
   private final long begunAt;
   private final TreeMap<Long, Part> parts = new TreeMap<>();
   private CopyReplica order;
@@ -58,9 +59,10 @@ final class ReplicaCopy {
   /** What is to be done when the copy that was given up is off the disk. */
   private Runnable afterwards = () -> {};
 
-  ReplicaCopy(ChunkServerWorld world, ReplicaCopies copies, CopyReplica order) {
+  ReplicaCopy(ChunkServerWorld world, ReplicaCopies copies, ChunkDisk disk, CopyReplica order) {
     this.world = world;
     this.copies = copies;
+    this.disk = disk;
     this.order = order;
     this.begunAt = world.now();
     this.forwardAt = begunAt;
@@ -81,8 +83,8 @@ final class ReplicaCopy {
 
   void begin() {
     working = true;
-    world.disk.run(
-        () -> world.store.beginCopy(handle()),
+    disk.run(
+        () -> disk.store.beginCopy(handle()),
         (made, failure) -> {
           target = made;
           worked(failure);
@@ -178,8 +180,8 @@ final class ReplicaCopy {
   private void write(Part part) {
     working = true;
     Piece piece = Piece.of(part.bytes, Checksums.ofBlocks(part.bytes, part.count));
-    boolean room = world.takeRoom(part.count);
-    world.disk.run(
+    boolean room = disk.takeRoom(part.count);
+    disk.run(
         () -> {
           target.append(List.of(piece));
           return null;
@@ -200,9 +202,14 @@ final class ReplicaCopy {
       giveUp(Refusal.STALE, "the replica has gone on to version " + known.version, () -> {});
       return;
     }
+    boolean taken = disk.duplicates.containsKey(handle());
+    if ((known != null && known.disk != disk) || taken || !disk.isServing()) {
+      giveUp(Refusal.FAILED, "the node's disks have changed during the copy", () -> {});
+      return;
+    }
     ended = true;
     Replica replica =
-        world.replicas.computeIfAbsent(handle(), h -> new Replica(world, h, version()));
+        world.replicas.computeIfAbsent(handle(), h -> new Replica(world, disk, h, version()));
     replica.endVersion("a copy takes the place of the replica");
     replica.version = version();
     replica.change(
@@ -220,10 +227,10 @@ final class ReplicaCopy {
 
   private StoredReplica adopt(StoredReplica older) throws IOException {
     if (older != null && older.version() > version()) {
-      world.store.delete(target);
+      disk.store.delete(target);
       throw new IOException("a log that can be read again tells of a higher version");
     }
-    return world.store.adopt(target, version());
+    return disk.store.adopt(target, version());
   }
 
   /**
@@ -246,10 +253,10 @@ final class ReplicaCopy {
   }
 
   private void remove() {
-    world.disk.run(
+    disk.run(
         () -> {
           if (target != null) {
-            world.store.delete(target);
+            disk.store.delete(target);
           }
           return null;
         },

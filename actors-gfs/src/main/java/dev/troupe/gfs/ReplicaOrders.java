@@ -79,22 +79,28 @@ final class ReplicaOrders {
       takeVersion(order, known);
     } else if ((order.life() != 0 && order.life() != world.life) || created.contains(order)) {
       refuse(order, 0, Refusal.STALE, "the replica may have been made and lost since this order");
-    } else if (world.draining || world.free() == 0) {
-      refuse(order, 0, Refusal.NO_ROOM, world.whyNoRoom());
     } else {
-      Replica made = new Replica(world, order.handle(), order.version());
-      world.replicas.put(order.handle(), made);
-      made.change(
-          none -> world.store.create(order.handle(), order.version()),
-          refusal -> {
-            if (refusal != null) {
-              world.replicas.remove(order.handle(), made);
-            } else if (created.add(order) && created.size() > CREATIONS_KEPT) {
-              created.remove(created.iterator().next());
-            }
-            answer(order, made, refusal);
-          });
+      make(order, world.draining ? null : world.disks.choose(order.handle(), 0));
     }
+  }
+
+  private void make(CreateReplica order, ChunkDisk disk) {
+    if (disk == null) {
+      refuse(order, 0, Refusal.NO_ROOM, world.whyNoRoom());
+      return;
+    }
+    Replica made = new Replica(world, disk, order.handle(), order.version());
+    world.replicas.put(order.handle(), made);
+    made.change(
+        none -> disk.store.create(order.handle(), order.version()),
+        refusal -> {
+          if (refusal != null) {
+            world.replicas.remove(order.handle(), made);
+          } else if (created.add(order) && created.size() > CREATIONS_KEPT) {
+            created.remove(created.iterator().next());
+          }
+          answer(order, made, refusal);
+        });
   }
 
   private void takeVersion(ReplicaOrder order, Replica replica) {
@@ -169,6 +175,7 @@ final class ReplicaOrders {
         refusal -> {
           if (refusal == null && replica.version == order.version() && replica.primary == null) {
             replica.primary = new Primary(world, replica, order);
+            world.roles.granted(replica);
           }
           boolean over = replica.primary == null || replica.primary.isOver();
           answer(order, replica, refusal == null && over ? Refusal.STALE : refusal);
@@ -198,13 +205,8 @@ final class ReplicaOrders {
       report(replica);
       return;
     }
-    replica.leaving = true;
     replica.endVersion("the chunk is deleted");
-    replica.change(
-        stored -> {
-          world.store.delete(stored);
-          return null;
-        },
+    replica.delete(
         refusal -> {
           if (refusal == null) {
             world.replicas.remove(garbage.handle(), replica);

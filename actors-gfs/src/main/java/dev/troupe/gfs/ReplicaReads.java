@@ -24,11 +24,11 @@ final class ReplicaReads {
     } else if (read.offset() < 0 || read.most() < 0) {
       refuse(read, Refusal.BAD_REQUEST, "offset and number of bytes must be at least 0");
     } else {
-      read(read, replica.stored());
+      read(read, replica.disk, replica.stored());
     }
   }
 
-  private void read(Read read, StoredReplica stored) {
+  private void read(Read read, ChunkDisk disk, StoredReplica stored) {
     int most = Math.min(read.most(), GfsLimits.PIECE);
     // Whole blocks are read, whatever is asked for.
     long bytes = most == 0 ? 0 : most + 2L * GfsLimits.BLOCK;
@@ -37,7 +37,7 @@ final class ReplicaReads {
       return;
     }
     boolean torn = stored.isTorn();
-    world.disk.run(
+    disk.run(
         () -> stored.read(read.offset(), most),
         (found, failure) -> {
           world.budget.give(bytes);

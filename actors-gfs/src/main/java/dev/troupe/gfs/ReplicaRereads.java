@@ -38,7 +38,7 @@ final class ReplicaRereads {
   void look() {
     Map<Long, Turn> known = turns;
     turns = new TreeMap<>();
-    for (Replica replica : world.replicas.values()) {
+    for (Replica replica : world.damaged()) {
       if (replica.isUnreadable()) {
         turns.put(replica.handle, known.getOrDefault(replica.handle, after(FIRST_PAUSE)));
       }
@@ -68,7 +68,7 @@ final class ReplicaRereads {
   private void read(Replica replica) {
     reading = true;
     replica.change(
-        world.store::readAgain,
+        replica.disk.store::readAgain,
         refusal -> {
           reading = false;
           StoredReplica stored = replica.stored();

@@ -80,7 +80,7 @@ final class Secondary {
   private void append(Apply order) {
     Piece piece = order.data() == null ? null : world.buffer.get(order.data());
     long bytes = piece == null ? order.zeros() : piece.count();
-    if (!world.takeRoom(bytes)) {
+    if (!replica.takeRoom(bytes)) {
       refuse(order.serial(), Refusal.NO_ROOM);
       return;
     }

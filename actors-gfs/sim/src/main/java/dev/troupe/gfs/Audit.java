@@ -2,7 +2,6 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Locate;
 import dev.troupe.gfs.GfsMessage.Places;
-import dev.troupe.gfs.GfsMessage.Read;
 import dev.troupe.gfs.GfsWorld.User;
 import dev.troupe.gfs.OwnFiles.Doubt;
 import dev.troupe.gfs.disk.FoundReplica;
@@ -105,7 +104,6 @@ final class Audit {
         }
       }
     }
-    chunks.values().forEach(this::readAll);
     for (String server : world.servers()) {
       for (Long handle : FoundReplica.handles(world.sim.node(server).files())) {
         boolean needed = chunks.containsKey(handle) && isAt(chunks.get(handle), server);
@@ -143,21 +141,6 @@ final class Audit {
                         offset));
               }
             });
-  }
-
-  /** Whoever reads a damaged replica finds it out; nobody else would look at these. */
-  private void readAll(ChunkPlace place) {
-    GfsWorld.on(
-        node,
-        user -> {
-          Address nobody = SimulatedNetwork.address(node.name(), "nobody");
-          for (Address replica : place.replicas()) {
-            user.network()
-                .send(
-                    replica,
-                    new Read(nobody, 0, place.handle(), place.version(), 0, GfsLimits.PIECE));
-          }
-        });
   }
 
   private List<FileStatus> below(String folder) {

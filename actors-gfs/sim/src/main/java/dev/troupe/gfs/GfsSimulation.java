@@ -62,6 +62,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     names.add("auditor");
     try (GfsWorld world = new GfsWorld(seed, SERVERS, names, replay)) {
       Sim sim = world.sim;
+      world.chunkServers.configure(SimChunkServers.SCRUBBING);
       if (trace != null) {
         sim.traceTo(trace);
       }
@@ -82,6 +83,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       audit.startAllAgain();
       operator.finish(audit);
       audit.awaitReplicas();
+      damage.strikeAtRest(audit);
       users.forEach(user -> audit.read(user.files()));
       audit.read(claims);
       audit.read(records);

@@ -45,6 +45,8 @@ final class GfsWorld implements AutoCloseable {
           order-timeout = 500 ms
           request-timeout = 2 s
           garbage-delay = 2 s
+          keep-deleted = 2 s
+          checkpoint-piece = 1 KiB
           draft-timeout = 8 s
           snapshot-events = 200
         }
@@ -75,6 +77,7 @@ final class GfsWorld implements AutoCloseable {
 
   final Sim sim;
   final ProtocolWatch watch;
+  final SimChunkServers chunkServers = new SimChunkServers(this);
   private final List<String> servers = new ArrayList<>();
   private final Map<String, FailingFolder> folders = new TreeMap<>();
   private final Set<String> switchedOff = new TreeSet<>();
@@ -102,6 +105,10 @@ final class GfsWorld implements AutoCloseable {
   /** How many chunkservers are not switched off. */
   int running() {
     return servers.size() - switchedOff.size();
+  }
+
+  boolean isSwitchedOn(String server) {
+    return !switchedOff.contains(server);
   }
 
   /** Ends a chunkserver until it is switched on, whoever starts its node meanwhile. */
@@ -142,22 +149,23 @@ final class GfsWorld implements AutoCloseable {
     return Behaviors.setup(
         context -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          Config config = context.getSystem().settings().config();
+          Config config =
+              chunkServers.config(world.nodeName(), context.getSystem().settings().config());
           ActorRef<ChunkServer.Command> server =
               context.spawn(
-                  ChunkServer.create(
+                  ChunkServer.withDisks(
                       ChunkServerSettings.of(
                           ConfigFactory.parseMap(Map.of("troupe.gfs.chunkserver.rack", rack))
                               .withFallback(config)),
                       watch.over(network),
                       network,
                       world.random(),
-                      folder(world.nodeName()),
+                      chunkServers.folders(world.nodeName()),
                       context
                           .getSystem()
                           .dispatchers()
                           .lookup(DispatcherSelector.fromConfig(DISK_DISPATCHER)),
-                      status -> {}),
+                      chunkServers.watcher(world.nodeName())),
                   "chunkserver");
           context.watch(server);
           server.tell(

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.SimulatedDisk.Health;
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.SimFiles;
@@ -12,10 +13,12 @@ import java.util.random.RandomGenerator;
 
 /**
  * What befalls files behind the chunkservers' backs: bits that rot, bad sectors, files that are cut
- * or gone, a disk that is out of reach for a moment, or lost as a whole. Of each chunk at least one
- * good replica is spared.
+ * or gone, a disk that is out of reach for a moment, or lost as a whole, one of two disks that
+ * fails. Of each chunk at least one good replica is spared.
  */
 final class ReplicaDamage {
+
+  private static final Duration GIVEN_UP = Duration.ofSeconds(5);
 
   private final GfsWorld world;
   private long shortened;
@@ -23,6 +26,7 @@ final class ReplicaDamage {
   private long lostDisks;
   private long slowDisks;
   private long outages;
+  private long failedDisks;
 
   ReplicaDamage(GfsWorld world) {
     this.world = world;
@@ -32,13 +36,15 @@ final class ReplicaDamage {
   void strike() {
     RandomGenerator random = world.sim.random();
     SimNode victim = world.sim.node(any(world.servers(), random));
-    int kind = random.nextInt(10);
+    int kind = random.nextInt(12);
     if (kind == 0) {
       loseDisk(victim, Duration.ofMillis(random.nextLong(50, 2_000)));
     } else if (kind == 1) {
       slowDown(victim, random);
     } else if (kind == 2) {
       outage(victim, random);
+    } else if (kind < 5) {
+      failOneDisk(random);
     } else {
       damage(victim, random);
     }
@@ -65,6 +71,55 @@ final class ReplicaDamage {
     world.sim.schedule(Duration.ofMillis(random.nextLong(700)), () -> folder.outage(null));
   }
 
+  /** For a moment or for longer than its chunkserver waits; then it is back, or a new one is. */
+  private void failOneDisk(RandomGenerator random) {
+    SimNode victim = world.sim.node(any(SimChunkServers.WITH_TWO_DISKS, random));
+    SimulatedDisk disk = any(world.chunkServers.disks(victim.name()), random);
+    Health health = random.nextInt(3) == 0 ? Health.READ_ONLY : Health.DEAD;
+    boolean forGood = health == Health.DEAD && random.nextBoolean();
+    Duration lasting = Duration.ofMillis(random.nextLong(2_500));
+    if (fail(victim, disk, health, forGood)) {
+      world.sim.schedule(lasting, () -> disk.health = Health.GOOD);
+    }
+  }
+
+  private boolean fail(SimNode victim, SimulatedDisk disk, Health health, boolean forGood) {
+    SimFiles files = victim.files();
+    List<Long> handles = FoundReplica.handles(files, disk.prefix);
+    if (disk.health != Health.GOOD || !handles.stream().allMatch(h -> isElsewhere(victim, h))) {
+      world.sim.trace("NO DISK FAILS NOW");
+      return false;
+    }
+    world.sim.trace(
+        health + (forGood ? " FOR GOOD: " : ": ") + disk.name() + " of " + victim.name());
+    failedDisks++;
+    disk.health = health;
+    if (forGood) {
+      files.list().stream().filter(disk::has).forEach(files::lose);
+    }
+    return true;
+  }
+
+  /** A disk dies, and replicas rot, while nobody reads or writes. All must be mended. */
+  void strikeAtRest(Audit audit) {
+    RandomGenerator random = world.sim.random();
+    String server = any(SimChunkServers.WITH_TWO_DISKS, random);
+    SimulatedDisk disk = any(world.chunkServers.disks(server), random);
+    boolean died =
+        world.isSwitchedOn(server) && fail(world.sim.node(server), disk, Health.DEAD, true);
+    world.servers().forEach(victim -> damage(world.sim.node(victim), random));
+    if (died) {
+      world.sim.runUntil(Rule.OTHER_DISKS, () -> servesWithout(server, disk), GIVEN_UP);
+    }
+    audit.awaitReplicas();
+  }
+
+  private boolean servesWithout(String server, SimulatedDisk disk) {
+    ChunkServerStatus status = world.chunkServers.status(server);
+    return status.state().equals("serving")
+        && status.disks().stream().allMatch(it -> it.failed() == it.folder().equals(disk.name()));
+  }
+
   private void loseDisk(SimNode victim, Duration away) {
     if (!FoundReplica.handles(victim.files()).stream().allMatch(h -> isElsewhere(victim, h))) {
       world.sim.trace("NO DISK IS LOST NOW");
@@ -84,8 +139,9 @@ final class ReplicaDamage {
       return;
     }
     long handle = any(handles, random);
-    String data = FoundReplica.data(handle);
-    String log = FoundReplica.log(handle);
+    String disk = FoundReplica.disk(files, handle);
+    String data = disk + FoundReplica.data(handle);
+    String log = disk + FoundReplica.log(handle);
     byte[] bytes = files.durable(data);
     byte[] sums = files.durable(log);
     boolean whole = bytes != null && sums != null && sums.length > 0;
@@ -97,7 +153,8 @@ final class ReplicaDamage {
       return;
     }
     damaged++;
-    int kind = random.nextInt(8);
+    // From outside, a lost file that the journal would give back looks like a good one.
+    int kind = random.nextInt(FoundReplica.isInJournal(files, handle) ? 2 : 0, 8);
     String where = " of " + data + " on " + victim.name();
     if (kind == 0) {
       world.sim.trace("LOST: all" + where);
@@ -171,6 +228,8 @@ final class ReplicaDamage {
         .with("disks out of reach", outages)
         .with("logs shortened", shortened)
         .with("disks lost", lostDisks)
+        .with("one of two disks failed", failedDisks)
+        .with("found by scrubbing", world.chunkServers.scrubbedOut())
         .with("slow disks", slowDisks);
   }
 }

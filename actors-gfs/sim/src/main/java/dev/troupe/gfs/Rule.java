@@ -11,6 +11,7 @@ final class Rule {
   static final String RECORDS_ONCE = "each acknowledged record is read once (§3.3)";
   static final String ONCE = "a request takes effect once, and in its turn";
   static final String MAY_LEAVE = "a chunkserver that may leave takes nothing acknowledged with it";
+  static final String OTHER_DISKS = "a chunkserver goes on without a dead disk, and says so";
 
   private Rule() {}
 }

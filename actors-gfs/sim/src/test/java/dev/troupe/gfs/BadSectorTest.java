@@ -55,6 +55,7 @@ class BadSectorTest {
         user ->
             Source.single(ByteString.fromArray(content))
                 .runWith(user.gfs().write(path, options), user.system()));
+    world.chunkServers.awaitCheckpoints();
     victim = holders(path).get(0);
     List<Long> handles = FoundReplica.handles(files());
     return handles.get(handles.size() - 1);
@@ -131,6 +132,7 @@ class BadSectorTest {
   @ValueSource(booleans = {true, false})
   void anAppendThatMeetsABadSectorGoesOnAndHasTheReplicaCopied(boolean data) {
     audit.ask(user -> user.gfs().append("/log", ByteString.fromString("a")));
+    world.chunkServers.awaitCheckpoints();
     long handle = FoundReplica.handles(files()).get(0);
     folder().spoil(file(handle, data), 5);
     audit.ask(user -> user.gfs().append("/log", ByteString.fromString("b")));
@@ -245,6 +247,7 @@ class BadSectorTest {
   @Test
   void aDamagedReplicaThatIsStaleServesNothing() {
     audit.ask(user -> user.gfs().append("/log", ByteString.fromString("a")));
+    world.chunkServers.awaitCheckpoints();
     long handle = FoundReplica.handles(files()).get(0);
     world.sim.node(victim).crash();
     audit.ask(user -> user.gfs().append("/log", ByteString.fromString("b")));
@@ -263,6 +266,7 @@ class BadSectorTest {
   void aDamagedReplicaThatIsTornDoesNotTellWhereTheRecordsEnd() throws IOException {
     audit.ask(user -> user.gfs().append("/log", ByteString.fromString("a")));
     audit.ask(user -> user.gfs().append("/log", ByteString.fromString("b")));
+    world.chunkServers.awaitCheckpoints();
     long handle = FoundReplica.handles(files()).get(0);
     world.servers().forEach(server -> world.sim.node(server).crash());
     FoundReplica.shortenLog(files(), handle, 1);

@@ -31,6 +31,7 @@ class DamagedReplicaTest {
     world.sim.runFor(Duration.ofSeconds(1));
     audit.ask(user -> append(user, "a"));
     audit.ask(user -> append(user, "b"));
+    world.chunkServers.awaitCheckpoints();
     handle = FoundReplica.handles(victim.files()).get(0);
   }
 

@@ -84,6 +84,7 @@ class LeavingServersTest {
   @Test
   void aStayingReplicaThatHasRottedUnnoticedIsMendedFirst() throws IOException {
     put(2);
+    world.chunkServers.awaitCheckpoints();
     SimNode staying = world.sim.node("s2");
     staying.files().rot(FoundReplica.data(FoundReplica.handles(staying.files()).get(0)), 1);
 
@@ -157,6 +158,7 @@ class LeavingServersTest {
   void aTornReplicaIsMendedWhereTooFewServersAreLeftForAllReplicas() {
     audit.ask(user -> user.gfs().append("/log", WORDS));
     SimNode torn = world.sim.node("s1");
+    world.chunkServers.awaitCheckpoints();
     long handle = FoundReplica.handles(torn.files()).get(0);
     torn.crash();
     FoundReplica.shortenLog(torn.files(), handle, 1);

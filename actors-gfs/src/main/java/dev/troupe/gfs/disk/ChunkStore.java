@@ -1,43 +1,53 @@
 package dev.troupe.gfs.disk;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongConsumer;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All replicas on the disk of a chunkserver. Every method blocks. */
+/** All replicas on one disk of a chunkserver. Every method blocks, unless it says otherwise. */
 public final class ChunkStore implements AutoCloseable {
   /** The most bytes that are appended to a replica at once. */
   public static final int BATCH = 8 << 20;
 
-  static final String DATA = ".chunk";
-  static final String LOG = ".sums";
-
-  /** Before the names of files that are written anew. */
-  static final String NEW = "new-";
-
-  /** So many replicas do not all have bad sectors. */
-  private static final int SEVERAL = 4;
-
-  private static final String COPY = "copy-";
-  private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\.(chunk|sums)");
+  private static final String PROBE = FileNames.NEW + "probe";
   private static final Logger LOGGER = LoggerFactory.getLogger(ChunkStore.class);
 
-  private final ChunkFiles files;
-  private final boolean sync;
+  final ChunkFiles files;
+  final boolean sync;
+  final ExtentCache extents = new ExtentCache();
+  final TornMarks tornMarks;
+  final Queue<Long> newlyDamaged = new ConcurrentLinkedQueue<>();
+  volatile Journal journal;
+  private final StoreOpening opening;
+
+  /** Handles of which a failed creation or adoption may have left files. */
+  private final Set<Long> unfinished = ConcurrentHashMap.newKeySet();
 
   /**
+   * A store in which each change syncs the files of its replica.
+   *
    * @param sync whether bytes are durable before they count as appended; else they are in the
    *     operating system's memory, and survive the end of this process but no loss of power
    */
   public ChunkStore(ChunkFiles files, boolean sync) {
+    this(files, sync, JournalLimits.OFF);
+  }
+
+  /** A store with a journal. Open it first, and call {@link #checkpoint} regularly. */
+  @InternalApi
+  public ChunkStore(ChunkFiles files, boolean sync, JournalLimits limits) {
     this.files = files;
     this.sync = sync;
+    this.tornMarks = new TornMarks(files);
+    this.journal = new Journal(files, limits);
+    this.opening = new StoreOpening(this, limits);
   }
 
   /**
@@ -46,53 +56,7 @@ public final class ChunkStore implements AutoCloseable {
    * @throws IOException only for a failure that is not one replica's
    */
   public List<StoredReplica> open() throws IOException {
-    TreeSet<String> names = new TreeSet<>();
-    List<String> all = files.list();
-    for (String file : all) {
-      if (file.startsWith(COPY) || file.startsWith(NEW)) {
-        deleteLeftover(file);
-      } else if (NAME.matcher(file).matches()) {
-        names.add(file.substring(0, file.indexOf('.')));
-      }
-    }
-    List<StoredReplica> found = new ArrayList<>();
-    for (String name : names) {
-      if (Collections.binarySearch(all, name + DATA) < 0) {
-        files.create(name + DATA);
-      }
-      load(name, found);
-    }
-    if (found.size() >= SEVERAL && found.stream().allMatch(StoredReplica::isUnreadable)) {
-      throw new IOException(
-          "none of the "
-              + found.size()
-              + " replicas can be read, so check the disk and who owns the files: "
-              + found.get(0).damage());
-    }
-    // The process before may have been killed between making a name and syncing it.
-    files.syncFolder();
-    found.stream().filter(replica -> replica.damage() != null).forEach(StoredReplica::logDamage);
-    return found;
-  }
-
-  private void deleteLeftover(String file) {
-    try {
-      files.delete(file);
-    } catch (IOException failed) {
-      LOGGER.warn("{} is not needed, and cannot be deleted: {}", file, failed.toString());
-    }
-  }
-
-  private void load(String name, List<StoredReplica> found) throws IOException {
-    long handle = Long.parseUnsignedLong(name, 16);
-    StoredReplica replica = StoredReplica.load(files, name, handle, sync, BATCH);
-    boolean noLog = replica.damage() != null && !replica.isUnreadable() && replica.version() == 0;
-    if (noLog && files.length(name + DATA) == 0) {
-      // Its making was cut short, so nobody was told of it.
-      replica.delete();
-      return;
-    }
-    found.add(replica);
+    return opening.open();
   }
 
   /**
@@ -107,40 +71,112 @@ public final class ChunkStore implements AutoCloseable {
     StoredReplica now = replica;
     if (replica.version() == 0) {
       files.syncFolder(); // The files may be those of a copy whose adoption has failed.
-      now = StoredReplica.load(files, name(replica.handle()), replica.handle(), sync, BATCH);
+      now = opening.load(replica.handle());
     } else {
       replica.verifyAgain();
     }
     if (now.damage() == null) {
-      LOGGER.info("Replica {} can be read again", name(now.handle()));
+      LOGGER.info("Replica {} can be read again", FileNames.of(now.handle()));
     }
     return now;
   }
 
   /** Makes an empty replica, durably. */
   public StoredReplica create(long handle, long version) throws IOException {
-    StoredReplica made = StoredReplica.create(files, name(handle), handle, version, sync);
-    files.syncFolder();
+    if (!unfinished.add(handle) || journal.holds(handle)) {
+      makeWay(handle);
+    }
+    tornMarks.remove(handle);
+    StoredReplica made = make(new ReplicaFiles(this, handle), version);
+    unfinished.remove(handle);
     return made;
   }
 
   /** Begins a copy, which is no replica before it is {@link #adopt adopted}. */
   public StoredReplica beginCopy(long handle) throws IOException {
-    return StoredReplica.create(files, COPY + name(handle), handle, 0, false);
+    ReplicaFiles copy = new ReplicaFiles(this, handle);
+    copy.copy = true;
+    return make(copy, 0);
+  }
+
+  private static StoredReplica make(ReplicaFiles replica, long version) throws IOException {
+    new ReplicaChanges(replica).create(version);
+    return new StoredReplica(replica, null);
   }
 
   /** Makes a copy the replica of its chunk, durably and in the place of an older one. */
   public StoredReplica adopt(StoredReplica copy, long version) throws IOException {
     copy.takeVersion(version);
-    copy.becomeReplica(name(copy.handle()), sync);
-    files.syncFolder();
+    unfinished.add(copy.handle());
+    if (journal.holds(copy.handle())) {
+      makeWay(copy.handle());
+    }
+    String data = copy.files.data();
+    String log = copy.files.log();
+    copy.files.copy = false;
+    files.rename(data, copy.files.data());
+    files.rename(log, copy.files.log());
+    tornMarks.remove(copy.handle());
+    files.syncFolder(); // the adopted copy's names
+    unfinished.remove(copy.handle());
     return copy;
+  }
+
+  /** A replay must not mix the entries or the files of an older replica with the new one's. */
+  private void makeWay(long handle) throws IOException {
+    deleteDurably(new ReplicaFiles(this, handle));
+    journal.forget(handle);
   }
 
   /** Removes a replica, durably, or a copy that is not needed. */
   public void delete(StoredReplica replica) throws IOException {
-    replica.delete();
-    files.syncFolder();
+    deleteDurably(replica.files);
+    try {
+      if (!replica.files.copy) {
+        journal.forget(replica.handle());
+      }
+    } catch (IOException failed) {
+      // A full disk must be able to delete. A replay can then bring the replica back as it was.
+      LOGGER.debug("The journal keeps replica {}", FileNames.of(replica.handle()), failed);
+    }
+  }
+
+  private void deleteDurably(ReplicaFiles replica) throws IOException {
+    deleteFiles(replica);
+    files.syncFolder(); // Without its entries, a replica that came back could be too short.
+  }
+
+  void deleteFiles(ReplicaFiles replica) throws IOException {
+    // Without its log the data would be worth nothing, so the log goes last.
+    files.delete(replica.data());
+    files.delete(replica.log());
+    if (!replica.copy) {
+      tornMarks.remove(replica.handle);
+    }
+  }
+
+  /**
+   * Makes room in the journal if that is due; one call at a time.
+   *
+   * @param nanos the monotonic time
+   */
+  @InternalApi
+  public void checkpoint(long nanos) throws IOException {
+    journal.checkpoint(nanos);
+  }
+
+  /** The size of the journal; does not block. */
+  @InternalApi
+  public long journalBytes() {
+    return journal.bytes();
+  }
+
+  /** Gives the handles of replicas that were found damaged since the last call; does not block. */
+  @InternalApi
+  public void takeDamaged(LongConsumer each) {
+    for (Long handle = newlyDamaged.poll(); handle != null; handle = newlyDamaged.poll()) {
+      each.accept(handle);
+    }
   }
 
   /** Fails if the folder as a whole cannot be read, but not for a lack in this process. */
@@ -154,6 +190,21 @@ public final class ChunkStore implements AutoCloseable {
     }
   }
 
+  /** Fails if the disk is read-only or fails to write, but not if it is only full. */
+  @InternalApi
+  public void checkWriting() throws IOException {
+    try {
+      files.create(PROBE);
+      files.append(PROBE, 0, new byte[1], 1);
+      files.sync(PROBE);
+      files.delete(PROBE);
+    } catch (IOException failed) {
+      if (!ReadErrors.isExcused(failed) || ReadErrors.isReadOnly(failed)) {
+        throw failed;
+      }
+    }
+  }
+
   /** How many bytes the disk has left. */
   public long free() throws IOException {
     return files.free();
@@ -162,9 +213,5 @@ public final class ChunkStore implements AutoCloseable {
   @Override
   public void close() {
     files.close();
-  }
-
-  private static String name(long handle) {
-    return String.format(Locale.ROOT, "%016x", handle);
   }
 }

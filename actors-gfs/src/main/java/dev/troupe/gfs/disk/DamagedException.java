@@ -21,6 +21,10 @@ public final class DamagedException extends IOException {
     return new DamagedException(file + " cannot be read: " + why, error);
   }
 
+  static DamagedException notReplayed(IOException error) {
+    return new DamagedException("the journal cannot be replayed: " + error.getMessage(), error);
+  }
+
   /** Whether the disk gave an error in the place of bytes, which may yet be the right ones. */
   boolean isUnreadable() {
     return getCause() != null;

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.disk;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,13 @@ public final class FolderFiles implements ChunkFiles {
     }
   }
 
+  /** Keeps others out of a folder. */
+  @InternalApi
+  public interface Locker {
+    /** Fails if the folder is not to be used; else it exists, and the result unlocks it. */
+    Closeable lock(Path folder) throws IOException;
+  }
+
   private interface Use<T> {
     T with(FileChannel channel) throws IOException;
   }
@@ -52,7 +61,13 @@ public final class FolderFiles implements ChunkFiles {
 
   private long namesSynced;
 
-  private FolderFiles(Path folder, int mostOpen) {
+  /** Null if the folder was made at once, and needs no lock. */
+  private final Locker locker;
+
+  private Closeable lock;
+
+  private FolderFiles(Path folder, int mostOpen, Locker locker) {
+    this.locker = locker;
     this.folder = folder;
     this.mostOpen = mostOpen;
   }
@@ -60,7 +75,16 @@ public final class FolderFiles implements ChunkFiles {
   /** The files of a folder, which is made, durably, if it is not there. */
   public static FolderFiles of(Path folder, int mostOpen) throws IOException {
     makeDurably(folder.toAbsolutePath());
-    return new FolderFiles(folder, mostOpen);
+    return new FolderFiles(folder, mostOpen, null);
+  }
+
+  /**
+   * The files of a folder on a disk that may be broken, or used by another chunkserver. So it is
+   * locked when it is first listed or checked, which is tried again, and not here.
+   */
+  @InternalApi
+  public static FolderFiles locked(Path folder, int mostOpen, Locker locker) {
+    return new FolderFiles(folder, mostOpen, locker);
   }
 
   /**
@@ -100,12 +124,23 @@ public final class FolderFiles implements ChunkFiles {
 
   @Override
   public List<String> list() throws IOException {
+    lockOnce();
     return names(Integer.MAX_VALUE).stream().sorted().toList();
   }
 
   @Override
   public void checkFolder() throws IOException {
+    lockOnce();
     names(1);
+  }
+
+  private void lockOnce() throws IOException {
+    synchronized (open) {
+      if (locker != null && lock == null) {
+        lock = locker.lock(folder);
+        makeDurably(folder.toAbsolutePath());
+      }
+    }
   }
 
   /** Whatever has a name counts: a file whose attributes cannot be read must not seem gone. */
@@ -188,19 +223,20 @@ public final class FolderFiles implements ChunkFiles {
 
   @Override
   public void rename(String from, String to) throws IOException {
-    forget(from);
-    forget(to);
     Path target = folder.resolve(to);
     if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
       Files.delete(target); // No rename puts a file in the place of a folder, even an empty one.
     }
     Files.move(folder.resolve(from), target, StandardCopyOption.ATOMIC_MOVE);
+    // Afterwards, or a reader could open the old file again, and leave it open under the name.
+    forget(from);
+    forget(to);
   }
 
   @Override
   public void delete(String name) throws IOException {
-    forget(name);
     Files.deleteIfExists(folder.resolve(name));
+    forget(name);
   }
 
   @Override
@@ -227,7 +263,19 @@ public final class FolderFiles implements ChunkFiles {
   public void close() {
     synchronized (open) {
       List.copyOf(open.keySet()).forEach(this::forget);
+      unlock();
     }
+  }
+
+  private void unlock() {
+    try {
+      if (lock != null) {
+        lock.close();
+      }
+    } catch (IOException failed) {
+      LOGGER.debug("The lock of {} may not be released", folder, failed);
+    }
+    lock = null;
   }
 
   private <T> T use(String name, Use<T> use) throws IOException {

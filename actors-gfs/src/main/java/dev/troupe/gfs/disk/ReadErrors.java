@@ -51,6 +51,10 @@ final class ReadErrors {
     }
   }
 
+  static boolean isReadOnly(IOException failure) {
+    return String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains("read-only");
+  }
+
   /** Whether the failure is one of this thread, this process or a disk that takes no bytes. */
   static boolean isExcused(IOException failure) {
     // An interrupt closes the channel, for all threads that share it.

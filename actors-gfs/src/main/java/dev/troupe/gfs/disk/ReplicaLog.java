@@ -68,12 +68,9 @@ final class ReplicaLog {
     return begin(handle, 1).version(version);
   }
 
-  /** A log that tells the same as one that has grown long, in as few records as possible. */
-  static ReplicaLog anew(long handle, long version, Extent extent, boolean grownInVersion) {
-    ReplicaLog log = begin(handle, 1 + extent.blocks());
-    return grownInVersion
-        ? log.version(version).blocks(0, extent)
-        : log.blocks(0, extent).version(version);
+  /** A log that tells the same as one that has just grown, in as few records as possible. */
+  static ReplicaLog anew(long handle, long version, Extent extent) {
+    return begin(handle, 1 + extent.blocks()).version(version).blocks(0, extent);
   }
 
   /** How long it is. */

@@ -59,11 +59,11 @@ class ChunkStoreTest {
   }
 
   private Path data() {
-    return folder.resolve(NAME + ChunkStore.DATA);
+    return folder.resolve(NAME + FileNames.DATA);
   }
 
   private Path log() {
-    return folder.resolve(NAME + ChunkStore.LOG);
+    return folder.resolve(NAME + FileNames.LOG);
   }
 
   private void flip(Path file, int at) throws IOException {

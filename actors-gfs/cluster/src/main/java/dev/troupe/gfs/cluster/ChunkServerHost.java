@@ -6,12 +6,21 @@ import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.MasterAt;
+import dev.troupe.gfs.disk.ChunkFiles;
 import dev.troupe.gfs.disk.FolderFiles;
+import dev.troupe.journal.FolderLock;
+import dev.troupe.journal.JournalLockedException;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -43,6 +52,9 @@ final class ChunkServerHost {
   /** For writes that are under way when the node is told to stop. */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
+  /** Files that each of several disks may keep open, however many disks there are. */
+  private static final int LEAST_OPEN = 16;
+
   private final ClusterNode node;
   private final ActorRef<ChunkServer.Command> server;
   private final AtomicBoolean draining = new AtomicBoolean();
@@ -53,15 +65,15 @@ final class ChunkServerHost {
     this.node = node;
     ActorSystem<?> system = node.system();
     ChunkServerSettings settings = ChunkServerSettings.of(system.settings().config());
-    FolderFiles files = FolderFiles.of(node.folder(GfsNode.ROLE), settings.openFiles());
-    system.classicSystem().registerOnTermination(files::close);
+    Map<String, ChunkFiles> folders = folders(node.folder(GfsNode.ROLE), settings);
+    system.classicSystem().registerOnTermination(() -> folders.values().forEach(ChunkFiles::close));
     Behavior<ChunkServer.Command> behavior =
-        ChunkServer.create(
+        ChunkServer.withDisks(
             settings,
             node.network(),
             NodeClock.system(),
             new SecureRandom(),
-            files,
+            folders,
             system.dispatchers().lookup(DispatcherSelector.fromConfig(DISK_DISPATCHER)),
             now -> status = now);
     this.server =
@@ -72,6 +84,35 @@ final class ChunkServerHost {
             GfsActors.CHUNK_SERVER,
             Props.empty());
     node.announce(GfsNode.ROLE);
+  }
+
+  /**
+   * @param usual the folder that the node's own lock guards
+   */
+  private static Map<String, ChunkFiles> folders(Path usual, ChunkServerSettings settings)
+      throws IOException {
+    List<Path> paths = settings.storage().folders().stream().map(usual::resolveSibling).toList();
+    if (paths.equals(List.of(usual))) {
+      return Map.of(usual.toString(), FolderFiles.of(usual, settings.openFiles()));
+    }
+    int open = Math.max(LEAST_OPEN, settings.openFiles() / paths.size());
+    Map<String, ChunkFiles> folders = new LinkedHashMap<>();
+    for (Path path : paths) {
+      folders.put(path.toString(), FolderFiles.locked(path, open, it -> lock(it, usual)));
+    }
+    return folders;
+  }
+
+  private static Closeable lock(Path folder, Path usual) throws IOException {
+    // Where a disk is not mounted, a new folder would fill the disk below.
+    if (!folder.equals(usual.resolveSibling(folder.getFileName())) && !Files.isDirectory(folder)) {
+      throw new IOException(folder + " is missing; mount its disk, or make the folder");
+    }
+    try {
+      return FolderLock.hold(folder)::close;
+    } catch (JournalLockedException taken) {
+      throw new IOException(taken.getMessage(), taken);
+    }
   }
 
   ChunkServerStatus status() {

@@ -3,13 +3,16 @@ package dev.troupe.gfs.disk;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A replica as it would be found on a simulated disk after a loss of power, looked at from outside.
+ * A replica as it would be found on a node's simulated disks after a loss of power, looked at from
+ * outside.
  *
  * @param version 0 if its log is damaged
  * @param bytes what the log tells of; fewer if they are gone
@@ -17,41 +20,70 @@ import java.util.Locale;
  */
 public record FoundReplica(long handle, long version, byte[] bytes, boolean intact) {
 
+  /** The disks that a node may have, by what the names of their files begin with. */
+  @InternalApi public static final List<String> DISKS = List.of("", "second/");
+
+  private static final Comparator<FoundReplica> WORTH =
+      Comparator.nullsFirst(
+          Comparator.comparingLong(FoundReplica::version)
+              .thenComparing(FoundReplica::intact)
+              .thenComparingInt(replica -> replica.bytes.length));
+
   /** The numbers of all chunks of which there is a replica, damaged or not. */
   public static List<Long> handles(SimFiles files) {
-    List<Long> handles = new ArrayList<>();
-    for (String name : files.list()) {
-      if (name.endsWith(ChunkStore.LOG) && name.length() == 16 + ChunkStore.LOG.length()) {
-        handles.add(Long.parseUnsignedLong(name.substring(0, 16), 16));
-      }
-    }
-    return handles;
+    NavigableSet<Long> handles = new TreeSet<>();
+    DISKS.forEach(disk -> handles.addAll(handles(files, disk)));
+    return List.copyOf(handles);
   }
 
-  /** The name of the file with a replica's data. */
+  /** Those of one of the {@link #DISKS}. */
+  @InternalApi
+  public static List<Long> handles(SimFiles files, String disk) {
+    return List.copyOf(new DurableDisk(files, disk).handles());
+  }
+
+  /** The name of the file with a replica's data, within its disk. */
   public static String data(long handle) {
-    return name(handle) + ChunkStore.DATA;
+    return FileNames.data(handle);
   }
 
   /** The name of the file with its checksums and its version. */
   public static String log(long handle) {
-    return name(handle) + ChunkStore.LOG;
+    return FileNames.log(handle);
   }
 
-  private static String name(long handle) {
-    return String.format(Locale.ROOT, "%016x", handle);
+  /** The one of the {@link #DISKS} that has the best replica. */
+  @InternalApi
+  public static String disk(SimFiles files, long handle) {
+    return DISKS.stream()
+        .max(Comparator.comparing(disk -> on(files, disk, handle), WORTH))
+        .orElseThrow();
   }
 
-  /** Null if there is none. */
+  /** Whether a journal of the node has entries of the replica. */
+  @InternalApi
+  public static boolean isInJournal(SimFiles files, long handle) {
+    return DISKS.stream().anyMatch(disk -> new DurableDisk(files, disk).isInJournal(handle));
+  }
+
+  /** The best one of the node; null if there is none. */
   public static FoundReplica of(SimFiles files, long handle) {
-    byte[] log = files.durable(log(handle));
-    byte[] data = files.durable(data(handle));
-    if (log == null) {
+    FoundReplica best = null;
+    for (String disk : DISKS) {
+      FoundReplica one = on(files, disk, handle);
+      best = WORTH.compare(one, best) > 0 ? one : best;
+    }
+    return best;
+  }
+
+  private static FoundReplica on(SimFiles files, String disk, long handle) {
+    DurableDisk.Files found = new DurableDisk(files, disk).files(handle);
+    if (found.log() == null) {
       return null;
     }
     try {
-      ReplicaLog.State state = ReplicaLog.read(handle, log);
-      byte[] there = data == null ? new byte[0] : data;
+      ReplicaLog.State state = ReplicaLog.read(handle, found.log());
+      byte[] there = found.data() == null ? new byte[0] : found.data();
       int length = (int) Math.min(there.length, state.extent().length());
       byte[] bytes = Arrays.copyOf(there, length);
       return new FoundReplica(handle, state.version(), bytes, isIntact(state.extent(), bytes));
@@ -74,9 +106,12 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
     return true;
   }
 
-  /** Takes the last records from a replica's log, for good; its first record stays. */
+  /** Takes the last records from a replica's log file; its first record stays. */
   public static void shortenLog(SimFiles files, long handle, int records) {
-    String log = log(handle);
+    String log = disk(files, handle) + log(handle);
+    if (!files.exists(log)) {
+      return; // Only the journal has it.
+    }
     try {
       int kept = (files.length(log) / ReplicaLog.RECORD - records) * ReplicaLog.RECORD;
       files.truncate(log, Math.max(ReplicaLog.HEADER + ReplicaLog.RECORD, kept));

@@ -1,0 +1,103 @@
+package dev.troupe.gfs.disk;
+
+import dev.troupe.gfs.disk.JournalEntry.Kind;
+import dev.troupe.testkit.sim.SimFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+
+/**
+ * What a loss of power that takes all it can would leave of one simulated disk: the synced bytes of
+ * the files, and behind them what the journal has. Unlike a replay, this mends no wrong byte, since
+ * the chunkserver that runs does not either.
+ */
+final class DurableDisk {
+
+  /** Null where there would be no such file. */
+  record Files(byte[] data, byte[] log) {}
+
+  private record Entry(JournalEntry stored, byte[] segment) {}
+
+  private final SimFiles files;
+  private final String prefix;
+  private final List<String> names;
+  private final Map<Long, List<Entry>> journal = new TreeMap<>();
+
+  /**
+   * @param prefix one of {@link FoundReplica#DISKS}
+   */
+  DurableDisk(SimFiles files, String prefix) {
+    this.files = files;
+    this.prefix = prefix;
+    this.names =
+        files.list().stream()
+            .filter(name -> name.startsWith(prefix))
+            .map(name -> name.substring(prefix.length()))
+            .toList();
+    for (String name : names) {
+      if (name.endsWith(FileNames.SEGMENT) && !name.contains("/")) {
+        read(name, files.durable(prefix + name));
+      }
+    }
+  }
+
+  private void read(String name, byte[] segment) {
+    if (segment == null) {
+      return;
+    }
+    JournalEntry.Source source =
+        (at, count) ->
+            Arrays.copyOfRange(segment, (int) at, Math.min(segment.length, (int) at + count));
+    try {
+      JournalEntry entry = JournalEntry.read(name, source, 0);
+      for (; entry != null; entry = JournalEntry.read(name, source, entry.end())) {
+        if (entry.kind() == Kind.RELEASED) {
+          journal.remove(entry.handle());
+        } else {
+          journal
+              .computeIfAbsent(entry.handle(), none -> new ArrayList<>())
+              .add(new Entry(entry, segment));
+        }
+      }
+    } catch (IOException damaged) {
+      journal.clear();
+    }
+  }
+
+  NavigableSet<Long> handles() {
+    NavigableSet<Long> handles = FileNames.numbers(names, FileNames.LOG);
+    journal.keySet().stream().filter(handle -> files(handle).log != null).forEach(handles::add);
+    return handles;
+  }
+
+  boolean isInJournal(long handle) {
+    return journal.containsKey(handle);
+  }
+
+  Files files(long handle) {
+    byte[] data = files.durable(prefix + FileNames.data(handle));
+    byte[] log = files.durable(prefix + FileNames.log(handle));
+    for (Entry entry : journal.getOrDefault(handle, List.of())) {
+      JournalEntry stored = entry.stored;
+      int from = (int) stored.position();
+      byte[] bytes = Arrays.copyOfRange(entry.segment, from, from + stored.dataBytes());
+      data = extended(data, (int) stored.dataAt(), bytes);
+      log = extended(log, stored.logAt(), stored.log());
+    }
+    return new Files(data, log);
+  }
+
+  private static byte[] extended(byte[] file, int at, byte[] bytes) {
+    int length = file == null ? 0 : file.length;
+    if (length < at || length >= at + bytes.length) {
+      return file;
+    }
+    byte[] longer = Arrays.copyOf(file == null ? new byte[0] : file, at + bytes.length);
+    System.arraycopy(bytes, length - at, longer, length, longer.length - length);
+    return longer;
+  }
+}
