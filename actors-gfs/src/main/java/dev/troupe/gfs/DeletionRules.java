@@ -125,7 +125,9 @@ final class DeletionRules {
       HiddenName name = names.hidden().get(HiddenName.idOf(child.name()));
       FileStatus file = names.status(NamespacePath.of(name.path()), child.entry());
       long until = name.millis() + settings.names().keepDeleted().toMillis();
-      page.add(new DeletedFile(name.id(), file, name.millis(), until));
+      page.add(
+          new DeletedFile(
+              name.id(), file, names.totals(child.entry()).summary(), name.millis(), until));
     }
     return new DeletedListing(ask.id(), page, all.hasNext());
   }

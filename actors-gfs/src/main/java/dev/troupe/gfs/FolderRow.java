@@ -32,6 +32,10 @@ record FolderRow(
   record Totals(long files, long folders, long records, long length, long space) {
     static final Totals NONE = new Totals(0, 0, 0, 0, 0);
 
+    ContentSummary summary() {
+      return new ContentSummary(files, folders, length, space);
+    }
+
     Totals plus(Totals more, int times) {
       return new Totals(
           files + times * more.files,

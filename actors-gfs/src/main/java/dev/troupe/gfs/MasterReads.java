@@ -47,9 +47,8 @@ final class MasterReads {
     if (refused.isPresent()) {
       return refused.get();
     }
-    FolderRow.Totals all = names.totals(names.entry(NamespacePath.of(text)));
     return new GfsMessage.Summary(
-        ask.id(), new ContentSummary(all.files(), all.folders(), all.length(), all.space()));
+        ask.id(), names.totals(names.entry(NamespacePath.of(text))).summary());
   }
 
   static GfsMessage.Answer list(Namespace names, ListFolder ask) {

@@ -27,7 +27,9 @@ final class MasterTables {
     /** By handle: versions, holders and the file. */
     CHUNKS,
     /** By handle, file id and index: who has a chunk that several have. */
-    SHARERS
+    SHARERS,
+    /** Those of the {@link #ENTRIES} that are files of records, or have any below them. */
+    RECORDS
   }
 
   static final MasterTables EMPTY =

@@ -3,7 +3,6 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.MasterTables.Table;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -208,16 +207,28 @@ final class Namespace {
    * @param after the file behind which to begin, which need not be there any more; null for all
    */
   Iterable<MasterFile> filesBelow(NamespacePath path, NamespacePath after) {
-    return () -> new NamespaceWalk(this, folder -> true).files(path, after);
+    return () -> new NamespaceWalk(this).files(path, after);
   }
 
-  /** The files of records at a path and below it. Folders without any cost nothing. */
+  /** The files of records at a path and below it. Other files cost nothing. */
   List<MasterFile> recordsAt(NamespacePath path) {
     List<MasterFile> found = new ArrayList<>();
-    Iterator<MasterFile> files =
-        new NamespaceWalk(this, folder -> folder.below().records() > 0).files(path, null);
-    Lazily.filter(files, file -> file.kind() == FileKind.RECORDS).forEachRemaining(found::add);
+    Entry top = entry(path);
+    if (top != null && totals(top).records() > 0) {
+      addRecords(top, found);
+    }
     return found;
+  }
+
+  private void addRecords(Entry entry, List<MasterFile> found) {
+    if (!entry.isFolder()) {
+      found.add(file(entry.fileId()));
+      return;
+    }
+    for (PackedTable.Row row :
+        tables.of(Table.RECORDS).within(entry.folderId(), PackedTable.NONE)) {
+      addRecords(Entry.unpack(row.value()), found);
+    }
   }
 
   /** Whether a path below this entry would be too long if the entry had that path. */

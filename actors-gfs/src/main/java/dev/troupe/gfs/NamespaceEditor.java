@@ -205,14 +205,20 @@ final class NamespaceEditor {
   /** Puts an entry into a folder, and tells what that and those above it have yet to count. */
   Totals link(Entry entry, long folder, String name) {
     setEntry(folder, name, entry);
+    Totals totals;
     if (entry.isFolder()) {
       FolderRow row = names.folder(entry.folderId()).placed(entry.folderId(), folder, name);
       put(row);
-      return row.totals();
+      totals = row.totals();
+    } else {
+      FileRow row = row(entry).placed(entry.fileId(), folder, name, 0);
+      put(row);
+      totals = row.totals();
     }
-    FileRow row = row(entry).placed(entry.fileId(), folder, name, 0);
-    put(row);
-    return row.totals();
+    if (totals.records() > 0) {
+      set(Table.RECORDS, folder, name, entry);
+    }
+    return totals;
   }
 
   private void detach(Entry entry) {
@@ -233,6 +239,10 @@ final class NamespaceEditor {
     for (long at = folder; at != 0; ) {
       FolderRow row = names.folder(at);
       put(row.grown(more, bytes));
+      if (more.records() != 0 && row.parent() != 0) {
+        boolean any = row.below().records() + more.records() > 0;
+        set(Table.RECORDS, row.parent(), row.name(), any ? new Entry(0, at) : null);
+      }
       bytes += 1 + NamespacePathRules.utf8Length(row.name());
       at = row.parent();
     }
@@ -251,8 +261,15 @@ final class NamespaceEditor {
   }
 
   private void setEntry(long folder, String name, Entry entry) {
+    set(Table.ENTRIES, folder, name, entry);
+    if (entry == null) {
+      set(Table.RECORDS, folder, name, null);
+    }
+  }
+
+  private void set(Table table, long folder, String name, Entry entry) {
     byte[] value = entry == null ? null : entry.pack();
-    change(tables -> tables.with(Table.ENTRIES, folder, Packer.encode(name), value));
+    change(tables -> tables.with(table, folder, Packer.encode(name), value));
   }
 
   private void set(Table table, long number, byte[] value) {

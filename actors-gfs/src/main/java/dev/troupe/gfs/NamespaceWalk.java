@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** One walk through the files of a tree, depth first and sorted by name. */
 final class NamespaceWalk {
@@ -14,15 +13,10 @@ final class NamespaceWalk {
   private record Level(String path, Iterator<Child> rest) {}
 
   private final Namespace names;
-  private final Predicate<FolderRow> enters;
   private final ArrayDeque<Level> levels = new ArrayDeque<>();
 
-  /**
-   * @param enters which folders to look into
-   */
-  NamespaceWalk(Namespace names, Predicate<FolderRow> enters) {
+  NamespaceWalk(Namespace names) {
     this.names = names;
-    this.enters = enters;
   }
 
   /** See {@link Namespace#filesBelow}. */
@@ -50,9 +44,7 @@ final class NamespaceWalk {
   }
 
   private void enter(String path, Entry folder, String from) {
-    if (enters.test(names.folder(folder.folderId()))) {
-      levels.push(new Level(path, names.children(folder.folderId(), from).iterator()));
-    }
+    levels.push(new Level(path, names.children(folder.folderId(), from).iterator()));
   }
 
   private MasterFile next() {

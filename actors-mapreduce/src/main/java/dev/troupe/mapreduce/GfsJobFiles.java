@@ -377,7 +377,7 @@ public final class GfsJobFiles implements JobFiles {
 
   @Override
   public CompletionStage<Done> delete(String path) {
-    return said(orIfMissing(gfs.delete(path, true), Done::getInstance));
+    return said(orIfMissing(gfs.deleteForGood(path, true), Done::getInstance));
   }
 
   // ---- failures
