@@ -90,7 +90,7 @@ class LostDiskSoak {
   void aMasterWithoutItsJournalDeletesNoChunk(@TempDir Path aside) throws IOException {
     Files.writeString(
         folder.resolve("troupe.conf"),
-        "troupe.node.roles = [store, gfs]\ntroupe.gfs.master-node = n1\ntroupe.gfs.master.garbage-delay = 1 ms");
+        "troupe.node.roles = [store, gfs]\ntroupe.gfs.master-node = n1\ntroupe.gfs.master { garbage-delay = 1 ms, keep-deleted = 0 }");
     String text = Files.writeString(aside.resolve("text"), "words").toString();
     try (TestCluster cluster = new TestCluster(folder, 3)) {
       cluster.up().expect(0);
