@@ -46,6 +46,8 @@
     <module>actors-frangipani/cluster</module>
     <module>actors-zookeeper</module>
     <module>actors-zookeeper/sim</module>
+    <module>actors-craq</module>
+    <module>actors-craq/sim</module>
     <module>cluster-app</module>
     <module>packaging/bom</module>
     <module>packaging/distribution</module>
@@ -252,6 +254,16 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>actors-zookeeper-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-craq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-craq-sim</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

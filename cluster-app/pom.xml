@@ -93,6 +93,14 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-craq</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-craq-sim</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-mapreduce-sim</artifactId>
     </dependency>
     <dependency>

@@ -147,6 +147,16 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-craq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-craq-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>cluster-app</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -62,6 +62,7 @@ class FloorsTest {
           .or(inSimulationOf("raft-journal"))
           .or(inSimulationOf("net"))
           .or(inSimulationOf("2pc"))
+          .or(inSimulationOf("craq"))
           .or(inSimulationOf("gfs"))
           .or(inSimulationOf("frangipani"))
           .or(inSimulationOf("zookeeper"))
@@ -120,12 +121,15 @@ class FloorsTest {
               "cluster",
               "app",
               "cluster-testkit",
+              "craq",
               "tx",
               "shards",
               "zookeeper",
               "gfs",
               "mapreduce",
               "frangipani"),
+          Floor.simulation("craq", "app"),
+          Floor.of("craq", "app", "craq-sim"),
           Floor.simulation("zookeeper", "app"),
           Floor.of("zookeeper", "app", "zookeeper-sim"),
           Floor.simulation("frangipani", "app"),
@@ -150,11 +154,14 @@ class FloorsTest {
               "raft-sim",
               "replicated",
               "raft-journal-sim"),
-          Floor.simulation("net", "frangipani-sim", "2pc-sim", "gfs-sim", "mapreduce-sim"),
+          Floor.simulation(
+              "net", "craq-sim", "frangipani-sim", "2pc-sim", "gfs-sim", "mapreduce-sim"),
           Floor.of(
               "net",
               "app",
               "cluster",
+              "craq",
+              "craq-sim",
               "zookeeper",
               "zookeeper-sim",
               "frangipani",
@@ -169,6 +176,7 @@ class FloorsTest {
           Floor.of(
               "testkit",
               "app",
+              "craq-sim",
               "cluster-testkit",
               "zookeeper-sim",
               "frangipani-sim",
@@ -182,6 +190,7 @@ class FloorsTest {
               "journal",
               "app",
               "cluster",
+              "craq",
               "gfs",
               "zookeeper",
               "frangipani",
@@ -192,6 +201,8 @@ class FloorsTest {
               "kryo",
               "app",
               "cluster",
+              "craq",
+              "craq-sim",
               "zookeeper",
               "zookeeper-sim",
               "frangipani",

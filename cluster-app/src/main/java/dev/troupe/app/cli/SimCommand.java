@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
       SimTxCommand.class,
       SimFrangipaniCommand.class,
       SimZooKeeperCommand.class,
+      SimCraqCommand.class,
       SimCommand.Listing.class
     })
 final class SimCommand implements Runnable {

@@ -1,0 +1,280 @@
+package dev.troupe.craq;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.craq.Chain.Copy;
+import dev.troupe.craq.CraqMessage.Grant;
+import dev.troupe.craq.CraqMessage.Reconfigured;
+import dev.troupe.craq.CraqStatus.NodeStatus;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import dev.troupe.net.sim.SimulatedNetwork;
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** The manager on the node m, and servers with their clients on n1, n2 and so on. */
+final class CraqWorld implements AutoCloseable {
+  static final String MANAGER = "m";
+  static final Duration LIMIT = Duration.ofSeconds(60);
+
+  /** Short times, so that faults outlast leases; small sizes, so that all limits are met. */
+  static final String SMALL =
+      """
+      troupe.craq {
+        chains = 4, lease = 300ms, max-stall = 600ms, replace-after = 1500ms, copies-at-once = 2
+        call-timeout = 2s, repeat-after = 40ms, sweep-every = 300ms
+        batch-bytes = 600, write-buffer-bytes = 8 KiB
+      }
+      """;
+
+  private static final Map<String, SimSettings> SETTINGS = new ConcurrentHashMap<>();
+
+  /** A message between two nodes. */
+  record Sent(String from, String to, CraqMessage message) {}
+
+  final Sim sim;
+  final List<String> servers = new ArrayList<>();
+
+  /** Sees each message; one for which it says false is lost. */
+  Predicate<Sent> carries = sent -> true;
+
+  /** How long a message waits before it leaves. */
+  Function<Sent, Duration> waits = sent -> Duration.ZERO;
+
+  private final Map<String, SimStore> stores = new HashMap<>();
+  private final Map<String, CraqClient> clients = new HashMap<>();
+  private final List<Meters> meters = new ArrayList<>();
+  private final Map<String, Long> counts = new TreeMap<>();
+  private Configuration configuration = Configuration.NONE;
+
+  CraqWorld(long seed, String replay, int nodes, String settings) {
+    String all = settings + "\ntroupe.craq.journal-plugin = \"\"";
+    sim =
+        Sim.seeded(
+            seed,
+            SETTINGS
+                .computeIfAbsent(all, SimSettings.defaults()::withNodeConfig)
+                .withReplayHint(replay));
+    addNode(MANAGER);
+    for (int i = 0; i < nodes; i++) {
+      addServer();
+    }
+  }
+
+  String addServer() {
+    String name = "n" + (servers.size() + 1);
+    servers.add(name);
+    addNode(name);
+    return name;
+  }
+
+  private void addNode(String name) {
+    stores.put(name, new SimStore());
+    sim.node(
+        name,
+        node ->
+            Behaviors.<Runnable>setup(
+                context -> {
+                  start(context, node);
+                  return Behaviors.receiveMessage(
+                      work -> {
+                        work.run();
+                        return Behaviors.same();
+                      });
+                }));
+  }
+
+  /** The manager's node holds no chains, and has a client like the others. */
+  private void start(ActorContext<Runnable> root, SimNodeContext node) {
+    String name = node.nodeName();
+    Config config = root.getSystem().settings().config();
+    Config own = ConfigFactory.parseMap(Map.of("troupe.craq.hold-chains", !name.equals(MANAGER)));
+    SimulatedNetwork network = new SimulatedNetwork(node);
+    Host host =
+        new Host(
+            name,
+            CraqSettings.of(own.withFallback(config)),
+            new Watched(network),
+            network,
+            node.random(),
+            any -> true,
+            () -> Optional.of(MANAGER));
+    meters.add(host.meters());
+    if (name.equals(MANAGER)) {
+      root.spawn(Manager.create(host, any -> false), Manager.NAME);
+    }
+    Supplier<Store> store = () -> stores.get(name).open(node, () -> onServerFailed(name));
+    clients.put(name, CraqClient.start(host, store, root::spawn));
+  }
+
+  /** A server starts again after any exception, which would hide a bug. */
+  private void onServerFailed(String node) {
+    count("servers that a disk has stopped");
+    Duration since = sim.now().minusSeconds(2);
+    require(
+        sim.happened().stream()
+            .filter(event -> event.at().compareTo(since) > 0)
+            .anyMatch(event -> event.what().contains(" DISK " + node)),
+        "a server fails only with its disk",
+        node);
+  }
+
+  SimStore store(String node) {
+    return stores.get(node);
+  }
+
+  /** The node comes back with an empty disk. */
+  void replaceDisk(String node) {
+    sim.node(node).replaceDisk();
+    stores.put(node, new SimStore());
+    sim.node(node).restart();
+  }
+
+  /** As the manager has last sent it. */
+  Chain chain(int number) {
+    return configuration.chains().get(number);
+  }
+
+  /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */
+  <T> CompletableFuture<T> on(String node, Function<CraqClient, CompletionStage<T>> call) {
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    CompletableFuture<T> result = begun.thenCompose(now -> call.apply(clients.get(node)));
+    sim.node(node).tell((Runnable) () -> begun.complete(null));
+    return result;
+  }
+
+  <T> T call(String node, Function<CraqClient, CompletionStage<T>> call) {
+    return sim.await(on(node, call), LIMIT);
+  }
+
+  /** Runs until the manager's status is a wanted one. */
+  CraqStatus awaitStatus(String rule, Predicate<CraqStatus> wanted) {
+    List<CraqStatus> found = new ArrayList<>();
+    Cancellable asking =
+        sim.every(
+            Duration.ofMillis(100),
+            () -> {
+              var unused =
+                  on(MANAGER, CraqClient::status)
+                      .thenAccept(now -> Optional.of(now).filter(wanted).ifPresent(found::add));
+            });
+    sim.runUntil(rule, () -> !found.isEmpty(), LIMIT);
+    asking.cancel();
+    return found.get(0);
+  }
+
+  /** Until all nodes that are up have a lease, and the chains are where they belong. */
+  CraqStatus awaitSettled() {
+    long up = sim.nodes().stream().filter(SimNode::isUp).count();
+    return awaitStatus(
+        "the chains become whole",
+        now -> now.settled() && now.nodes().stream().filter(NodeStatus::alive).count() == up);
+  }
+
+  void require(boolean holds, String rule, Object what) {
+    if (!holds) {
+      sim.found(rule, String.valueOf(what));
+    }
+  }
+
+  void count(String what) {
+    counts.merge(what, 1L, Long::sum);
+  }
+
+  /** Over all lives of all nodes. */
+  long sum(ToLongFunction<CraqCounters> counter) {
+    return meters.stream().map(one -> one.read(null)).mapToLong(counter).sum();
+  }
+
+  Counts counts() {
+    return new Counts(counts)
+        .with("clean reads", sum(CraqCounters::cleanReads))
+        .with("dirty reads", sum(CraqCounters::dirtyReads))
+        .with("repeated calls", sum(CraqCounters::repeats))
+        .with("writes sent again", sum(CraqCounters::resent))
+        .with("expired items", sum(CraqCounters::expired));
+  }
+
+  private void see(Configuration now) {
+    if (now.version() <= configuration.version()) {
+      return;
+    }
+    for (Chain before : configuration.chains()) {
+      Chain after = now.chains().get(before.number());
+      for (Copy member : before.members()) {
+        if (!after.members().contains(member)) {
+          boolean isHead = member.equals(before.head());
+          count(
+              (isHead ? "heads" : member.equals(before.tail()) ? "tails" : "middles") + " removed");
+        }
+      }
+      if (before.joiner().filter(after.members()::contains).isPresent()) {
+        count("joins");
+      }
+    }
+    configuration = now;
+  }
+
+  @Override
+  public void close() {
+    sim.close();
+  }
+
+  private final class Watched implements Network {
+    private final SimulatedNetwork network;
+
+    Watched(SimulatedNetwork network) {
+      this.network = network;
+    }
+
+    @Override
+    public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
+      return network.register(actor, type, receiver);
+    }
+
+    @Override
+    public void unregister(String actor) {
+      network.unregister(actor);
+    }
+
+    @Override
+    public void send(Address to, KryoMessage message) {
+      if (message instanceof Grant grant) {
+        grant.configuration().ifPresent(CraqWorld.this::see);
+      } else if (message instanceof Reconfigured told) {
+        see(told.configuration());
+      }
+      Sent sent = new Sent(network.world().nodeName(), to.node(), (CraqMessage) message);
+      if (carries.test(sent)) {
+        Duration wait = waits.apply(sent);
+        if (wait.isZero()) {
+          network.send(to, message);
+        } else {
+          sim.schedule(wait, () -> network.send(to, message));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.troupe.craq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.testkit.mutant.Mutant;
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.SimSeeds;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CraqSimulationTest {
+  static final CraqSimulation SIMULATION =
+      new CraqSimulation("./troupe sim craq --seed {seed}[ --keep {keep}]");
+
+  @Test
+  void runsAreLinearizableAndReachEveryPart() {
+    Counts all =
+        SimSeeds.upTo(3)
+            .mapToObj(seed -> SIMULATION.run(seed).exercised())
+            .reduce(Counts.NONE, Counts::plus);
+
+    assertThat(List.of("heads removed", "middles removed", "tails removed", "joins"))
+        .allMatch(part -> all.of(part) > 0);
+    assertThat(List.of("dirty reads", "repeated calls", "writes sent again", "expired items"))
+        .allMatch(part -> all.of(part) > 0);
+  }
+
+  @Test
+  @Tag("slow")
+  void theSameSeedIsTheSameRun() {
+    assertThat(SIMULATION.run(5)).isEqualTo(SIMULATION.run(5));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5, 7})
+  @Tag("slow")
+  void readsGrowWithTheChain(int members) {
+    double tail = ReadScaling.measure(members, true, 0).readsPerSecond();
+
+    assertThat(tail).isBetween(900.0, 1001.0);
+    assertThat(ReadScaling.measure(members, false, 0).readsPerSecond())
+        .isGreaterThan(0.9 * members * tail);
+  }
+
+  @Test
+  void eachMutantStillHasItsPlaceInTheSources() throws IOException {
+    for (Mutant mutant : MutantHunt.MISTAKES.read()) {
+      assertThat(mutant.source()).contains(mutant.instead());
+    }
+  }
+}

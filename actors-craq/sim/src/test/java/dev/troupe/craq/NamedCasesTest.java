@@ -1,0 +1,353 @@
+package dev.troupe.craq;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.craq.CraqException.Reason;
+import dev.troupe.craq.CraqMessage.Ack;
+import dev.troupe.craq.CraqMessage.Fetched;
+import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Reply;
+import dev.troupe.craq.CraqMessage.ToMember;
+import dev.troupe.craq.Result.Status;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.Cancellable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The cases that the papers and the course's notes name, on one chain of three. */
+class NamedCasesTest {
+  private static final Key KEY = Key.of("counter");
+  private static final String CLIENT = CraqWorld.MANAGER;
+
+  private CraqWorld world;
+  private Sim sim;
+  private final List<Long> counted = new ArrayList<>();
+  private int begun;
+
+  private void start(String settings) {
+    String own = "troupe.craq { chains = 1, call-timeout = 20s, replace-after = 30s }\n";
+    world = new CraqWorld(1, "", 3, CraqWorld.SMALL + own + settings);
+    sim = world.sim;
+    world.awaitSettled();
+    set(CLIENT, KEY, "0");
+  }
+
+  @AfterEach
+  void close() {
+    world.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,0", "1,1", "2,2", "0,1", "1,2", "0,2"})
+  void incrementsCountOnceWhileOneOrTwoPositionsDie(int first, int second) {
+    start("");
+    List<String> dead = List.of(member(first), member(second));
+    Cancellable counting = count();
+    sim.runFor(Duration.ofMillis(20));
+    assertThat(begun).as("writes are under way").isGreaterThan(counted.size());
+
+    dead.forEach(node -> sim.node(node).crash());
+    sim.runUntil(() -> dead.stream().noneMatch(world.chain(0)::has), Duration.ofMillis(500));
+    sim.runFor(Duration.ofMillis(50));
+
+    assertCounted(counting);
+  }
+
+  @Test
+  void allLosePowerAndKeepTheirCopies() {
+    start("");
+    long epoch = world.chain(0).epoch();
+    Cancellable counting = count();
+    sim.runFor(Duration.ofMillis(200));
+    counting.cancel();
+
+    sim.nodes().forEach(node -> node.disk().losesAllUnsynced(true));
+    sim.nodes().forEach(SimNode::crash);
+    sim.heal();
+    world.awaitSettled();
+
+    assertThat(Long.parseLong(get("n1", KEY))).isBetween((long) counted.size(), (long) begun);
+    assertThat(counted).hasSizeGreaterThan(100);
+    assertThat(world.chain(0).epoch()).isEqualTo(epoch);
+  }
+
+  @Test
+  void aFrozenTailWakesAndDoesNotAnswerWithItsOldValue() {
+    start("");
+    String tail = member(2);
+    sim.node(tail).pause();
+    set(CLIENT, KEY, "new");
+    sim.network().cutOneWay(CraqWorld.MANAGER, tail);
+
+    CompletableFuture<Optional<Item>> read = world.on(tail, craq -> craq.get(KEY));
+    sim.node(tail).resume();
+    sim.runFor(Duration.ofMillis(100));
+    assertThat(read).isNotDone();
+    sim.heal();
+
+    assertThat(text(sim.await(read, CraqWorld.LIMIT))).isEqualTo("new");
+  }
+
+  @Test
+  void aMemberReturnsWithAnEmptyDiskAndItsSourceDiesDuringTheJoin() {
+    start("");
+    IntStream.range(0, 60).forEach(key -> set(CLIENT, Key.of("k" + key), "value"));
+    String emptied = member(0);
+    List<String> sources = new ArrayList<>();
+    world.carries = sent -> !(sent.message() instanceof Fetched) || sources.add(sent.from());
+    Cancellable counting = count();
+
+    world.replaceDisk(emptied);
+    sim.runUntil(() -> sources.size() == 3, CraqWorld.LIMIT);
+    sim.node(sources.get(0)).crash();
+    sim.runUntil(
+        () -> world.chain(0).members().stream().anyMatch(on -> on.node().equals(emptied)),
+        CraqWorld.LIMIT);
+
+    assertCounted(counting);
+    assertThat(Set.copyOf(sources)).hasSize(2);
+    sim.runFor(Duration.ofMillis(50));
+    assertThat(world.store(emptied).items(0))
+        .hasSize(61)
+        .isEqualTo(world.store(member(1)).items(0));
+  }
+
+  @Test
+  void theManagerMendsACutBehindTheHeadAlthoughItReachesBoth() {
+    start("");
+    String head = member(0);
+    String second = member(1);
+    Set<String> answering = new TreeSet<>();
+    world.carries =
+        sent -> {
+          if (sent.message() instanceof Forward && sent.from().equals(second)) {
+            answering.add(sent.to());
+          }
+          return true;
+        };
+    sim.network().cut(head, second);
+
+    set(CLIENT, KEY, "1");
+
+    assertThat(member(0)).isEqualTo(head);
+    assertThat(world.chain(0).has(second)).isFalse();
+    assertThat(answering).as("the second never acts as a head").isEmpty();
+  }
+
+  @Test
+  void theHeadSendsEachWriteOnceAndACleanReadTakesNoMessage() {
+    start("");
+    List<String> sent = new ArrayList<>();
+    world.carries =
+        one ->
+            !(one.message() instanceof ToMember || one.message() instanceof Reply)
+                || one.message() instanceof Ack
+                || sent.add(one.from() + " " + one.message().getClass().getSimpleName());
+
+    set(CLIENT, KEY, "1");
+    sim.runFor(Duration.ofMillis(10));
+    for (String node : world.servers) {
+      assertThat(get(node, KEY)).isEqualTo("1");
+      assertThat(get(node, Key.of("absent"))).isNull();
+    }
+
+    assertThat(sent)
+        .containsExactly(
+            "m Request", member(0) + " Forward", member(1) + " Forward", member(2) + " Reply");
+  }
+
+  @Test
+  void aDirtyKeyIsReadAtTheTailsVersionAndARefusalWaitsForItsReason() {
+    start("");
+    Key key = Key.of("new");
+    world.carries = sent -> !(sent.message() instanceof Forward && sent.to().equals(member(2)));
+    CompletableFuture<Result> first = world.on(CLIENT, craq -> craq.set(key, bytes("1")));
+    sim.runFor(Duration.ofMillis(10));
+    CompletableFuture<Result> second =
+        world.on(CLIENT, craq -> craq.add(key, bytes("2"), 0, Expiry.NEVER));
+    sim.runFor(Duration.ofMillis(100));
+
+    assertThat(get(member(0), key)).isNull();
+    assertThat(second).isNotDone();
+
+    world.carries = sent -> !(sent.message() instanceof Ack ack && ack.lacking() == 0);
+    assertThat(sim.await(first, CraqWorld.LIMIT).status()).isEqualTo(Status.DONE);
+    assertThat(sim.await(second, CraqWorld.LIMIT).status()).isEqualTo(Status.EXISTS);
+    assertThat(get(member(0), key)).isEqualTo("1");
+    assertThat(world.sum(CraqCounters::dirtyReads)).isEqualTo(2);
+  }
+
+  @Test
+  void serviceEndsWithTheLeasesAndComesBackWithTheManager() {
+    start("troupe.craq.call-timeout = 1s");
+    sim.node(CraqWorld.MANAGER).crash();
+    assertThat(get("n1", KEY)).isEqualTo("0");
+    sim.runFor(Duration.ofMillis(350));
+
+    CompletableFuture<Optional<Item>> read = world.on("n1", craq -> craq.get(KEY));
+    sim.runUntil(read::isDone, Duration.ofSeconds(2));
+    assertThatThrownBy(read::join).hasCauseInstanceOf(CraqException.class);
+
+    sim.heal();
+    assertThat(get("n1", KEY)).isEqualTo("0");
+  }
+
+  @Test
+  void onlyTheHeadsClockEndsAnItemAndAnEndedOneStaysAway() {
+    start("");
+    world.call(CLIENT, craq -> craq.set(KEY, bytes("1"), 0, Expiry.after(Duration.ofMinutes(1))));
+    sim.node(member(1)).clock().jumpWall(Duration.ofHours(1));
+    assertThat(get(member(1), KEY)).isEqualTo("1");
+
+    sim.node(member(0)).clock().jumpWall(Duration.ofHours(1));
+    assertThat(get(member(1), KEY)).isNull();
+    sim.node(member(0)).clock().jumpWall(Duration.ofHours(-2));
+
+    world.servers.forEach(node -> assertThat(get(node, KEY)).isNull());
+  }
+
+  @Test
+  void expiredItemsGoUnreadAndADelayedFlushComesAtItsTime() {
+    start("");
+    Expiry soon = Expiry.after(Duration.ofSeconds(1));
+    for (int i = 0; i < 20; i++) {
+      Key key = Key.of("k" + i);
+      world.call(CLIENT, craq -> craq.set(key, bytes("v"), 0, soon));
+    }
+    world.call(CLIENT, craq -> craq.flushAll(Expiry.after(Duration.ofSeconds(6))));
+
+    world.awaitStatus("expired items go", now -> now.chains().get(0).items() == 1);
+    assertThat(get(member(0), KEY)).isEqualTo("0");
+    world.awaitStatus("the flush comes", now -> now.chains().get(0).items() == 0);
+    assertThat(get(member(2), KEY)).isNull();
+  }
+
+  @Test
+  void aFullDiskRefusesValuesAndEvictsNothing() {
+    start("");
+    world.store(member(2)).hasRoom = false;
+    sim.runFor(Duration.ofMillis(200));
+
+    assertThat(world.call(CLIENT, craq -> craq.set(KEY, bytes("1"))).status())
+        .isEqualTo(Status.NO_ROOM);
+    assertThat(get(member(2), KEY)).isEqualTo("0");
+    assertThat(world.call(CLIENT, craq -> craq.delete(KEY)).isDone()).isTrue();
+  }
+
+  @Test
+  void theLastCopyStaysUntilAnOperatorAbandonsItAndTokensDoNotRepeat() {
+    start("troupe.craq.copies = 1");
+    String only = member(0);
+    world.servers.forEach(node -> world.call(CLIENT, craq -> craq.drain(node)));
+    sim.runFor(Duration.ofSeconds(1));
+    long token = world.call(CLIENT, craq -> craq.get(KEY)).orElseThrow().token();
+    assertThat(world.call(CLIENT, CraqClient::abandonLostChains).chains().get(0).items()).isOne();
+
+    world.replaceDisk(only);
+    CompletableFuture<Optional<Item>> read = world.on(CLIENT, craq -> craq.get(KEY));
+    sim.runFor(Duration.ofSeconds(1));
+    assertThat(read).as("a lost item is no miss").isNotDone();
+
+    world.call(CLIENT, CraqClient::abandonLostChains);
+    assertThat(sim.await(read, CraqWorld.LIMIT)).isEmpty();
+    assertThat(world.call(CLIENT, craq -> craq.set(KEY, bytes("1"))).token()).isGreaterThan(token);
+  }
+
+  @Test
+  @Tag("slow")
+  void aFourthNodeTakesItsShareOfChainsHeadsAndTailsAndIsDrainedAgain() {
+    start("troupe.craq.chains = 64");
+    Cancellable counting = count();
+
+    String fourth = world.addServer();
+    CraqStatus status = world.awaitSettled();
+    assertThat(status.chainsOn(fourth)).isBetween(40, 56);
+    for (int place : new int[] {0, 2}) {
+      assertThat(
+              status.chains().stream().filter(on -> on.members().get(place).node().equals(fourth)))
+          .hasSizeBetween(9, 23);
+    }
+    world.call(CLIENT, craq -> craq.drain(fourth));
+    assertThat(world.awaitSettled().chainsOn(fourth)).isZero();
+
+    assertCounted(counting);
+  }
+
+  @Test
+  void aNodeWithoutChainsRefusesCallsBeyondItsHeapAndEndsTheOthers() {
+    start("troupe.craq { max-waiting-bytes = 2 MiB, call-timeout = 1s }");
+    sim.node(CraqWorld.MANAGER).crash();
+    sim.node("n1").crash();
+    sim.node("n1").restart();
+
+    List<CompletableFuture<Result>> calls =
+        Stream.generate(() -> world.on("n1", craq -> craq.set(KEY, new byte[1_000_000])))
+            .limit(3)
+            .toList();
+    sim.runFor(Duration.ofMillis(1_200));
+
+    assertThat(calls)
+        .map(
+            call ->
+                call.handle((done, why) -> ((CraqException) why.getCause()).reason()).getNow(null))
+        .containsExactly(Reason.UNAVAILABLE, Reason.UNAVAILABLE, Reason.OVERLOADED);
+  }
+
+  private String member(int place) {
+    return world.chain(0).members().get(place).node();
+  }
+
+  private Cancellable count() {
+    return sim.every(
+        Duration.ofMillis(1),
+        () -> {
+          if (begun - counted.size() < 8) {
+            begun++;
+            var unused =
+                world
+                    .on(CLIENT, craq -> craq.increment(KEY, 1))
+                    .thenAccept(it -> counted.add(it.number()));
+          }
+        });
+  }
+
+  private void assertCounted(Cancellable counting) {
+    counting.cancel();
+    sim.runUntil(() -> counted.size() == begun, CraqWorld.LIMIT);
+    assertThat(counted.stream().sorted().toList())
+        .isEqualTo(LongStream.rangeClosed(1, begun).boxed().toList());
+    assertThat(get(CLIENT, KEY)).isEqualTo(Integer.toString(begun));
+  }
+
+  private void set(String node, Key key, String value) {
+    assertThat(world.call(node, craq -> craq.set(key, bytes(value))).isDone()).isTrue();
+  }
+
+  private String get(String node, Key key) {
+    return text(world.call(node, craq -> craq.get(key)));
+  }
+
+  private static String text(Optional<Item> item) {
+    return item.map(it -> new String(it.value(), UTF_8)).orElse(null);
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(UTF_8);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqMessage.Request;
+import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
+
+/** The only member, which is head and tail at once. */
+final class Alone extends Member {
+  private final Sequencer sequencer = new Sequencer(this);
+  private final Committer committer = new Committer(this);
+
+  Alone(Place place) {
+    super(place);
+  }
+
+  @Override
+  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+    return committer.receives(builder.onMessage(Request.class, stay(sequencer::onRequest)));
+  }
+
+  @Override
+  void onEntry() {
+    committer.commit();
+    beginReading(true);
+  }
+
+  @Override
+  void onDurable() {
+    committer.commit();
+  }
+
+  @Override
+  void onTick() {
+    sequencer.onTick();
+  }
+}

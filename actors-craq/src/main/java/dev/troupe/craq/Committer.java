@@ -1,0 +1,99 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqAdmin.Entry;
+import dev.troupe.craq.CraqAdmin.Page;
+import dev.troupe.craq.CraqMessage.Caller;
+import dev.troupe.craq.CraqMessage.Done;
+import dev.troupe.craq.CraqMessage.Fetch;
+import dev.troupe.craq.CraqMessage.Fetched;
+import dev.troupe.craq.CraqMessage.Read;
+import dev.troupe.craq.CraqMessage.Scan;
+import dev.troupe.craq.CraqMessage.Scanned;
+import dev.troupe.craq.Store.Durability;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
+
+/** What the last member does: it commits, answers the routers, and feeds a joiner. */
+final class Committer {
+  private final Member member;
+  private final ChainLog log;
+
+  /** That of a joiner which has everything, until there is more. */
+  private Fetch held;
+
+  private long answeredId;
+
+  Committer(Member member) {
+    this.member = member;
+    this.log = member.log;
+  }
+
+  ReceiveBuilder<Member.Input> receives(ReceiveBuilder<Member.Input> builder) {
+    return builder
+        .onMessage(Read.class, member.stay(this::onRead))
+        .onMessage(Scan.class, member.stay(this::onScan))
+        .onMessage(Fetch.class, member.stay(this::onFetch));
+  }
+
+  /** The tail answers the router itself, which saves the way back along the chain (CR §3). */
+  void commit() {
+    for (Write write : log.commit(log.durable(), Durability.UNLOGGED)) {
+      Caller caller = write.caller();
+      if (caller != null) {
+        member.reply(caller, new Done(write.result(), caller.wantsItem() ? write.item() : null));
+      }
+      if (member.chain.joiner().isPresent()) {
+        member.replica.backlog.add(write);
+      }
+    }
+    if (held != null) {
+      answer(held);
+    }
+  }
+
+  private void onRead(Read read) {
+    member.host.meters().cleanReads.increment();
+    member.answer(read);
+  }
+
+  private void onScan(Scan scan) {
+    Page page = log.page(scan.after(), member.host.settings().batchBytes());
+    long now = member.host.clock().wallMillis();
+    boolean cleared = log.totals().isClearDue(now);
+    List<Entry> live =
+        page.entries().stream().filter(entry -> !cleared && !entry.item().isExpired(now)).toList();
+    if (member.host.mayRead(member.chain.number(), member.epoch())) {
+      member.reply(scan.caller(), new Scanned(new Page(live, page.next())));
+    }
+  }
+
+  /** It is held only right after an answer; a repeat is answered, as a sign of life. */
+  private void onFetch(Fetch fetch) {
+    boolean idle = fetch.complete() && fetch.committed() == log.committed();
+    if (idle && held == null && fetch.id() == answeredId + 1) {
+      held = fetch;
+    } else {
+      answer(fetch);
+    }
+  }
+
+  private void answer(Fetch fetch) {
+    held = null;
+    answeredId = fetch.id();
+    long batch = member.host.settings().batchBytes();
+    boolean first = fetch.committed() < 0;
+    List<Write> writes =
+        first ? List.of() : member.replica.backlog.after(fetch.committed(), log.committed(), batch);
+    long room = writes == null ? 0 : batch - Write.size(writes);
+    // With room left the writes reach the last commit, which is the state that a page shows.
+    Optional<Page> page =
+        room > 0 && !fetch.complete()
+            ? Optional.of(log.page(fetch.after(), room))
+            : Optional.empty();
+    Optional<ChainLog.Saved> start = first ? Optional.of(log.start()) : Optional.empty();
+    member.send(
+        member.chain.joiner().orElseThrow().node(),
+        new Fetched(member.epoch(), fetch.id(), start, writes, page, log.committed()));
+  }
+}

@@ -1,0 +1,188 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqAdmin.Page;
+import dev.troupe.craq.CraqStatus.State;
+import dev.troupe.craq.Write.Totals;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Bulk;
+import java.util.List;
+import java.util.Optional;
+
+/** What routers, members, servers and the manager say to each other. */
+interface CraqMessage extends KryoMessage {
+  /** A message with more data takes the data connection, so that no lease waits behind it. */
+  int BULK_BYTES = 64 << 10;
+
+  /** A member drops a message of an older epoch, and keeps one of a newer epoch for later. */
+  sealed interface ToMember extends CraqMessage, Member.Input {
+    long epoch();
+  }
+
+  sealed interface ToManager extends CraqMessage, Manager.Input {}
+
+  sealed interface ToServer extends CraqMessage, Server.Input {}
+
+  /**
+   * Names one call, in all its repeats.
+   *
+   * @param session drawn at the router's start
+   * @param number counts the session's calls to one chain
+   * @param floor the router has ended all its calls to that chain with lower numbers
+   * @param wantsItem whether the answer to a write includes the item
+   */
+  record Caller(String node, long session, long number, long floor, boolean wantsItem) {}
+
+  /** To the head. */
+  record Request(long epoch, Caller caller, Command command) implements ToMember, Bulk {
+    @Override
+    public boolean carriesData() {
+      return command.size() > BULK_BYTES;
+    }
+  }
+
+  /** To any member. */
+  record Read(long epoch, Caller caller, Key key) implements ToMember {}
+
+  /** To the tail. */
+  record Scan(long epoch, Caller caller, Optional<Key> after) implements ToMember {}
+
+  /** To the successor: writes that are on the sender's disk, in their order. */
+  record Forward(long epoch, List<Write> writes, boolean carriesData) implements ToMember, Bulk {}
+
+  /** To the successor, on the path of the writes before it: has it all up to {@code sent}? */
+  record Poll(long epoch, long serial, long sent, boolean carriesData) implements ToMember, Bulk {}
+
+  /**
+   * To the predecessor.
+   *
+   * @param lacking the serial of a poll that has shown lost writes, or 0
+   */
+  record Ack(long epoch, long last, long durable, long committed, long lacking)
+      implements ToMember {}
+
+  /** To the tail: CRAQ's version query (§2.3). */
+  record AskVersion(long epoch, String node, long id) implements ToMember {}
+
+  /** Writes are numbered through the chain, so one number tells the version of every key. */
+  record Version(long epoch, long id, long committed) implements ToMember {}
+
+  /**
+   * From the joiner to the tail.
+   *
+   * @param committed the last write that it has; -1 at its start
+   * @param after the last key that it has copied
+   * @param complete whether it has copied all keys
+   */
+  record Fetch(long epoch, long id, long committed, Optional<Key> after, boolean complete)
+      implements ToMember {}
+
+  /**
+   * To the joiner.
+   *
+   * @param start the state to begin with, in the first answer
+   * @param writes those behind the joiner's; null if the tail has not kept them
+   * @param page as it is after those writes
+   * @param committed the tail's number
+   */
+  record Fetched(
+      long epoch,
+      long id,
+      Optional<ChainLog.Saved> start,
+      List<Write> writes,
+      Optional<Page> page,
+      long committed)
+      implements ToMember, Bulk {}
+
+  /** To a router; the chain is {@link Router#MANAGER} in the answer to an order. */
+  record Reply(int chain, long session, long number, Answer answer)
+      implements CraqMessage, Router.Input, Bulk {
+    @Override
+    public boolean carriesData() {
+      return answer instanceof Scanned
+          || (answer instanceof Done done
+              && done.item() != null
+              && done.item().value().length > BULK_BYTES);
+    }
+  }
+
+  sealed interface Answer {}
+
+  /** The item is null if there is none or none was wanted, and the result is null for a read. */
+  record Done(Result result, Item item) implements Answer {}
+
+  /** The item has expired by this member's clock, and only the head's clock counts. */
+  record AskHead() implements Answer {}
+
+  /** The request was done before, and the item that it has read is overwritten. */
+  record Forgotten() implements Answer {}
+
+  record Scanned(Page page) implements Answer {}
+
+  record Described(CraqStatus status) implements Answer {}
+
+  /** What a member wants the manager to act on. */
+  enum Sign {
+    NONE,
+    CAUGHT_UP,
+    COPY_FAILED,
+    SUCCESSOR_STALLED
+  }
+
+  /** A member's state in one epoch, and the numbers of its {@link ChainLog}. */
+  record Report(
+      long epoch, State state, Sign sign, long last, long durable, long committed, Totals totals) {
+    static final Report NONE = new Report(0, State.REMOVED, Sign.NONE, 0, 0, 0, Totals.NONE);
+
+    boolean hasCopy() {
+      return state == State.JOINING ? sign == Sign.CAUGHT_UP : state != State.REMOVED;
+    }
+  }
+
+  /**
+   * Asks for a lease.
+   *
+   * @param cluster the one to which the node's store belongs, or 0
+   * @param life drawn at the server's start
+   * @param sentAt by the sender's monotonic clock
+   * @param version of the configuration that it has
+   * @param leased whether it has a lease, which shows that it hears the manager
+   * @param urgent whether a report has changed that the manager may wait for
+   * @param reports by chain
+   */
+  record Heartbeat(
+      String node,
+      long storage,
+      long cluster,
+      long life,
+      long sentAt,
+      long version,
+      boolean leased,
+      boolean holdsChains,
+      boolean full,
+      boolean urgent,
+      List<Report> reports)
+      implements ToManager {}
+
+  /**
+   * A lease, which counts from the heartbeat's start.
+   *
+   * @param configuration unless the node has it
+   * @param full the nodes without room
+   */
+  record Grant(
+      long life, long sentAt, long nanos, Optional<Configuration> configuration, List<String> full)
+      implements ToServer {}
+
+  /** Spares the nodes the wait for their next heartbeat. */
+  record Reconfigured(Configuration configuration) implements ToServer {}
+
+  /** From an operator. */
+  record Order(Caller caller, Kind kind, String node) implements ToManager {
+    enum Kind {
+      STATUS,
+      DRAIN,
+      UNDRAIN,
+      ABANDON
+    }
+  }
+}

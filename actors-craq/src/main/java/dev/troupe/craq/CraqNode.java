@@ -1,0 +1,110 @@
+package dev.troupe.craq;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Masters;
+import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.net.NodeClock;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * CRAQ on one member of a Pekko cluster. The manager runs on the voter that leads the masters'
+ * group, so every voter calls {@link #get} at its start.
+ */
+public final class CraqNode implements Extension {
+  /** Its role in the cluster's directory, and the name of its folder. */
+  public static final String ROLE = "craq";
+
+  private static final NodeExtensionId<CraqNode> ID = new NodeExtensionId<>(CraqNode::new);
+
+  private final Host host;
+  private final CraqClient client;
+  private final List<String> actors = new ArrayList<>(List.of(Router.NAME, Server.NAME));
+
+  private CraqNode(ActorSystem<?> system) {
+    CraqSettings settings = CraqSettings.of(system.settings().config());
+    ClusterNode node = ClusterNode.get(system);
+    Directory directory = node.directory();
+    Masters masters = node.masters();
+    host =
+        new Host(
+            node.name(),
+            settings,
+            node.network(),
+            NodeClock.system(),
+            new SecureRandom(),
+            name -> directory.nodes().containsKey(name),
+            () -> masters.node(ROLE));
+    Predicate<String> isSuspected =
+        name ->
+            Optional.ofNullable(directory.nodes().get(name))
+                .filter(Directory.Node::reachable)
+                .isEmpty();
+    actors.addAll(
+        masters.host(
+            ROLE, Manager.NAME, run -> Manager.create(host.on(run.network()), isSuspected)));
+    client =
+        CraqClient.start(
+            host,
+            () -> RocksStore.open(node.folder(ROLE), settings),
+            new CraqClient.Spawner() {
+              @Override
+              public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {
+                return system.systemActorOf(behavior, name, Props.empty());
+              }
+            });
+    node.announce(ROLE);
+  }
+
+  /**
+   * The one of this ActorSystem; the first call starts it.
+   *
+   * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
+   */
+  public static CraqNode get(ClassicActorSystemProvider system) {
+    return ID.of(system);
+  }
+
+  /** Reads and writes from this node. Calls wait until the node is ready. */
+  public Craq client() {
+    return client;
+  }
+
+  /** Shows and moves the chains. */
+  public CraqAdmin admin() {
+    return client;
+  }
+
+  /** What this node has done, without a message. */
+  public CraqCounters counters() {
+    return host.meters().read(host.lease().get());
+  }
+
+  /** Whether this node knows the chains, and has a lease. */
+  public boolean isReady() {
+    Lease lease = host.lease().get();
+    return lease != null && !lease.replicas().isEmpty() && lease.isValid(host.now());
+  }
+
+  /** The node that has the manager, where known. */
+  public Optional<String> managerNode() {
+    return host.manager().get();
+  }
+
+  /** The actors below {@code /system} that must never end. */
+  @InternalApi
+  public List<String> actors() {
+    return List.copyOf(actors);
+  }
+}

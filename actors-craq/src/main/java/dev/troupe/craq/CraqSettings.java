@@ -1,0 +1,76 @@
+package dev.troupe.craq;
+
+import com.typesafe.config.Config;
+import dev.troupe.net.CheckedConfig;
+import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The section {@code troupe.craq}; {@code reference.conf} explains each key. */
+@InternalApi
+public record CraqSettings(
+    int chains,
+    int copies,
+    boolean holdChains,
+    boolean tailReads,
+    Duration lease,
+    Duration maxStall,
+    Duration replaceAfter,
+    int copiesAtOnce,
+    Duration callTimeout,
+    Duration repeatAfter,
+    Duration sweepEvery,
+    long batchBytes,
+    long maxWaitingBytes,
+    long maxPendingBytes,
+    long cacheBytes,
+    long writeBufferBytes,
+    long keptFree,
+    String journalPlugin) {
+
+  static final String DISPATCHER = "troupe.craq.dispatcher";
+  private static final long MIB = 1 << 20;
+  private static final int TICKS_PER_LEASE = 12;
+  private static final Duration LONGEST_TICK = Duration.ofMillis(100);
+
+  /**
+   * Reads the section from a whole configuration.
+   *
+   * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
+   */
+  public static CraqSettings of(Config whole) {
+    CheckedConfig config = new CheckedConfig(whole, "troupe.craq");
+    String reads = config.text("reads");
+    if (!reads.equals("any") && !reads.equals("tail")) {
+      throw config.bad("reads", "must be any or tail");
+    }
+    Duration lease = config.timer("lease");
+    if (lease.toMillis() < 120) {
+      throw config.bad("lease", "must be at least 120 ms");
+    }
+    return new CraqSettings(
+        config.count("chains", 1, Rows.MOST_CHAINS),
+        config.count("copies", 1, 9),
+        whole.getBoolean("troupe.craq.hold-chains"),
+        reads.equals("tail"),
+        lease,
+        config.duration("max-stall"),
+        config.duration("replace-after"),
+        config.count("copies-at-once", 1, 64),
+        config.duration("call-timeout"),
+        config.duration("repeat-after"),
+        config.duration("sweep-every"),
+        config.bytes("batch-bytes", 256, MIB / 2),
+        config.bytes("max-waiting-bytes", 2 * MIB, Long.MAX_VALUE),
+        config.bytes("max-pending-bytes", 2 * MIB, Long.MAX_VALUE),
+        config.bytes("cache-bytes", MIB, Long.MAX_VALUE),
+        config.bytes("write-buffer-bytes", 4096, 1024 * MIB),
+        config.bytes("kept-free", 0, Long.MAX_VALUE),
+        config.text("journal-plugin"));
+  }
+
+  /** Every second tick is a heartbeat. */
+  Duration tick() {
+    Duration part = lease.dividedBy(TICKS_PER_LEASE);
+    return part.compareTo(LONGEST_TICK) < 0 ? part : LONGEST_TICK;
+  }
+}

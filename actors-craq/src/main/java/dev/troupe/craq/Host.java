@@ -1,0 +1,82 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqMessage.Answer;
+import dev.troupe.craq.CraqMessage.Caller;
+import dev.troupe.craq.CraqMessage.Reply;
+import dev.troupe.craq.CraqMessage.ToManager;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the participants on one node share, and all that they know of the outside.
+ *
+ * @param isKnown whether the network can find a node by its name
+ * @param manager the node that has the manager, where known
+ * @param lease the server's; null while it has none of this life
+ */
+record Host(
+    String node,
+    CraqSettings settings,
+    Network network,
+    NodeClock clock,
+    RandomGenerator random,
+    Predicate<String> isKnown,
+    Supplier<Optional<String>> manager,
+    Meters meters,
+    AtomicReference<Lease> lease) {
+
+  Host(
+      String node,
+      CraqSettings settings,
+      Network network,
+      NodeClock clock,
+      RandomGenerator random,
+      Predicate<String> isKnown,
+      Supplier<Optional<String>> manager) {
+    this(
+        node,
+        settings,
+        network,
+        clock,
+        random,
+        isKnown,
+        manager,
+        new Meters(),
+        new AtomicReference<>());
+  }
+
+  /** For one run of the manager, whose network is fenced. */
+  Host on(Network other) {
+    return new Host(node, settings, other, clock, random, isKnown, manager, meters, lease);
+  }
+
+  void send(String to, String actor, CraqMessage message) {
+    if (to.equals(node) || isKnown.test(to)) {
+      network.send(new Address(to, "", 0, actor), message);
+    }
+  }
+
+  void sendToManager(ToManager message) {
+    manager.get().ifPresent(there -> send(there, Manager.NAME, message));
+  }
+
+  void reply(Caller caller, int chain, Answer answer) {
+    send(caller.node(), Router.NAME, new Reply(chain, caller.session(), caller.number(), answer));
+  }
+
+  long now() {
+    return clock.monotonicNanos();
+  }
+
+  /** Whether the node has a lease at this moment, and the chain is still in this epoch. */
+  boolean mayRead(int chain, long epoch) {
+    Lease held = lease.get();
+    return held != null && held.chain(chain).epoch() == epoch && held.isValid(now());
+  }
+}

@@ -1,0 +1,102 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqAdmin.Page;
+import dev.troupe.craq.CraqMessage.Fetch;
+import dev.troupe.craq.CraqMessage.Fetched;
+import dev.troupe.craq.CraqMessage.Sign;
+import dev.troupe.craq.Store.Durability;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
+
+/**
+ * A node that copies the chain from its tail while writes go on (CR §3.1). Each answer brings the
+ * writes since the last one and the next page, so all keys copied so far are at one number.
+ */
+final class Joining extends Member {
+  private long id = host.random().nextLong();
+  private long committed = -1;
+  private Optional<Key> after = Optional.empty();
+  private Sign sign = Sign.NONE;
+  private long answeredAt = host.now();
+  private long askedAt;
+
+  Joining(Place place) {
+    super(place);
+  }
+
+  @Override
+  ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
+    return builder.onMessage(Fetched.class, got -> got.id() == id, stay(this::onFetched));
+  }
+
+  /** A whole copy is never begun again, because the manager may have made it a member by now. */
+  @Override
+  void onEntry() {
+
+    if (isComplete()) {
+      committed = log.committed();
+    } else {
+      log.drop();
+    }
+    fetch();
+  }
+
+  private boolean isComplete() {
+    return log.since() == copy.since();
+  }
+
+  private void fetch() {
+    askedAt = host.now();
+    send(chain.tail().node(), new Fetch(epoch(), id, committed, after, isComplete()));
+  }
+
+  private void onFetched(Fetched got) {
+    id++;
+    if (got.writes() == null) {
+      sign = Sign.COPY_FAILED;
+    } else {
+      take(got);
+      fetch();
+    }
+    report();
+  }
+
+  private void take(Fetched got) {
+    got.start().ifPresent(log::restore);
+    got.writes().forEach(log::append);
+    log.onDurable(log.last());
+    log.commit(log.last(), Durability.LOGGED);
+    committed = log.committed();
+    got.page().ifPresent(this::copy);
+    boolean lastPage = got.page().isPresent() && after.isEmpty();
+    if (lastPage || (isComplete() && !got.writes().isEmpty())) {
+      log.complete(copy.since());
+    }
+    if (isComplete() && committed == got.committed()) {
+      sign = Sign.CAUGHT_UP;
+    }
+    host.meters().copiedBytes.add(Write.size(got.writes()));
+    answeredAt = host.now();
+  }
+
+  private void copy(Page page) {
+    log.copy(page);
+    after = page.next();
+    page.entries().forEach(entry -> host.meters().copiedBytes.add(entry.item().value().length));
+  }
+
+  @Override
+  void onTick() {
+    long now = host.now();
+    if (now - answeredAt > host.settings().maxStall().toNanos()) {
+      sign = Sign.COPY_FAILED;
+    } else if (now - askedAt > host.settings().repeatAfter().toNanos()) {
+      fetch();
+    }
+  }
+
+  @Override
+  Sign sign() {
+    return sign;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.troupe.craq;
+
+import java.util.List;
+
+/**
+ * A node's right to read. It holds only for this configuration, so both are replaced at once: a
+ * member that has not yet seen a change cannot read under the lease that came with the change.
+ *
+ * @param until by the node's monotonic clock
+ * @param full the nodes without room
+ * @param replicas by chain
+ */
+record Lease(Configuration configuration, long until, List<String> full, List<Replica> replicas) {
+  boolean isValid(long now) {
+    return now - until < 0;
+  }
+
+  Chain chain(int number) {
+    return configuration.chains().get(number);
+  }
+}

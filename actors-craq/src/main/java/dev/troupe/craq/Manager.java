@@ -1,0 +1,252 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.Configuration.Event;
+import dev.troupe.craq.CraqMessage.Described;
+import dev.troupe.craq.CraqMessage.Grant;
+import dev.troupe.craq.CraqMessage.Heartbeat;
+import dev.troupe.craq.CraqMessage.Order;
+import dev.troupe.craq.CraqMessage.Reconfigured;
+import dev.troupe.craq.CraqMessage.ToManager;
+import dev.troupe.net.MastersJournal;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The configuration manager (CR §3.1's master), one of the cluster's masters. It alone changes a
+ * chain, and it grants the leases under which members read. Reads and writes never pass it.
+ */
+final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configuration> {
+  static final String NAME = "craq-manager";
+  private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
+  private static final int SNAPSHOT_EVENTS = 200;
+
+  interface Input {}
+
+  private enum Signal implements Input {
+    TICK
+  }
+
+  /** What this run may do beside granting leases. */
+  private sealed interface Phase {
+    List<Event> decide(Configuration configuration);
+  }
+
+  /** It does not know which leases an earlier run has granted, so it changes no chain. */
+  private final class WaitingOutLeases implements Phase {
+    @Override
+    public List<Event> decide(Configuration configuration) {
+      if (nodes.leasesEndedSince(startedAt)) {
+        phase = new Serving();
+      }
+      return List.of();
+    }
+  }
+
+  private final class Serving implements Phase {
+    @Override
+    public List<Event> decide(Configuration configuration) {
+      ChainRules rules = new ChainRules(host.settings(), configuration, nodes);
+      if (configuration.chains().isEmpty()) {
+        List<Chain> founded =
+            IntStream.range(0, host.settings().chains())
+                .mapToObj(number -> rules.found(number, 1))
+                .flatMap(Optional::stream)
+                .toList();
+        long cluster = host.random().nextLong(1, Long.MAX_VALUE);
+        return founded.isEmpty() ? List.of() : List.of(new Configuration.Founded(cluster, founded));
+      }
+      return changes(
+          configuration,
+          chain -> rules.next(chain, changedAt.getOrDefault(chain.number(), startedAt)));
+    }
+  }
+
+  private final ActorContext<Input> context;
+  private final TimerScheduler<Input> timers;
+  private final Host host;
+  private final MastersJournal journal;
+  private final Predicate<String> isSuspected;
+  private final Map<Integer, Long> changedAt = new HashMap<>();
+  private final Set<String> strangers = new HashSet<>();
+  private Phase phase;
+  private Nodes nodes;
+  private long startedAt;
+
+  private Manager(
+      ActorContext<Input> context,
+      TimerScheduler<Input> timers,
+      Host host,
+      Predicate<String> isSuspected) {
+    super(
+        PersistenceId.ofUniqueId(NAME),
+        SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(2), 0));
+    this.context = context;
+    this.timers = timers;
+    this.host = host;
+    this.journal = MastersJournal.of(context.getSystem());
+    this.isSuspected = isSuspected;
+  }
+
+  /** The hint of the cluster's failure detector only keeps a removed node out for longer. */
+  static Behavior<Input> create(Host host, Predicate<String> isSuspected) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new Manager(context, timers, host, isSuspected)));
+  }
+
+  @Override
+  public Configuration emptyState() {
+    return Configuration.NONE;
+  }
+
+  @Override
+  public EventHandler<Configuration, Event> eventHandler() {
+    return Configuration::after;
+  }
+
+  @Override
+  public String journalPluginId() {
+    return journal.journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return journal.snapshotPluginId();
+  }
+
+  @Override
+  public RetentionCriteria retentionCriteria() {
+    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVENTS, 1).withDeleteEventsOnSnapshot();
+  }
+
+  @Override
+  public SignalHandler<Configuration> signalHandler() {
+    return newSignalHandlerBuilder()
+        .onSignal(RecoveryCompleted.instance(), this::onRecovered)
+        .build();
+  }
+
+  private void onRecovered(Configuration configuration) {
+    startedAt = host.now();
+    nodes = new Nodes(host.settings(), configuration, isSuspected, startedAt);
+    phase = new WaitingOutLeases();
+    changedAt.clear();
+    host.network().register(NAME, ToManager.class, context.getSelf());
+    timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+  }
+
+  @Override
+  public CommandHandler<Input, Event, Configuration> commandHandler() {
+    return (configuration, input) -> {
+      nodes.at(host.now());
+      if (input instanceof Heartbeat beat) {
+        return onHeartbeat(configuration, beat);
+      }
+      if (input instanceof Order order) {
+        return onOrder(configuration, order);
+      }
+      nodes.forgetOld();
+      return persist(phase.decide(configuration), now -> {});
+    };
+  }
+
+  private Effect<Event, Configuration> onHeartbeat(Configuration configuration, Heartbeat beat) {
+    if (beat.cluster() != 0 && beat.cluster() != configuration.cluster()) {
+      if (strangers.add(beat.node())) {
+        LOG.error(
+            "{} has chains that this manager has not founded, and gets no lease. Put the masters' journal back, or delete that node's folder craq.",
+            beat.node());
+      }
+      return Effect().none();
+    }
+    long lease = host.settings().lease().toNanos();
+    if (lease > configuration.longestLeaseNanos()) {
+      return persist(List.of(new Configuration.LeaseRaised(lease)), now -> {});
+    }
+    if (beat.cluster() == 0 && configuration.drained().contains(beat.node())) {
+      return persist(
+          List.of(configuration.withDrained(beat.node(), false)), now -> {}); // a new node
+    }
+    nodes.heard(beat);
+    Optional<Configuration> news =
+        Optional.of(configuration).filter(own -> own.version() != beat.version());
+    host.send(
+        beat.node(), Server.NAME, new Grant(beat.life(), beat.sentAt(), lease, news, nodes.full()));
+    return persist(beat.urgent() ? phase.decide(configuration) : List.of(), now -> {});
+  }
+
+  private Effect<Event, Configuration> onOrder(Configuration configuration, Order order) {
+    if (order.kind() == Order.Kind.ABANDON && phase instanceof WaitingOutLeases) {
+      return Effect().none(); // the router asks again
+    }
+    List<Event> events =
+        switch (order.kind()) {
+          case STATUS -> List.of();
+          case DRAIN -> List.of(configuration.withDrained(order.node(), true));
+          case UNDRAIN -> List.of(configuration.withDrained(order.node(), false));
+          case ABANDON ->
+              changes(
+                  configuration,
+                  new ChainRules(host.settings(), configuration, nodes)::foundIfLost);
+        };
+    return persist(
+        events,
+        now -> {
+          CraqStatus status = new StatusRules(host.settings(), now, nodes).status();
+          host.reply(order.caller(), Router.MANAGER, new Described(status));
+        });
+  }
+
+  private static List<Event> changes(Configuration before, Function<Chain, Optional<Chain>> next) {
+    List<Chain> changed = before.chains().stream().map(next).flatMap(Optional::stream).toList();
+    return changed.isEmpty() ? List.of() : List.of(new Configuration.ChainsChanged(changed));
+  }
+
+  /** No lease is granted between a decision and its event, as commands wait meanwhile. */
+  private Effect<Event, Configuration> persist(List<Event> events, Consumer<Configuration> then) {
+    if (events.isEmpty()) {
+      return Effect().none().thenRun(then::accept);
+    }
+    return Effect()
+        .persist(events)
+        .thenRun(
+            (Configuration now) -> {
+              events.forEach(this::onPersisted);
+              nodes.byName().values().stream()
+                  .filter(nodes::isAlive)
+                  .forEach(node -> host.send(node.name, Server.NAME, new Reconfigured(now)));
+              then.accept(now);
+            });
+  }
+
+  private void onPersisted(Event event) {
+    if (event instanceof Configuration.ChainsChanged changed) {
+      long now = host.now();
+      changed.chains().forEach(chain -> changedAt.put(chain.number(), now));
+      LOG.debug("Changed {}", changed.chains());
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.Chain.Copy;
+import dev.troupe.craq.CraqMessage.Heartbeat;
+import dev.troupe.craq.CraqMessage.Report;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** What one run of the manager has heard from the nodes, and which leases it has granted. */
+final class Nodes {
+  /** Leases after which a node that was removed for a stall may join again. */
+  private static final int BARRED_LEASES = 10;
+
+  /** One storage on one node. */
+  static final class Node {
+    final String name;
+    final long storage;
+
+    /** Null for a member that this run has not heard of. */
+    Heartbeat last;
+
+    private long heardAt;
+    private long leasedAt;
+    private long steadySince;
+
+    private Node(String name, long storage, long now) {
+      this.name = name;
+      this.storage = storage;
+      heardAt = now;
+      leasedAt = now;
+      steadySince = now;
+    }
+
+    boolean isFull() {
+      return last != null && last.full();
+    }
+  }
+
+  private record Id(String name, long storage) {}
+
+  private record Bar(String accuser, long at) {}
+
+  private final CraqSettings settings;
+  private final long lease;
+  private final long leaseEnd;
+  private final Predicate<String> isSuspected;
+  private final Map<Id, Node> nodes = new LinkedHashMap<>();
+  private final Map<String, Bar> barred = new TreeMap<>();
+  private long now;
+
+  /** An earlier run may have granted each member a lease just now. */
+  Nodes(CraqSettings settings, Configuration stored, Predicate<String> isSuspected, long now) {
+    this.settings = settings;
+    this.lease = settings.lease().toNanos();
+    // A quarter more covers a node's clock that is a tenth slow, and this one a tenth fast.
+    this.leaseEnd = Math.max(lease, stored.longestLeaseNanos()) * 5 / 4;
+    this.isSuspected = isSuspected;
+    this.now = now;
+    stored.chains().stream()
+        .flatMap(chain -> chain.membersAndJoiner().stream())
+        .forEach(copy -> node(copy.node(), copy.storage()));
+  }
+
+  private Node node(String name, long storage) {
+    return nodes.computeIfAbsent(new Id(name, storage), id -> new Node(name, storage, now));
+  }
+
+  /** All answers hold for this time. */
+  void at(long time) {
+    now = time;
+  }
+
+  /** The manager is about to grant a lease. */
+  void heard(Heartbeat beat) {
+    Node node = node(beat.node(), beat.storage());
+    if (!isAlive(node)) {
+      node.steadySince = now;
+    }
+    node.last = beat;
+    node.heardAt = now;
+    if (beat.leased()) {
+      node.leasedAt = now;
+    }
+  }
+
+  void forgetOld() {
+    long kept = Math.max(leaseEnd, settings.replaceAfter().toNanos());
+    nodes.values().removeIf(node -> now - node.heardAt > kept);
+    barred.keySet().removeIf(name -> !isBarred(name));
+  }
+
+  /** Whether all leases have ended that were granted until this time. */
+  boolean leasesEndedSince(long time) {
+    return now - time > leaseEnd;
+  }
+
+  /** Whether a whole lease has passed since this time. */
+  boolean isLongAgo(long time) {
+    return now - time > lease;
+  }
+
+  boolean hasLeaseEnded(Copy copy) {
+    Node node = find(copy);
+    return node == null || leasesEndedSince(node.heardAt);
+  }
+
+  /** Whether it asks for leases, and has got none for long. */
+  boolean isDeaf(Copy copy) {
+    Node node = find(copy);
+    return node != null && leasesEndedSince(node.leasedAt) && !isLongAgo(node.heardAt);
+  }
+
+  boolean isAlive(Node node) {
+    return node != null && node.last != null && node.last.leased() && !isLongAgo(node.leasedAt);
+  }
+
+  /**
+   * Whether it has been alive for a whole lease. After a pause of the manager or a loss of power,
+   * the first node that is back must not get the others removed.
+   */
+  boolean isSteady(Node node) {
+    return isAlive(node) && isLongAgo(node.steadySince);
+  }
+
+  /** Null if there is none. */
+  Node find(Copy copy) {
+    return nodes.get(new Id(copy.node(), copy.storage()));
+  }
+
+  /** The last one, of whatever epoch. */
+  Report lastReport(Copy copy, Chain chain) {
+    Node node = find(copy);
+    boolean has = node != null && node.last != null && chain.number() < node.last.reports().size();
+    return has ? node.last.reports().get(chain.number()) : Report.NONE;
+  }
+
+  /** Empty unless it is of the chain's epoch. */
+  Optional<Report> report(Copy copy, Chain chain) {
+    return Optional.of(lastReport(copy, chain)).filter(report -> report.epoch() == chain.epoch());
+  }
+
+  /** By name, the storage that was heard last. */
+  Map<String, Node> byName() {
+    Map<String, Node> newest = new TreeMap<>();
+    for (Node node : nodes.values()) {
+      newest.merge(node.name, node, (one, other) -> other.heardAt - one.heardAt >= 0 ? other : one);
+    }
+    return newest;
+  }
+
+  List<String> full() {
+    return nodes.values().stream().filter(Node::isFull).map(node -> node.name).toList();
+  }
+
+  void bar(String node, String accuser) {
+    barred.put(node, new Bar(accuser, now));
+  }
+
+  /** Beyond its time a bar lasts while the cluster's failure detector shows a broken link. */
+  boolean isBarred(String node) {
+    Bar bar = barred.get(node);
+    return bar != null && (now - bar.at() < BARRED_LEASES * lease || isSuspected.test(node));
+  }
+
+  /** Whether this node has already got a third one removed. */
+  boolean hasAccusedAnother(String accuser, String accused) {
+    return barred.entrySet().stream()
+        .anyMatch(bar -> bar.getValue().accuser().equals(accuser) && !bar.getKey().equals(accused));
+  }
+}

@@ -1,0 +1,90 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqMessage.Answer;
+import dev.troupe.craq.CraqMessage.AskHead;
+import dev.troupe.craq.CraqMessage.Done;
+import dev.troupe.craq.CraqMessage.Report;
+import dev.troupe.craq.CraqMessage.ToMember;
+import dev.troupe.craq.Write.Totals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** What a member keeps through all its states, and what other threads may see of it. */
+final class Replica {
+  /** A member in this epoch may read; the tail needs no look at dirty keys. */
+  record Reader(long epoch, boolean isTail) {}
+
+  final int chain;
+  final String name;
+  final Host host;
+  final long storage;
+  final ChainLog log;
+  final Consumer<Journal.Append> journal;
+  final ActorRef<Server.Input> server;
+  final Backlog backlog = new Backlog();
+  final Successor.Stall stall = new Successor.Stall();
+
+  /** Messages from those that have learnt of an epoch sooner. */
+  final List<ToMember> early = new ArrayList<>();
+
+  /** Null while it may not read. */
+  volatile Reader reader;
+
+  volatile Report report = Report.NONE;
+  volatile long reportedAt;
+
+  Replica(
+      int chain,
+      Host host,
+      long storage,
+      ChainLog log,
+      Consumer<Journal.Append> journal,
+      ActorRef<Server.Input> server) {
+    this.chain = chain;
+    this.name = name(chain);
+    this.host = host;
+    this.storage = storage;
+    this.log = log;
+    this.journal = journal;
+    this.server = server;
+    this.reportedAt = host.now();
+  }
+
+  static String name(int chain) {
+    return "craq-" + chain;
+  }
+
+  /** On any thread, without a message; null if that is not possible. */
+  Answer readIfClean(Key key) {
+    Reader now = reader;
+    if (now == null || (!now.isTail() && (host.settings().tailReads() || log.isDirty(key)))) {
+      return null;
+    }
+    Answer answer = read(key, now.epoch());
+    if (answer != null) {
+      host.meters().cleanReads.increment();
+    }
+    return answer;
+  }
+
+  /**
+   * The committed version; null without a lease. The lease is checked after the value is read,
+   * because the process may stand still between the two for any time.
+   */
+  Answer read(Key key, long epoch) {
+    Totals totals = log.totals();
+    Item item = log.stored(key);
+    if (!host.mayRead(chain, epoch)) {
+      return null;
+    }
+    if (item != null && (item.expiresAtMillis() != 0 || totals.clearAtMillis() != 0)) {
+      long now = host.clock().wallMillis();
+      if (item.isExpired(now) || totals.isClearDue(now)) {
+        return new AskHead();
+      }
+    }
+    return new Done(null, item);
+  }
+}

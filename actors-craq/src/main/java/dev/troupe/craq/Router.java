@@ -1,0 +1,176 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqException.Reason;
+import dev.troupe.craq.CraqMessage.Answer;
+import dev.troupe.craq.CraqMessage.Done;
+import dev.troupe.craq.CraqMessage.Reply;
+import dev.troupe.craq.Result.Status;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Each node's actor that takes its client's calls to the right members. It keeps nothing on disk.
+ */
+final class Router {
+  static final String NAME = "craq-router";
+
+  /** In the place of a chain's number. */
+  static final int MANAGER = -1;
+
+  private static final int CALLS_AT_ONCE = 256;
+
+  interface Input {}
+
+  enum Signal implements Input {
+    SUBMITTED,
+    TICK
+  }
+
+  record Configure(List<Chain> chains) implements Input {}
+
+  private final Host host;
+  private final Calls calls;
+  private final ActorRef<Input> self;
+  private final long session;
+  private final Route toManager;
+  private final List<Route> routes = new ArrayList<>();
+  private final ArrayDeque<Call> unrouted = new ArrayDeque<>();
+
+  private Router(Host host, Calls calls, ActorRef<Input> self) {
+    this.host = host;
+    this.calls = calls;
+    this.self = self;
+    this.session = host.random().nextLong();
+    this.toManager = new Route(host, calls, session);
+    host.network().register(NAME, Reply.class, self);
+  }
+
+  static Behavior<Input> create(Host host, Calls calls) {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+          return Behaviors.setup(
+              context -> new Router(host, calls, context.getSelf()).waitingForConfiguration());
+        });
+  }
+
+  private Behavior<Input> waitingForConfiguration() {
+    return state(unrouted::add).onMessage(Configure.class, this::onFirstConfiguration).build();
+  }
+
+  private Behavior<Input> routing() {
+    return state(this::route).onMessage(Configure.class, this::onConfigure).build();
+  }
+
+  private org.apache.pekko.actor.typed.javadsl.BehaviorBuilder<Input> state(Consumer<Call> next) {
+    return Behaviors.receive(Input.class)
+        .onMessage(Reply.class, this::onReply)
+        .onMessageEquals(Signal.SUBMITTED, () -> onSubmitted(next))
+        .onMessageEquals(Signal.TICK, this::onTick)
+        .onSignal(PostStop.class, signal -> onStop());
+  }
+
+  private Behavior<Input> onFirstConfiguration(Configure first) {
+    if (first.chains().isEmpty()) {
+      return Behaviors.same();
+    }
+    first.chains().forEach(chain -> routes.add(new Route(host, calls, session)));
+    onConfigure(first);
+    while (!unrouted.isEmpty()) {
+      route(unrouted.remove());
+    }
+    return routing();
+  }
+
+  private Behavior<Input> onConfigure(Configure told) {
+    told.chains().forEach(chain -> routes.get(chain.number()).configure(chain));
+    return Behaviors.same();
+  }
+
+  private Behavior<Input> onSubmitted(Consumer<Call> next) {
+    long deadline = host.now() + host.settings().callTimeout().toNanos();
+    calls.take(
+        CALLS_AT_ONCE,
+        call -> {
+          call.deadline = deadline;
+          if (call.what instanceof Call.ForManager) {
+            toManager.add(call);
+          } else {
+            next.accept(call);
+          }
+        },
+        self);
+    return Behaviors.same();
+  }
+
+  private void route(Call call) {
+    if (call.what instanceof Call.PageOf page) {
+      if (page.chain() < 0 || page.chain() >= routes.size()) {
+        calls.fail(call, new IllegalArgumentException("there is no chain " + page.chain()));
+      } else {
+        routes.get(page.chain()).add(call);
+      }
+      return;
+    }
+    Key key =
+        call.what instanceof Call.Get get ? get.key() : ((Call.Change) call.what).command().key();
+    if (key == null) {
+      routeToAll(call);
+    } else {
+      routes.get(key.chain(routes.size())).add(call);
+    }
+  }
+
+  private void routeToAll(Call call) {
+    List<CompletableFuture<Answer>> parts = new ArrayList<>();
+    for (Route route : routes) {
+      Call part = calls.admit(call.what);
+      part.deadline = call.deadline;
+      parts.add(part.answer);
+      route.add(part);
+    }
+    var unused =
+        CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+            .whenComplete(
+                (none, failure) -> {
+                  if (failure == null) {
+                    calls.complete(call, new Done(Result.of(Status.DONE), null));
+                  } else {
+                    calls.fail(call, Reason.UNKNOWN_OUTCOME, "not all chains have answered");
+                  }
+                });
+  }
+
+  private Behavior<Input> onReply(Reply reply) {
+    if (reply.session() == session) {
+      (reply.chain() == MANAGER ? toManager : routes.get(reply.chain())).onReply(reply);
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Input> onTick() {
+    long now = host.now();
+    toManager.onTick(now);
+    routes.forEach(route -> route.onTick(now));
+    while (!unrouted.isEmpty() && now - unrouted.peek().deadline >= 0) {
+      calls.giveUp(unrouted.remove(), "this node has not heard of any chains from the manager");
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Input> onStop() {
+    calls.close();
+    unrouted.forEach(call -> calls.giveUp(call, "the node has stopped"));
+    Stream.concat(Stream.of(toManager), routes.stream())
+        .forEach(route -> route.end(all -> true, "has not answered before the node's stop"));
+    return Behaviors.same();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.Command.Op;
+import dev.troupe.craq.CraqAdmin.Entry;
+import dev.troupe.craq.CraqAdmin.Page;
+import dev.troupe.craq.CraqMessage.Answer;
+import dev.troupe.craq.CraqMessage.Caller;
+import dev.troupe.craq.CraqMessage.Done;
+import dev.troupe.craq.CraqMessage.Forgotten;
+import dev.troupe.craq.CraqMessage.Request;
+import java.util.List;
+import java.util.Optional;
+
+/** What the first member does: it turns each request into one write, and ends expired items. */
+final class Sequencer {
+  private final Member member;
+  private final Host host;
+  private final ChainLog log;
+  private Optional<Key> swept = Optional.empty();
+  private long sweepAt;
+
+  Sequencer(Member member) {
+    this.member = member;
+    this.host = member.host;
+    this.log = member.log;
+    this.sweepAt = host.now() + host.random().nextLong(host.settings().sweepEvery().toNanos());
+  }
+
+  /** The router repeats a request that is dropped here. */
+  void onRequest(Request request) {
+    Caller caller = request.caller();
+    if (log.isPending(caller) || log.sessions().isOver(caller)) {
+      return;
+    }
+    Result known = log.sessions().result(caller);
+    if (known != null) {
+      member.reply(caller, again(request, known));
+    } else if (takesWrites()) {
+      long now = host.clock().wallMillis();
+      clearIfDue(now);
+      host.meters().writes.increment();
+      decide(caller, request.command(), now);
+    }
+  }
+
+  private Answer again(Request request, Result result) {
+    if (!request.caller().wantsItem() || !result.isDone()) {
+      return new Done(result, null);
+    }
+    Item item = log.stored(request.command().key());
+    return item != null && item.token() == result.token()
+        ? new Done(result, item)
+        : new Forgotten();
+  }
+
+  /** A chain with nothing pending always may, so that a stalled one holds up no other. */
+  private boolean takesWrites() {
+    return !member.chain.paused()
+        && (log.last() == log.committed()
+            || host.meters().pendingBytes.get() < host.settings().maxPendingBytes());
+  }
+
+  private void decide(Caller caller, Command command, long now) {
+    long number = log.last() + 1;
+    Item old = command.key() == null ? null : log.newest(command.key());
+    if (old != null && old.isExpired(now)) {
+      host.meters().expired.increment();
+    }
+    HeadRules rules = new HeadRules(number, caller, log.newestTotals(), now, isFull());
+    member.append(List.of(rules.decide(command, old)));
+  }
+
+  private boolean isFull() {
+    Lease lease = host.lease().get();
+    return lease != null
+        && !lease.full().isEmpty()
+        && lease.full().stream().anyMatch(member.chain::has);
+  }
+
+  private void clearIfDue(long now) {
+    if (log.newestTotals().isClearDue(now)) {
+      decide(null, Command.of(Op.FLUSH, null, Expiry.NOW), now);
+    }
+  }
+
+  void onTick() {
+    if (takesWrites()) {
+      long now = host.clock().wallMillis();
+      clearIfDue(now);
+      if (host.now() - sweepAt >= 0) {
+        sweep(now);
+      }
+    }
+  }
+
+  /** Frees the room of expired items that nobody reads, and hurries while it finds many. */
+  private void sweep(long now) {
+    Page page = log.page(swept, host.settings().batchBytes() / 4);
+    swept = page.next();
+    int expired = 0;
+    for (Entry entry : page.entries()) {
+      Item newest = entry.item().isExpired(now) ? log.newest(entry.key()) : null;
+      if (newest != null && newest.isExpired(now)) {
+        decide(null, Command.of(Op.DELETE, entry.key(), null), now);
+        expired++;
+      }
+    }
+    if (expired * 10 <= page.entries().size()) {
+      sweepAt = host.now() + host.settings().sweepEvery().toNanos();
+    }
+  }
+}

@@ -1,0 +1,297 @@
+package dev.troupe.craq;
+
+import dev.troupe.craq.CraqMessage.Grant;
+import dev.troupe.craq.CraqMessage.Heartbeat;
+import dev.troupe.craq.CraqMessage.Reconfigured;
+import dev.troupe.craq.CraqMessage.ToMember;
+import dev.troupe.craq.CraqMessage.ToServer;
+import dev.troupe.craq.Store.Durability;
+import dev.troupe.craq.Store.Row;
+import dev.troupe.kryo.KryoCodec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * One node's part in all chains. It renews the node's lease, passes the configuration on, and is
+ * the parent of the members and of their journal. If one of them fails, all start again from disk.
+ */
+final class Server extends AbstractBehavior<Server.Input> {
+  static final String NAME = "craq-server";
+
+  interface Input {}
+
+  enum Signal implements Input {
+    TICK,
+    /** A member has a report that the manager may wait for. */
+    NEWS,
+    SEND_NEWS,
+    /** A member has written its state into the store. */
+    SAVED
+  }
+
+  record Recovered(Store store, Journal.Identity identity, Map<Integer, ChainLog> logs)
+      implements Input {}
+
+  /** The journal would like to delete its events up to this one. */
+  record Checkpoint(long sequenceNr) implements Input {}
+
+  private record Flushed(long life, Throwable failure) implements Input {}
+
+  private final Host host;
+  private final ActorRef<Router.Input> router;
+  private final org.apache.pekko.actor.ActorRef journal;
+  private final Recovered disk;
+  private final long life;
+  private final List<ActorRef<Member.Input>> members = new ArrayList<>();
+  private Journal.Identity identity;
+
+  /** Null until the first grant. */
+  private Lease lease;
+
+  private long ticks;
+  private boolean hasNews;
+  private long checkpoint;
+  private int unsaved;
+
+  private Server(
+      ActorContext<Input> context,
+      Host host,
+      ActorRef<Router.Input> router,
+      org.apache.pekko.actor.ActorRef journal,
+      Recovered disk) {
+    super(context);
+    this.host = host;
+    this.router = router;
+    this.journal = journal;
+    this.disk = disk;
+    this.identity = disk.identity();
+    this.life = host.random().nextLong();
+    host.network().register(NAME, ToServer.class, context.getSelf());
+    heartbeat(false);
+  }
+
+  static Behavior<Input> create(Host host, Supplier<Store> open, ActorRef<Router.Input> router) {
+    Behavior<Input> recovering =
+        Behaviors.withTimers(
+            timers -> Behaviors.setup(context -> recovering(context, timers, host, open, router)));
+    return Behaviors.supervise(recovering)
+        .onFailure(
+            SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0)
+                .withStashCapacity(0));
+  }
+
+  private static Behavior<Input> recovering(
+      ActorContext<Input> context,
+      TimerScheduler<Input> timers,
+      Host host,
+      Supplier<Store> open,
+      ActorRef<Router.Input> router) {
+    host.meters().pendingBytes.set(0);
+    var journal = Adapter.actorOf(context, Journal.props(host, open, context.getSelf()), "journal");
+    Adapter.watch(context, journal);
+    return Behaviors.receive(Input.class)
+        .onMessage(
+            Recovered.class,
+            disk -> {
+              timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+              return new Server(context, host, router, journal, disk);
+            })
+        .onAnyMessage(ofEarlierLife -> Behaviors.same())
+        .build();
+  }
+
+  @Override
+  public Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessageEquals(Signal.TICK, this::onTick)
+        .onMessage(Grant.class, this::onGrant)
+        .onMessage(Reconfigured.class, this::onReconfigured)
+        .onMessageEquals(Signal.NEWS, this::onNews)
+        .onMessageEquals(Signal.SEND_NEWS, () -> heartbeat(true))
+        .onMessage(Checkpoint.class, this::onCheckpoint)
+        .onMessageEquals(Signal.SAVED, this::onSaved)
+        .onMessage(Flushed.class, flushed -> flushed.life() == life, this::onFlushed)
+        .onSignal(PreRestart.class, signal -> end())
+        .onSignal(PostStop.class, signal -> end())
+        .build();
+  }
+
+  private Behavior<Input> onTick() {
+    tellMembers(Member.Signal.TICK);
+    return ++ticks % 2 == 0 || !isLeased() ? heartbeat(false) : this;
+  }
+
+  private Behavior<Input> onNews() {
+    if (!hasNews) {
+      hasNews = true;
+      getContext().getSelf().tell(Signal.SEND_NEWS);
+    }
+    return this;
+  }
+
+  private boolean isLeased() {
+    return lease != null && lease.isValid(host.now());
+  }
+
+  /** Such a node lets its lease end, because no member would tell the manager of a stuck head. */
+  private boolean hasStuckMember() {
+    long oldest = host.now() - host.settings().maxStall().toNanos();
+    return lease != null && lease.replicas().stream().anyMatch(one -> one.reportedAt - oldest < 0);
+  }
+
+  private Behavior<Input> heartbeat(boolean urgent) {
+    hasNews &= !urgent;
+    if (hasStuckMember()) {
+      return this;
+    }
+    host.sendToManager(
+        new Heartbeat(
+            host.node(),
+            identity.storage(),
+            identity.cluster(),
+            life,
+            host.now(),
+            lease == null ? -1 : lease.configuration().version(),
+            isLeased(),
+            host.settings().holdChains(),
+            !disk.store().hasRoom(),
+            urgent,
+            lease == null ? List.of() : lease.replicas().stream().map(one -> one.report).toList()));
+    return this;
+  }
+
+  /** The lease counts from before the manager has heard of it, so it ends here first. */
+  private Behavior<Input> onGrant(Grant grant) {
+    if (grant.life() == life) {
+      boolean regained = !isLeased();
+      long until = grant.sentAt() + grant.nanos();
+      hold(
+          grant.configuration(),
+          lease != null && lease.until() - until > 0 ? lease.until() : until,
+          grant.full());
+      if (regained && isLeased()) {
+        tellMembers(Member.Signal.LOOK);
+        heartbeat(false);
+      }
+    }
+    return this;
+  }
+
+  /** Before a grant to this life it could be older than what the store has seen. */
+  private Behavior<Input> onReconfigured(Reconfigured told) {
+    if (lease != null) {
+      hold(Optional.of(told.configuration()), lease.until(), lease.full());
+    }
+    return this;
+  }
+
+  private void hold(Optional<Configuration> offered, long until, List<String> full) {
+    Optional<Configuration> newer =
+        offered.filter(it -> lease == null || it.version() > lease.configuration().version());
+    Configuration configuration = newer.orElseGet(() -> lease.configuration());
+    boolean first = members.isEmpty() && !configuration.chains().isEmpty();
+    List<Replica> before = lease == null ? List.of() : lease.replicas();
+    lease = new Lease(configuration, until, full, first ? replicas(configuration) : before);
+    host.lease().set(lease);
+    if (first) {
+      lease.replicas().forEach(this::spawn);
+    }
+    if (newer.isPresent()) {
+      tellMembers(Member.Signal.LOOK);
+      router.tell(new Router.Configure(configuration.chains()));
+    }
+  }
+
+  private List<Replica> replicas(Configuration configuration) {
+    KryoCodec codec = KryoCodec.of(getContext().getSystem());
+    Store store = disk.store();
+    if (identity.cluster() == 0) {
+      identity = new Journal.Identity(identity.storage(), configuration.cluster());
+      store.write(List.of(new Row(Rows.IDENTITY, codec.toBytes(identity))), Durability.SYNCED);
+    }
+    List<Replica> all = new ArrayList<>();
+    for (int chain = 0; chain < configuration.chains().size(); chain++) {
+      ChainLog log =
+          disk.logs().containsKey(chain)
+              ? disk.logs().get(chain)
+              : new ChainLog(chain, store, codec, host.meters().pendingBytes);
+      all.add(
+          new Replica(
+              chain, host, identity.storage(), log, this::tellJournal, getContext().getSelf()));
+    }
+    return List.copyOf(all);
+  }
+
+  private void spawn(Replica replica) {
+    ActorRef<Member.Input> member =
+        getContext()
+            .spawn(
+                Member.create(replica),
+                replica.name,
+                DispatcherSelector.fromConfig(CraqSettings.DISPATCHER));
+    getContext().watch(member);
+    host.network().register(replica.name, ToMember.class, member);
+    members.add(member);
+  }
+
+  /** The members have been told of all those events, so what they save now includes them. */
+  private Behavior<Input> onCheckpoint(Checkpoint asked) {
+    checkpoint = asked.sequenceNr();
+    unsaved = members.size();
+    tellMembers(Member.Signal.SAVE);
+    return this;
+  }
+
+  private Behavior<Input> onSaved() {
+    if (--unsaved == 0) {
+      Executor blocking =
+          getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+      getContext()
+          .pipeToSelf(
+              CompletableFuture.runAsync(disk.store()::flush, blocking),
+              (none, failure) -> new Flushed(life, failure));
+    }
+    return this;
+  }
+
+  private Behavior<Input> onFlushed(Flushed flushed) {
+    if (flushed.failure() != null) {
+      throw new IllegalStateException("the store could not be flushed", flushed.failure());
+    }
+    tellJournal(new Journal.Checkpointed(checkpoint));
+    return this;
+  }
+
+  private void tellMembers(Member.Signal signal) {
+    members.forEach(member -> member.tell(signal));
+  }
+
+  private void tellJournal(Object message) {
+    journal.tell(message, org.apache.pekko.actor.ActorRef.noSender());
+  }
+
+  private Behavior<Input> end() {
+    host.lease().set(null);
+    host.network().unregister(NAME);
+    members.forEach(member -> host.network().unregister(member.path().name()));
+    return this;
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * A replicated memcached, by "Chain Replication for Supporting High Throughput and Availability"
+ * (van Renesse and Schneider, OSDI 2004; cited as CR) and "Object Storage on CRAQ" (Terrace and
+ * Freedman, USENIX ATC 2009; cited as CRAQ).
+ *
+ * <p>Begin with {@link dev.troupe.craq.Craq}, the client. The protocol is in {@code Head}, {@code
+ * Middle} and {@code Tail}, and {@code ChainRules} decides how the manager changes a chain.
+ */
+package dev.troupe.craq;

@@ -1,0 +1,37 @@
+package dev.troupe.craq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.craq.Store.Row;
+import dev.troupe.kryo.KryoCodec;
+import dev.troupe.kryo.KryoTable;
+import dev.troupe.testkit.forms.StoredForms;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What is on disks and wires keeps its meaning; {@link StoredForms} tells how to add to it. */
+class StoredFormsTest {
+  @Test
+  void recordsRowsAndHashesStayAsTheyAre() throws IOException {
+    List<String> forms = new ArrayList<>();
+    for (KryoTable.Row row : KryoCodec.of(new CraqKryo()).rows()) {
+      if (row.id() >= new CraqKryo().firstId()) {
+        forms.add(StoredForms.of(row.id(), row.type()));
+      }
+    }
+    Row row = Rows.row(258, Key.of("k"), new Item(new byte[] {9}, 1, 2, 3));
+    HexFormat hex = HexFormat.of();
+    forms.add("row " + hex.formatHex(row.key()) + " " + hex.formatHex(row.value()) + ";");
+    forms.add(
+        "chains " + IntStream.range(0, 8).mapToObj(key -> Key.of("k" + key).chain(64)).toList());
+    forms.add("order " + Stream.of("n1", "n2", "n3", "n4").sorted(Placement.order(5)).toList());
+
+    assertThat(StoredForms.changed(Path.of("src/test/resources/forms.txt"), forms)).isEmpty();
+  }
+}
