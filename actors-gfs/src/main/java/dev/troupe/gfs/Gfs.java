@@ -176,6 +176,11 @@ public interface Gfs extends AutoCloseable {
    */
   Source<ByteString, NotUsed> read(String path, long offset, long length);
 
+  /** The same of a file as {@link #stat} has told of it, even if it was replaced a moment ago. */
+  default Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
+    return read(file.path(), offset, length);
+  }
+
   /**
    * Writes a plain file. It appears under its path whole, when the stream has ended and all is as
    * safe as {@code troupe.gfs.sync} says, and not at all if the stream fails. Folders above it that
@@ -194,8 +199,14 @@ public interface Gfs extends AutoCloseable {
     return Sink.<ByteString>cancelled().mapMaterializedValue(none -> unsupported("appendTo"));
   }
 
+  /** The same for the very file that {@link #stat} has told of, whatever its path is by then. */
+  default Sink<ByteString, CompletionStage<FileStatus>> appendTo(FileStatus file) {
+    return appendTo(file.path());
+  }
+
   /**
-   * Shortens a plain file, at once. It waits for a writer as {@link #appendTo} does.
+   * Shortens a plain file, at once, and gives it a new {@link FileStatus#fileId()}. It waits for a
+   * writer as {@link #appendTo(String)} does.
    *
    * @param length from 0 to that of the file, else it fails with {@link Refusal#BAD_REQUEST}
    */

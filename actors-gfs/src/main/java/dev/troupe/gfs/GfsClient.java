@@ -63,6 +63,13 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
    */
   public record BeginWrite(long session, String path, WriteOptions options) implements Command {}
 
+  /**
+   * Begins to append to a plain file; the rest is as after {@link BeginWrite}.
+   *
+   * @param fileId 0 for the file that has the path
+   */
+  record BeginAppend(long session, String path, long fileId) implements Command {}
+
   /** The next bytes, at most {@link GfsLimits#PIECE}; answered when all replicas have them. */
   public record WritePiece(long session, byte[] bytes, ActorRef<StatusReply<Done>> replyTo)
       implements Command {}
@@ -73,6 +80,10 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
 
   /** The file is not wanted any more, or was published. */
   public record ForgetWrite(long session) implements Command {}
+
+  /** See {@link Gfs#truncate}. */
+  record Truncate(String path, long length, ActorRef<StatusReply<FileStatus>> replyTo)
+      implements Command {}
 
   /** Appends a record; see {@link Gfs#append}. */
   public record Append(String path, ByteString record, ActorRef<StatusReply<Done>> replyTo)
@@ -124,6 +135,8 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         .onMessage(Append.class, this::onAppend)
         .onMessage(Ask.class, this::onAsk)
         .onMessage(BeginWrite.class, this::onBeginWrite)
+        .onMessage(BeginAppend.class, this::onBeginAppend)
+        .onMessage(Truncate.class, this::onTruncate)
         .onMessage(EndWrite.class, this::onEndWrite)
         .onMessage(ForgetWrite.class, this::onForgetWrite)
         .onMessage(Stop.class, stop -> Behaviors.stopped())
@@ -174,6 +187,19 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         new WriteSession(world, calls, master, data, begin.path(), begin.options());
     writes.put(begin.session(), session);
     session.begin();
+    return this;
+  }
+
+  private Behavior<Command> onBeginAppend(BeginAppend begin) {
+    WriteSession session =
+        new WriteSession(world, calls, master, data, begin.path(), WriteOptions.replace());
+    writes.put(begin.session(), session);
+    session.reopen(begin.fileId());
+    return this;
+  }
+
+  private Behavior<Command> onTruncate(Truncate truncate) {
+    new Truncation(master, truncate).begin();
     return this;
   }
 

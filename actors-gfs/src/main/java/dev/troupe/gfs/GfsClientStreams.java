@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -152,6 +153,13 @@ final class GfsClientStreams implements Gfs {
       throw new IllegalArgumentException("first must be at least 0, and most at least 1");
     }
     return stat(path)
+        .thenApply(
+            file -> {
+              if (file.kind() == FileKind.FOLDER) {
+                throw GfsClientRules.notOfKind(path, file.kind());
+              }
+              return file;
+            })
         .thenCompose(
             file ->
                 Source.range(first, Math.max(first, file.chunks() - 1), PAGE)
@@ -199,10 +207,22 @@ final class GfsClientStreams implements Gfs {
 
   @Override
   public Source<ByteString, NotUsed> read(String path, long offset, long length) {
+    return read(path, opened(path, FileKind.PLAIN), offset, length);
+  }
+
+  @Override
+  public Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
+    return file.kind() == FileKind.PLAIN
+        ? read(file.path(), Source.single(file), offset, length)
+        : Source.failed(GfsClientRules.notOfKind(file.path(), file.kind()));
+  }
+
+  private Source<ByteString, NotUsed> read(
+      String path, Source<FileStatus, NotUsed> opened, long offset, long length) {
     if (offset < 0 || length < 0) {
       throw new IllegalArgumentException("offset and length must not be negative");
     }
-    return opened(path, FileKind.PLAIN)
+    return opened
         .flatMapConcat(
             file -> {
               long begin = Math.min(offset, file.length());
@@ -232,10 +252,41 @@ final class GfsClientStreams implements Gfs {
 
   @Override
   public Sink<ByteString, CompletionStage<FileStatus>> write(String path, WriteOptions options) {
+    return sink(session -> new GfsClient.BeginWrite(session, path, options));
+  }
+
+  @Override
+  public Sink<ByteString, CompletionStage<FileStatus>> appendTo(String path) {
+    return sink(session -> new GfsClient.BeginAppend(session, path, 0));
+  }
+
+  @Override
+  public Sink<ByteString, CompletionStage<FileStatus>> appendTo(FileStatus file) {
+    return sink(session -> new GfsClient.BeginAppend(session, file.path(), file.fileId()));
+  }
+
+  @Override
+  public CompletionStage<FileStatus> truncate(String path, long length) {
+    return ask(replyTo -> new GfsClient.Truncate(path, length, replyTo));
+  }
+
+  @Override
+  public CompletionStage<FileStatus> concat(String target, List<String> sources) {
+    return plain(new Concatenation(this, system).run(target, sources));
+  }
+
+  @Override
+  public CompletionStage<Done> snapshot(String from, String to) {
+    return askMaster(from, (self, id) -> new GfsMessage.Snapshot(self, id, from, to))
+        .thenApply(answer -> Done.getInstance());
+  }
+
+  private Sink<ByteString, CompletionStage<FileStatus>> sink(
+      LongFunction<GfsClient.Command> begin) {
     return Sink.fromMaterializer(
             (materializer, attributes) -> {
               long session = sessions.incrementAndGet();
-              client.tell(new GfsClient.BeginWrite(session, path, options));
+              client.tell(begin.apply(session));
               return WritePieces.flow()
                   .mapAsync(
                       settings.writeWindow(),
@@ -293,7 +344,7 @@ final class GfsClientStreams implements Gfs {
         .flatMapConcat(
             length -> pieces(path, file, begin, begin + length, length == file.chunkSize()))
         .statefulMap(
-            () -> new RecordScanner(file.fileId()),
+            () -> new RecordScanner(file.originId()),
             (scanner, bytes) -> Pair.create(scanner, scanner.add(bytes)),
             scanner -> Optional.of(scanner.end()))
         .mapConcat(records -> records);

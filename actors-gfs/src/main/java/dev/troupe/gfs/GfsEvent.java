@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the master's operation log says (§2.6.3): all that must survive the master. Which replicas
@@ -124,6 +125,30 @@ public sealed interface GfsEvent extends KryoMessage {
 
   /** The first so many names in folders that have expired are gone, and their files are garbage. */
   record Collected(int most) implements GfsEvent {}
+
+  /** Files come to share chunks, or cease to (§3.4). */
+  @InternalApi
+  sealed interface Sharing extends GfsEvent {}
+
+  /** A file or tree has a copy that shares its chunks, and all folders above that are there. */
+  @InternalApi
+  record SnapshotTaken(String from, String to) implements Sharing {}
+
+  /** A file of records has exactly so many bytes, and no chunk with any of them grows any more. */
+  @InternalApi
+  record Sealed(long fileId, long length) implements Sharing {}
+
+  /** A file has this copy in place of its sealed last chunk, and may write to it. */
+  @InternalApi
+  record LastChunkCopied(long fileId, long handle) implements Sharing {}
+
+  /** A draft begins with the first so many bytes of a plain file, whose only writer it is. */
+  @InternalApi
+  record Reopened(long draftId, long fileId, long length) implements Sharing {}
+
+  /** The file that a draft continues has its chunks and this length, and the draft is gone. */
+  @InternalApi
+  record Appended(long draftId, long length) implements Sharing {}
 
   /** A file's chunks are to have so many replicas. */
   record ReplicationSet(long fileId, int replication) implements GfsEvent {}

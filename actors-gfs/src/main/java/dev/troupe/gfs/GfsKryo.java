@@ -119,6 +119,14 @@ public final class GfsKryo implements KryoModule {
     table.add(70_040, FileAttributes.class);
     table.add(70_041, ContentSummary.class);
     table.add(70_042, DeletedFile.class);
+    table.add(70_043, GfsMessage.Reopen.class);
+    table.add(70_044, GfsMessage.DropDraft.class);
+    table.add(70_045, GfsMessage.Snapshot.class);
+    table.add(70_046, GfsEvent.SnapshotTaken.class);
+    table.add(70_047, GfsEvent.Sealed.class);
+    table.add(70_048, GfsEvent.LastChunkCopied.class);
+    table.add(70_049, GfsEvent.Reopened.class);
+    table.add(70_050, GfsEvent.Appended.class);
 
     table.add(70_080, GfsMessage.ReportWanted.class);
     table.add(70_081, GfsMessage.Report.class);

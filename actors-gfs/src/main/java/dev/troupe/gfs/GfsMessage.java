@@ -5,6 +5,7 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What master, chunkservers and clients say to each other. Section numbers are those of the paper,
@@ -75,6 +76,25 @@ public sealed interface GfsMessage extends KryoMessage {
   record Publish(Address replyTo, long id, long fileId, String path, long length, boolean overwrite)
       implements MasterRequest {}
 
+  /**
+   * Opens a draft that begins with the bytes of a plain file. {@link Publish} gives the file what
+   * the draft has then, whatever path it names. Answer: {@link Status} of the draft.
+   *
+   * @param fileId 0 for the file that has the path
+   * @param keep how many of its bytes; -1 for all
+   */
+  @InternalApi
+  record Reopen(Address replyTo, long id, String path, long fileId, long keep)
+      implements NewRequest {}
+
+  /** Gives up a draft, so that the next writer of its file need not wait. Answer: {@link Done}. */
+  @InternalApi
+  record DropDraft(Address replyTo, long id, long fileId) implements NewRequest {}
+
+  /** Copies a file or tree without its bytes (§3.4). Answer: {@link Done}. */
+  @InternalApi
+  record Snapshot(Address replyTo, long id, String from, String to) implements NewRequest {}
+
   /** Answer: {@link Status}. */
   record Stat(Address replyTo, long id, String path) implements MasterRequest {}
 
@@ -109,9 +129,21 @@ public sealed interface GfsMessage extends KryoMessage {
   record Rename(Address replyTo, long id, String from, String to, boolean overwrite)
       implements MasterRequest {}
 
-  /** Where chunks of a file are, several in one trip (§2.4). Answer: {@link Places}. */
-  record Locate(Address replyTo, long id, long fileId, int firstChunk, int most)
-      implements MasterRequest {}
+  /**
+   * Where chunks of a file are, several in one trip (§2.4). Answer: {@link Places}.
+   *
+   * @param knowsOrigins whether the client knows {@link FileStatus#originId()}
+   */
+  @Growing
+  record Locate(
+      Address replyTo, long id, long fileId, int firstChunk, int most, boolean knowsOrigins)
+      implements MasterRequest {
+
+    /** From a client of this release. */
+    public Locate(Address replyTo, long id, long fileId, int firstChunk, int most) {
+      this(replyTo, id, fileId, firstChunk, most, true);
+    }
+  }
 
   /**
    * Who orders the mutations of a chunk; the next chunk of the file is made if need be (§3.1).
@@ -122,9 +154,24 @@ public sealed interface GfsMessage extends KryoMessage {
    *     after it and grants another; 0 if there was none
    * @param path which the file must still have, so that nothing is appended to one that was renamed
    *     or replaced; null for a file without a path
+   * @param knowsOrigins whether the client knows {@link FileStatus#originId()}
    */
-  record AskLease(Address replyTo, long id, long fileId, int chunk, long failedVersion, String path)
+  @Growing
+  record AskLease(
+      Address replyTo,
+      long id,
+      long fileId,
+      int chunk,
+      long failedVersion,
+      String path,
+      boolean knowsOrigins)
       implements MasterRequest {
+
+    /** From a client of this release. */
+    public AskLease(
+        Address replyTo, long id, long fileId, int chunk, long failedVersion, String path) {
+      this(replyTo, id, fileId, chunk, failedVersion, path, true);
+    }
 
     /** For a file that has no path yet. */
     public AskLease(Address replyTo, long id, long fileId, int chunk, long failedVersion) {
@@ -472,7 +519,10 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param from whose replica
    * @param fromVersion what to ask there with {@link Read}
    * @param bytesPerSecond how fast at most, so that clients are not in its way; 0 for no bound
+   * @param fromHandle the chunk that is read there: another one for a copy on write (§3.4), where
+   *     {@code from} may be this chunkserver; 0 stands for {@code handle}
    */
+  @Growing
   record CopyReplica(
       Address replyTo,
       long id,
@@ -481,8 +531,28 @@ public sealed interface GfsMessage extends KryoMessage {
       long length,
       Address from,
       long fromVersion,
-      long bytesPerSecond)
-      implements ReplicaOrder {}
+      long bytesPerSecond,
+      long fromHandle)
+      implements ReplicaOrder {
+
+    /** An older master names no {@code fromHandle}. */
+    public CopyReplica {
+      fromHandle = fromHandle == 0 ? handle : fromHandle;
+    }
+
+    /** Of a replica of the same chunk. */
+    public CopyReplica(
+        Address replyTo,
+        long id,
+        long handle,
+        long version,
+        long length,
+        Address from,
+        long fromVersion,
+        long bytesPerSecond) {
+      this(replyTo, id, handle, version, length, from, fromVersion, bytesPerSecond, handle);
+    }
+  }
 
   /**
    * Makes the chunkserver the primary of a version (§3.1).

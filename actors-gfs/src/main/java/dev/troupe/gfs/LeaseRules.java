@@ -1,13 +1,42 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.GfsMessage.AskLease;
+import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** When a lease can be handed on, and when a chunk may move to a new version (§3.1). */
 final class LeaseRules {
 
   private LeaseRules() {}
+
+  /**
+   * Why a client gets no lease; empty if it may get one.
+   *
+   * @param closed whether the file waits for its leases to end
+   */
+  static Optional<Refused> refusal(Namespace names, AskLease ask, boolean closed) {
+    Optional<Refused> gone = MasterFileRules.isGone(names, ask);
+    if (gone.isPresent()) {
+      return gone;
+    }
+    if (closed) {
+      String text = "the file is being deleted, renamed or copied";
+      return Optional.of(new Refused(ask.id(), Refusal.NOT_YET, text));
+    }
+    MasterFile file = names.file(ask.fileId());
+    int next = file.chunks().size() - (SnapshotRules.needsCopy(file) ? 1 : 0);
+    if (!file.isOpen() || ask.chunk() < 0 || ask.chunk() > next) {
+      String text =
+          file.isOpen()
+              ? "chunk " + ask.chunk() + " is not the next one"
+              : "a published file is never changed";
+      return Optional.of(new Refused(ask.id(), Refusal.BAD_REQUEST, text));
+    }
+    return SnapshotRules.refusalOfOlderClient(file, ask.id(), ask.knowsOrigins());
+  }
 
   /**
    * Whether a client that asks is sent to this lease's primary.

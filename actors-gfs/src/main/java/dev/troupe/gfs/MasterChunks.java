@@ -371,6 +371,7 @@ final class MasterChunks {
       return;
     }
     turn.record(new GfsEvent.VersionSettled(next.handle(), next.version(), holders));
+    leases.seals().settled(turn, next);
     if (!next.forLease || leases.isClosed(next.chunk.fileId())) {
       end(next.handle());
       return;

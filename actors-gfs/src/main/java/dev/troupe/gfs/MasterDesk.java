@@ -57,6 +57,8 @@ final class MasterDesk {
   private final MasterRevocations revocations;
   private final MasterRoom room;
   private final MasterDeletions deletions;
+  private final MasterWriters writers;
+  private final MasterCopyOnWrite copyOnWrite;
 
   /**
    * @param self where chunkservers answer
@@ -80,6 +82,8 @@ final class MasterDesk {
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.room = new MasterRoom(settings);
     this.deletions = new MasterDeletions(settings, servers, garbage, room, sinceNanos);
+    this.writers = new MasterWriters(settings, sinceNanos);
+    this.copyOnWrite = new MasterCopyOnWrite(settings, servers, locations, self, random);
   }
 
   void take(MasterTurn turn, GfsMessage.ToMaster message) {
@@ -127,10 +131,12 @@ final class MasterDesk {
     GfsMessage.Answer answer = turn.state().answers().to(key);
     if (answer == null) {
       MasterDecision decision = decideSafely(turn, request);
-      Optional<Refused> full = room.refusal(turn.state(), request.id(), decision.events());
-      if (full.isPresent()) {
-        // Not in the operation log: the client asks again, and there may be room then.
-        turn.send(request.replyTo(), full.get());
+      Optional<Refused> notNow =
+          room.refusal(turn.state(), request.id(), decision.events())
+              .or(() -> stopWriters(turn, request.id(), decision.events()));
+      if (notNow.isPresent()) {
+        // Not in the operation log: the client asks again, and it may be possible then.
+        turn.send(request.replyTo(), notNow.get());
         return;
       }
       if (!revocations.allow(turn, decision.events())) {
@@ -149,6 +155,18 @@ final class MasterDesk {
       turn.record(new GfsEvent.Answered(key.node(), key.actor(), key.id(), answer));
     }
     turn.send(request.replyTo(), answer);
+  }
+
+  /** Why chunks cannot be shared yet: somebody may still write to their files. */
+  private Optional<Refused> stopWriters(MasterTurn turn, long id, List<GfsEvent> events) {
+    for (GfsEvent event : events) {
+      if (event instanceof GfsEvent.SnapshotTaken taken) {
+        return leases.seals().seal(turn, id, NamespacePath.of(taken.from()), chunks);
+      } else if (event instanceof GfsEvent.Reopened reopened) {
+        return writers.makeWay(turn, id, reopened);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The sweep over all chunks would come to these only minutes later. */
@@ -175,7 +193,11 @@ final class MasterDesk {
     } else if (request instanceof ListFolder ask) {
       return MasterDecision.answer(MasterReads.list(state.names(), ask));
     } else if (request instanceof Locate ask) {
-      return MasterDecision.answer(MasterReads.locate(turn, servers, locations, ask));
+      MasterFile file = state.names().file(ask.fileId());
+      return MasterDecision.answer(
+          SnapshotRules.refusalOfOlderClient(file, ask.id(), ask.knowsOrigins())
+              .map(GfsMessage.Answer.class::cast)
+              .orElseGet(() -> MasterReads.locate(turn, servers, locations, ask)));
     } else if (request instanceof GfsMessage.OperatorRequest ask) {
       return MasterDecision.answer(operators.answer(turn, ask));
     } else if (request instanceof MakeFolder ask) {
@@ -191,7 +213,11 @@ final class MasterDesk {
     } else if (request instanceof OpenDraft ask) {
       return MasterFileRules.openDraft(settings, ask, state.nextFileId(), turn.millis());
     } else if (request instanceof Publish ask) {
-      return MasterFileRules.publish(state.names(), ask, turn.millis());
+      return AppendRules.isReopened(state.names().file(ask.fileId()))
+          ? AppendRules.publish(state, ask, turn.millis())
+          : MasterFileRules.publish(state.names(), ask, turn.millis());
+    } else if (request instanceof GfsMessage.Reopen ask) {
+      return AppendRules.reopen(state, ask, turn.millis());
     } else if (request instanceof CreateRecords ask) {
       return MasterFileRules.createRecords(
           settings, state.names(), ask, state.nextFileId(), turn.millis());
@@ -206,6 +232,10 @@ final class MasterDesk {
       return MasterDecision.answer(DeletionRules.list(settings, names, ask));
     } else if (request instanceof GfsMessage.Undelete ask) {
       return DeletionRules.undelete(names, ask);
+    } else if (request instanceof GfsMessage.Snapshot ask) {
+      return SnapshotRules.snapshot(names, ask);
+    } else if (request instanceof GfsMessage.DropDraft ask) {
+      return AppendRules.drop(names, ask);
     } else if (request instanceof GfsMessage.Purge ask) {
       return DeletionRules.purge(names, ask);
     } else if (request instanceof GfsMessage.SetReplication ask) {
@@ -222,36 +252,29 @@ final class MasterDesk {
       turn.send(ask.replyTo(), new Refused(ask.id(), Refusal.NOT_FOUND, "the file was given up"));
       return;
     }
-    deletions.draftUsed(draft.id(), turn.nanos());
+    draftUsed(turn, draft);
     turn.send(ask.replyTo(), new Done(ask.id()));
   }
 
+  private void draftUsed(MasterTurn turn, MasterFile draft) {
+    deletions.draftUsed(draft.id(), turn.nanos());
+    writers.heard(draft, turn.nanos());
+  }
+
   private void askLease(MasterTurn turn, AskLease ask) {
-    Optional<Refused> gone = MasterFileRules.isGone(turn.state().names(), ask);
-    if (gone.isPresent()) {
-      turn.send(ask.replyTo(), gone.get());
-      return;
-    }
-    if (leases.isClosed(ask.fileId())) {
-      turn.send(
-          ask.replyTo(),
-          new Refused(ask.id(), Refusal.NOT_YET, "the file is being deleted or renamed"));
+    Optional<Refused> refused =
+        LeaseRules.refusal(turn.state().names(), ask, leases.isClosed(ask.fileId()));
+    if (refused.isPresent()) {
+      turn.send(ask.replyTo(), refused.get());
       return;
     }
     MasterFile file = turn.state().names().file(ask.fileId());
-    if (!file.isOpen() || ask.chunk() < 0 || ask.chunk() > file.chunks().size()) {
-      turn.send(
-          ask.replyTo(),
-          new Refused(
-              ask.id(),
-              Refusal.BAD_REQUEST,
-              file.isOpen()
-                  ? "chunk " + ask.chunk() + " is not the next one"
-                  : "a published file is never changed"));
-      return;
-    }
     if (file.isDraft()) {
-      deletions.draftUsed(file.id(), turn.nanos());
+      draftUsed(turn, file);
+    }
+    if (SnapshotRules.needsCopy(file) && ask.chunk() == file.chunks().size() - 1) {
+      copyOnWrite.ask(turn, ask, file);
+      return;
     }
     if (ask.chunk() == file.chunks().size()) {
       Optional<Refused> full = room.refusalOfChunk(turn.state(), ask.id());
@@ -310,6 +333,7 @@ final class MasterDesk {
       server.forget(done.handle());
     }
     chunks.done(turn, done);
+    copyOnWrite.done(turn, done).ifPresent(ask -> askLease(turn, ask));
     if (chunks.moving(done.handle()) == null) {
       // Small chunks take far less than a tick.
       servers.changed(done.handle());
@@ -365,6 +389,8 @@ final class MasterDesk {
     servers.dropMissing(turn.nanos()).forEach(registrations::dropped);
     registrations.tick(turn);
     chunks.tick(turn);
+    copyOnWrite.tick(turn);
+    writers.tick(turn);
     revocations.tick(turn, (request, untilNanos) -> change(turn, request, untilNanos));
     leases.tick(turn);
     for (Long handle : leases.wanted()) {

@@ -68,7 +68,7 @@ final class MasterFile {
     return row.origin();
   }
 
-  /** Of a plain file its length; of a draft or a file of records, what it is known to have. */
+  /** Of a plain file its length; of a draft or a file of records, its sealed bytes. */
   long length() {
     return row.length();
   }
@@ -142,7 +142,8 @@ final class MasterFile {
         chunkSize(),
         replication(),
         modifiedMillis(),
-        row.attributes());
+        row.attributes(),
+        kind() == FileKind.RECORDS ? origin() : 0);
   }
 
   private Namespace.Place place() {

@@ -18,6 +18,7 @@ final class MasterLeases {
   private final MasterServers servers;
   private final MasterLocations locations;
   private final MasterWaiting waiting;
+  private final MasterSeals seals;
   private final TreeMap<Long, HeldLease> held = new TreeMap<>();
 
   /** Files whose chunks get no lease, by id. */
@@ -28,6 +29,12 @@ final class MasterLeases {
     this.servers = servers;
     this.locations = locations;
     this.waiting = new MasterWaiting(settings);
+    this.seals = new MasterSeals(settings, servers, locations);
+  }
+
+  /** Which close files too, for a snapshot. */
+  MasterSeals seals() {
+    return seals;
   }
 
   /** Null if nobody has it. */
@@ -51,7 +58,7 @@ final class MasterLeases {
   }
 
   boolean isClosed(long fileId) {
-    return closed.contains(fileId);
+    return closed.contains(fileId) || seals.isClosed(fileId);
   }
 
   /**
@@ -95,6 +102,11 @@ final class MasterLeases {
     Optional<Refused> gone = MasterFileRules.isGone(turn.state().names(), ask);
     if (gone.isPresent()) {
       turn.send(ask.replyTo(), gone.get());
+      return;
+    }
+    MasterFile file = turn.state().names().file(ask.fileId());
+    if (!SnapshotRules.mayWrite(file, ask.chunk(), chunk.handle())) {
+      turn.send(ask.replyTo(), new Refused(ask.id(), Refusal.NOT_YET, "the chunk has been sealed"));
       return;
     }
     Lease told =
@@ -151,6 +163,7 @@ final class MasterLeases {
   /** Ends leases whose time is over, and waiting that takes too long. */
   void tick(MasterTurn turn) {
     held.values().removeIf(lease -> lease.isOver(turn.nanos()));
+    seals.tick(turn);
     for (AskLease ask : waiting.late(turn.nanos())) {
       turn.send(ask.replyTo(), whyNot(turn, ask));
     }

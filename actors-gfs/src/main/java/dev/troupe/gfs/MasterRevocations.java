@@ -76,7 +76,7 @@ final class MasterRevocations {
     return free;
   }
 
-  /** Files of records with chunks that these events delete, rename or replace. */
+  /** Files of records that may have a lease, and that these events delete, rename or replace. */
   static List<MasterFile> losingTheirPath(Namespace names, List<GfsEvent> events) {
     List<NamespacePath> paths = new ArrayList<>();
     for (GfsEvent event : events) {
@@ -93,7 +93,7 @@ final class MasterRevocations {
     }
     List<MasterFile> files = new ArrayList<>();
     paths.forEach(path -> files.addAll(names.recordsAt(path)));
-    files.removeIf(file -> file.chunks().isEmpty());
+    files.removeIf(SnapshotRules::isSealed);
     return files;
   }
 

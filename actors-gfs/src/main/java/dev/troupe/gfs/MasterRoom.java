@@ -45,8 +45,13 @@ final class MasterRoom {
   }
 
   private static long namesMade(Namespace names, GfsEvent event) {
+    if (event instanceof GfsEvent.SnapshotTaken taken) {
+      FolderRow.Totals tree = names.totals(names.entry(NamespacePath.of(taken.from())));
+      return tree.files() + tree.folders();
+    }
     boolean makesOne =
         event instanceof GfsEvent.DraftOpened
+            || event instanceof GfsEvent.Reopened
             || event instanceof GfsEvent.RecordsCreated
             || event instanceof GfsEvent.FolderMade
             // The draft is counted already, but not the folders above its path.

@@ -119,6 +119,8 @@ final class MasterState {
       return new MasterState(names, more, retiring, lastFileId, lastHandle, upgraded);
     } else if (event instanceof GfsEvent.Upgraded) {
       return new MasterState(names, answers, retiring, lastFileId, lastHandle, true);
+    } else if (event instanceof GfsEvent.Sharing sharing) {
+      return SharingEvents.after(this, sharing, millis);
     } else if (event instanceof GfsEvent.RetirementBegun begun) {
       return withRetiring(retiring.plus(begun.node()));
     } else if (event instanceof GfsEvent.RetirementEnded ended) {

@@ -74,13 +74,13 @@ final class ReadPieces {
         reading.piece.path(),
         (self, id) -> new GfsMessage.Locate(self, id, fileId, first, PLACES),
         answer -> {
-          if (answer instanceof GfsMessage.Places found) {
-            found.chunks().forEach(place -> places.put(fileId, place));
-          }
+          List<ChunkPlace> found = ((GfsMessage.Places) answer).chunks();
+          found.forEach(place -> places.put(fileId, place));
           locating.remove(reading.chunk, all);
           // Looked up once: the first that gets nowhere with it forgets it.
           ChunkPlace place = places.get(reading.chunk);
-          all.forEach(waiter -> waiter.located(place));
+          boolean late = place == null && !found.isEmpty();
+          all.forEach(late ? this::locate : waiter -> waiter.located(place));
         },
         failure -> {
           locating.remove(reading.chunk, all);

@@ -9,7 +9,12 @@ final class ReadPlaces {
   /** One chunk of a file. */
   record Chunk(long fileId, int index) {}
 
-  private final Map<Chunk, ChunkPlace> places;
+  /**
+   * @param outdated whether the master must be asked again
+   */
+  private record Known(ChunkPlace place, boolean outdated) {}
+
+  private final Map<Chunk, Known> places;
 
   ReadPlaces(int most) {
     this.places =
@@ -17,7 +22,7 @@ final class ReadPlaces {
           private static final long serialVersionUID = 1L;
 
           @Override
-          protected boolean removeEldestEntry(Map.Entry<Chunk, ChunkPlace> eldest) {
+          protected boolean removeEldestEntry(Map.Entry<Chunk, Known> eldest) {
             return size() > most;
           }
         };
@@ -25,19 +30,27 @@ final class ReadPlaces {
 
   /** Null if it is not known. */
   ChunkPlace get(Chunk chunk) {
-    return places.get(chunk);
+    Known known = places.get(chunk);
+    return known == null || known.outdated() ? null : known.place();
   }
 
   /** Remembers a place, but for an older one that has come late. */
   void put(long fileId, ChunkPlace place) {
     Chunk chunk = new Chunk(fileId, place.index());
-    ChunkPlace known = places.get(chunk);
-    if (known == null || known.version() <= place.version()) {
-      places.put(chunk, place);
+    Known known = places.get(chunk);
+    if (known == null || replaces(place, known)) {
+      places.put(chunk, new Known(place, false));
     }
   }
 
+  /** A copy on write has a higher handle than the chunk whose place it takes (§3.4). */
+  private static boolean replaces(ChunkPlace place, Known known) {
+    return place.handle() == known.place().handle()
+        ? known.outdated() || known.place().version() <= place.version()
+        : known.place().handle() < place.handle();
+  }
+
   void forget(Chunk chunk) {
-    places.remove(chunk);
+    places.computeIfPresent(chunk, (same, known) -> new Known(known.place(), true));
   }
 }

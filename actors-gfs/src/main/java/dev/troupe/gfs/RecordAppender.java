@@ -184,7 +184,8 @@ final class RecordAppender {
 
   private void push() {
     ByteBuffer bytes = ByteBuffer.allocate(size());
-    batch.forEach(item -> RecordFormat.put(bytes, file.fileId(), writer, item.number, item.record));
+    batch.forEach(
+        item -> RecordFormat.put(bytes, file.originId(), writer, item.number, item.record));
     data.push(
         lease,
         bytes.array(),
@@ -199,7 +200,7 @@ final class RecordAppender {
         again(refused);
       } else if (doubtful) {
         reader.forget(new ReadPlaces.Chunk(file.fileId(), chunk));
-        lookFor(0, new RecordScanner(file.fileId()));
+        lookFor(0, new RecordScanner(file.originId()));
       } else {
         nextChunk();
       }

@@ -144,7 +144,13 @@ final class ReplicaCopy {
     part.sentAt = world.now();
     world.send(
         order.from(),
-        new Read(world.self, part.request, handle(), order.fromVersion(), part.offset, part.count));
+        new Read(
+            world.self,
+            part.request,
+            order.fromHandle(),
+            order.fromVersion(),
+            part.offset,
+            part.count));
   }
 
   private Part of(long request) {

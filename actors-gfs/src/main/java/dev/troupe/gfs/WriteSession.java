@@ -74,6 +74,9 @@ final class WriteSession {
   /** Whether the master was asked to give the file its path. */
   private boolean publishing;
 
+  /** Whether the draft continues a file, whose other writers wait for it. */
+  private boolean reopened;
+
   WriteSession(
       GfsClientWorld world,
       GfsClientCalls calls,
@@ -99,8 +102,27 @@ final class WriteSession {
         this::fail);
   }
 
+  /**
+   * Opens a draft that begins with the bytes of a file.
+   *
+   * @param fileId 0 for the file that has the path
+   */
+  void reopen(long fileId) {
+    reopened = true;
+    master.ask(
+        path,
+        (self, id) -> new GfsMessage.Reopen(self, id, path, fileId, -1),
+        this::opened,
+        this::fail);
+  }
+
   private void opened(Answer answer) {
     file = ((GfsMessage.Status) answer).file();
+    if (failure != null) {
+      dropDraft();
+      return;
+    }
+    position = file.length();
     progressNanos = world.clock().monotonicNanos();
     early.forEach(this::cut);
     early.clear();
@@ -320,14 +342,27 @@ final class WriteSession {
             new GfsMessage.Publish(self, id, file.fileId(), path, position, options.overwrite()),
         answer -> {
           closed = true;
+          reopened = false;
           ender.tell(StatusReply.success(((GfsMessage.Status) answer).file()));
         },
         this::fail);
   }
 
+  private void dropDraft() {
+    if (reopened && file != null) {
+      // If this fails too, the master ends the draft when the next writer has waited long enough.
+      master.ask(
+          path,
+          (self, id) -> new GfsMessage.DropDraft(self, id, file.fileId()),
+          done -> {},
+          why -> {});
+    }
+  }
+
   private void fail(GfsException why) {
     if (failure == null) {
       failure = why;
+      dropDraft();
       round++;
       early.forEach(piece -> piece.replyTo.tell(StatusReply.error(why)));
       parts.stream()

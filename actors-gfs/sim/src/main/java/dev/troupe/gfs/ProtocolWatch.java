@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Apply;
+import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
 import dev.troupe.gfs.GfsMessage.Push;
 import dev.troupe.gfs.GfsMessage.Refused;
@@ -152,7 +153,8 @@ final class ProtocolWatch {
   private void done(String server, ReplicaDone done) {
     ReplicaOrder order = orders.remove(new Order(server, done.id()));
     if (order != null && done.refusal() == null) {
-      count(order.getClass().getSimpleName(), done);
+      boolean onWrite = order instanceof CopyReplica copy && copy.fromHandle() != copy.handle();
+      count(onWrite ? "copies on write" : order.getClass().getSimpleName(), done);
     } else if (order != null) {
       count("refused orders", done);
     }
@@ -190,6 +192,7 @@ final class ProtocolWatch {
         .with("replicas cut", counted("CutReplica"))
         .with("verified", counted("VerifyReplica"))
         .with("copied", counted("CopyReplica"))
+        .with("copied on write", counted("copies on write"))
         .with("lost by primaries", counted("replicas lost"))
         .with("found damaged", counted("damaged replicas read"))
         .with("discarded", counted("replicas discarded"))

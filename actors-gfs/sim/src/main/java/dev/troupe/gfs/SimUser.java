@@ -52,6 +52,7 @@ final class SimUser {
   private final Claims claims;
   private final int leastReplicas;
   private final OwnFiles own;
+  private final SimSharing sharing;
   private final List<Call> open = new ArrayList<>();
   private final Cancellable asking;
   private int calls;
@@ -71,6 +72,7 @@ final class SimUser {
     this.claims = claims;
     this.leastReplicas = leastReplicas;
     this.own = new OwnFiles("/" + node.name());
+    this.sharing = new SimSharing(this, records);
     this.asking = world.sim.events(node.name(), pace, this::ask);
   }
 
@@ -112,8 +114,11 @@ final class SimUser {
     }
     RandomGenerator random = world.sim.random();
     int kind = random.nextInt(100);
-    String log = "/records/" + world.sim.now().dividedBy(RECORDS_LAST) + "-" + random.nextInt(2);
-    if (kind < 35) {
+    long period = world.sim.now().dividedBy(RECORDS_LAST);
+    String log = "/records/" + period + "/" + random.nextInt(2);
+    if (random.nextInt(4) == 0) {
+      sharing.ask(period, random);
+    } else if (kind < 35) {
       append(log, random.nextInt(5, 900));
     } else if (kind < 45) {
       readRecords(log);
@@ -142,7 +147,7 @@ final class SimUser {
 
   // ---- Calls
 
-  private <T> void call(
+  <T> void call(
       String what,
       Function<User, CompletionStage<T>> ask,
       BiConsumer<T, Refusal> onAnswer,
@@ -185,7 +190,7 @@ final class SimUser {
   }
 
   /** A refusal must be the one that the user can foretell; null for none. */
-  private void mustBe(Refusal expected, Refusal why, String what) {
+  void mustBe(Refusal expected, Refusal why, String what) {
     if (expected != why) {
       world.sim.found(
           Rule.ONCE,
@@ -368,7 +373,7 @@ final class SimUser {
 
   // ---- Records
 
-  private void append(String path, int length) {
+  void append(String path, int length) {
     String record = records.next(path, length);
     call(
         "appends %s bytes to %s".formatted(length, path),
@@ -380,7 +385,7 @@ final class SimUser {
         () -> {});
   }
 
-  private void readRecords(String path) {
+  void readRecords(String path) {
     int least = records.acknowledged(path);
     call(
         "reads the records of " + path,
@@ -395,6 +400,9 @@ final class SimUser {
   }
 
   static CompletionStage<List<String>> all(User user, String path) {
+    if (path.startsWith(SharedRecords.PLAIN)) {
+      return whole(user, path).thenApply(SimSharing::appends);
+    }
     return user.gfs()
         .records(path)
         .map(record -> record.decodeString(UTF_8))

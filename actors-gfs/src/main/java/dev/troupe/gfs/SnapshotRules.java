@@ -1,0 +1,71 @@
+package dev.troupe.gfs;
+
+import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.GfsMessage.Snapshot;
+import java.util.Optional;
+
+/**
+ * Snapshots and copy on write (§3.4).
+ *
+ * <p>The bytes below a file's {@link MasterFile#length()} are <b>sealed</b>, and only sealed bytes
+ * are shared. A chunk with sealed bytes never grows: its writer gets a copy. The paper copies only
+ * while the count of references is above one. But a client may remember the chunk as that of a file
+ * which has left it, and would then read another file's bytes.
+ */
+final class SnapshotRules {
+
+  private SnapshotRules() {}
+
+  static MasterDecision snapshot(Namespace names, Snapshot ask) {
+    String fromText = NamespacePathRules.normal(ask.from());
+    String toText = NamespacePathRules.normal(ask.to());
+    Optional<String> problem =
+        NamespacePathRules.problem(fromText).or(() -> NamespacePathRules.problem(toText));
+    if (problem.isPresent()) {
+      return NamespaceRules.bad(ask.id(), problem.get());
+    }
+    NamespacePath from = NamespacePath.of(fromText);
+    NamespacePath to = NamespacePath.of(toText);
+    Namespace.Entry source = names.entry(from);
+    if (source == null) {
+      return NamespaceRules.notFound(ask.id(), from);
+    }
+    if (names.entry(to) != null) {
+      return MasterDecision.refused(ask.id(), Refusal.ALREADY_EXISTS, to + " is there already");
+    }
+    Optional<NamespacePath> file = NamespaceRules.fileAbove(names, to);
+    if (file.isPresent()) {
+      return NamespaceRules.notAFolder(ask.id(), file.get());
+    }
+    return names.isTooLongAt(source, toText)
+        ? NamespaceRules.tooLong(ask.id())
+        : MasterDecision.done(ask.id(), new GfsEvent.SnapshotTaken(fromText, toText));
+  }
+
+  /** Whether all chunks of a file are sealed, so that no lease lets it grow. */
+  static boolean isSealed(MasterFile file) {
+    return file.chunks().size() == file.chunksFor(file.length());
+  }
+
+  /** Whether its last chunk is sealed but has room, so that a writer needs a copy of it first. */
+  static boolean needsCopy(MasterFile file) {
+    return file.length() % file.chunkSize() != 0;
+  }
+
+  /** Whether a client that asks for this chunk of the file may be told a lease of this handle. */
+  static boolean mayWrite(MasterFile file, int index, long handle) {
+    int last = file.chunks().size() - 1;
+    return index <= last
+        && file.chunks().get(index) == handle
+        && !(index == last && needsCopy(file));
+  }
+
+  /** An older client would find no records in a snapshot, and append some that nobody finds. */
+  static Optional<Refused> refusalOfOlderClient(MasterFile file, long id, boolean knowsOrigins) {
+    return !knowsOrigins && file != null && file.kind() == FileKind.RECORDS && file.origin() != 0
+        ? Optional.of(
+            new Refused(
+                id, Refusal.BAD_REQUEST, "a snapshot of a file of records needs a newer client"))
+        : Optional.empty();
+  }
+}
