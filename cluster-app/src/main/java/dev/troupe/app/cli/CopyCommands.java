@@ -12,7 +12,9 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -38,23 +40,61 @@ final class CopyCommands {
       if (options.resume && !options.targetIsCopy && sources.size() == 1) {
         options.targetIsCopy = earlier.hasMade(target, sources.get(0), options.force);
       }
+      boolean goesOn =
+          put && !files.isStrict() && options.recursive && !options.force && !options.resume;
+      if (goesOn && sources.size() == 1 && goOnInTarget(earlier, sources.get(0), target)) {
+        return;
+      }
       Plan<?> plan =
           put ? files.put(sources, target, options) : files.get(sources, target, options);
-      run(plan, earlier);
+      List<Item> items = items(plan);
+      boolean compare = options.resume || (goesOn && hasFolderAlready(files, items));
+      run(plan, items, compare ? whole(items, earlier) : Collections.nCopies(items.size(), false));
     }
 
-    private <S> void run(Plan<S> plan, Resumption earlier) throws IOException {
+    /**
+     * The same command line means "into the target" once the first try has made that. So the bytes
+     * must show that the target is this copy.
+     */
+    private boolean goOnInTarget(Resumption earlier, String source, String target)
+        throws IOException {
+      if (options.targetIsCopy || !earlier.mayHaveBegun(target, source)) {
+        return false;
+      }
+      options.targetIsCopy = true;
+      Plan<?> plan = earlier.files().put(List.of(source), target, options);
+      options.targetIsCopy = false;
+      List<Item> items = items(plan);
+      List<Boolean> whole = whole(items, earlier);
+      boolean begun = earlier.hasBegun(items, whole);
+      if (begun) {
+        run(plan, items, whole);
+      }
+      return begun;
+    }
+
+    /** A first try need not look for each file. */
+    private static boolean hasFolderAlready(RemoteFiles files, List<Item> items)
+        throws IOException {
+      Optional<Item> first = items.stream().filter(Item::folder).findFirst();
+      return areDistinct(items) && first.isPresent() && files.isFolder(first.get().to());
+    }
+
+    private static <S> List<Item> items(Plan<S> plan) throws IOException {
       List<Item> items = new ArrayList<>();
       for (S step : plan.steps()) {
         items.add(plan.meaning().run(step));
       }
-      Parallel parallel = parallel(items);
-      List<Boolean> whole;
+      return items;
+    }
+
+    private List<Boolean> whole(List<Item> items, Resumption earlier) throws IOException {
       try (Progress compared = new Progress(err(), items.stream().mapToLong(Item::bytes).sum())) {
-        whole =
-            parallel.map(
-                items, Item::bytes, item -> options.resume && earlier.isWhole(item, compared));
+        return parallel(items).map(items, Item::bytes, item -> earlier.isWhole(item, compared));
       }
+    }
+
+    private <S> void run(Plan<S> plan, List<Item> items, List<Boolean> whole) throws IOException {
       List<S> steps = new ArrayList<>();
       long bytes = 0;
       for (int i = 0; i < items.size(); i++) {
@@ -64,11 +104,11 @@ final class CopyCommands {
         }
       }
       try (Progress progress = new Progress(err(), bytes)) {
-        var copied = plan.runner().run(steps, parallel, progress);
+        var copied = plan.runner().run(steps, parallel(items), progress);
         summarize(progress);
         result.putArray("files").addAll(copied);
       }
-      if (options.resume) {
+      if (options.resume || whole.contains(true)) {
         result.put("skipped", items.size() - steps.size());
         say("files that were whole already: %,d", items.size() - steps.size());
       }
@@ -76,12 +116,16 @@ final class CopyCommands {
 
     /** {@code gfs} lets several sources have one target. Their order then decides which stays. */
     private Parallel parallel(List<Item> items) {
-      List<String> targets = items.stream().filter(it -> !it.folder()).map(Item::to).toList();
-      boolean distinct = targets.stream().distinct().count() == targets.size();
+      boolean distinct = areDistinct(items);
       if (options.resume && !distinct) {
         throw CommandFailure.usage("two sources have the same target, so --resume cannot compare");
       }
       return new Parallel(distinct ? options.parallel : 1);
+    }
+
+    private static boolean areDistinct(List<Item> items) {
+      List<String> targets = items.stream().filter(it -> !it.folder()).map(Item::to).toList();
+      return targets.stream().distinct().count() == targets.size();
     }
   }
 

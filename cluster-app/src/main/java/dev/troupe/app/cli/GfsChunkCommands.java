@@ -1,12 +1,18 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.app.CommandFailure;
 import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.gfs.GfsGlob;
+import dev.troupe.app.gfs.PlainAppend;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.gfs.RecordSource;
 import dev.troupe.app.ops.Json;
 import dev.troupe.gfs.FileChunk;
+import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,7 +27,11 @@ final class GfsChunkCommands {
 
   @Command(
       name = "append",
-      description = "Appends records to a file; many writers may do so at once.")
+      description = {
+        "Appends records to a file of records, or bytes to a plain file.",
+        "Many writers may append records at once. A plain file takes one writer at a time, "
+            + "and gets all of its bytes or none."
+      })
   static final class Append extends FileCommand {
     @Parameters(
         paramLabel = "FILE",
@@ -33,17 +43,35 @@ final class GfsChunkCommands {
     @Option(names = "--lines", description = "Each line is a record, its end included.")
     private boolean lines;
 
+    @Option(names = "--plain", description = "Make a plain file if the path is missing.")
+    private boolean plain;
+
     @Override
     void work(RemoteFiles files) {
+      List<String> sources = sources(files, paths);
+      if (plain && lines) {
+        throw CommandFailure.usage("--lines makes records, and a plain file has none");
+      }
       String path = paths.get(paths.size() - 1);
-      RecordSource records = new RecordSource(connection(files), lines);
+      Optional<FileKind> kind =
+          new GfsGlob(connection(files).gfs()).stat(path).map(FileStatus::kind);
+      result.put("path", path);
       try (Progress progress = new Progress(err(), 0)) {
-        long count = 0;
-        for (String file : sources(files, paths)) {
-          count += records.append(file, path, progress);
+        if (plain || (!lines && kind.equals(Optional.of(FileKind.PLAIN)))) {
+          PlainAppend append = new PlainAppend(connection(files), path);
+          if (kind.isEmpty()) {
+            append.create();
+          }
+          result.put("length", append.run(sources, progress).length());
+        } else {
+          RecordSource records = new RecordSource(connection(files), lines);
+          long count = 0;
+          for (String file : sources) {
+            count += records.append(file, path, progress);
+          }
+          result.put("records", count);
         }
         summarize(progress);
-        result.put("path", path).put("records", count);
       }
     }
   }

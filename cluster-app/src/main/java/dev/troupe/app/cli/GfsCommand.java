@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
       NameCommands.Mv.class,
       NameCommands.Stat.class,
       GfsChunkCommands.Locations.class,
+      GfsSnapshotCommand.class,
     })
 final class GfsCommand extends FileCommand.Group {
   private final Writing writing = new Writing();

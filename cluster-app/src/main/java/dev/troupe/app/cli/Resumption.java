@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,6 +45,24 @@ record Resumption(RemoteFiles files, boolean put) {
               .formatted(target, target, inner));
     }
     return isCopy;
+  }
+
+  /** Whether the target may be a copy of the folder that has stopped: it has no other names. */
+  boolean mayHaveBegun(String target, String source) throws IOException {
+    Optional<Set<String>> all = names(source, put);
+    return all.isPresent()
+        && !target.endsWith("/")
+        && names(target, !put).filter(all.get()::containsAll).isPresent();
+  }
+
+  /** Whether the copy has written a file already, and no file is in its way. */
+  boolean hasBegun(List<Item> items, List<Boolean> whole) throws IOException {
+    for (int i = 0; i < items.size(); i++) {
+      if (!whole.get(i) && !items.get(i).folder() && files.find(items.get(i).to()).isPresent()) {
+        return false;
+      }
+    }
+    return whole.contains(true);
   }
 
   /** Returns the names in a folder without the drafts, or nothing if the path is no folder. */

@@ -224,6 +224,47 @@ class FileCommandsTest {
     assertCopied(json("gfs get --resume -f @/log ~/log"), 12, 0);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"@/tree", "@/"})
+  void aPlainSecondTryOfGfsGoesOnWhereTheFirstStopped(String target) throws IOException {
+    write("tree/a", 5);
+    write("tree/in/b", 7);
+    troupe(0, "gfs put -r ~/tree " + target);
+    troupe(0, "gfs rm -r @/tree/in");
+    assertCopied(json("gfs put -r ~/tree " + target), 7, 1);
+    troupe(0, "gfs get -r @/tree ~/back");
+    assertThat(tree("back")).isEqualTo(tree("tree"));
+  }
+
+  @Test
+  void aPlainSecondTryReplacesNothingAndTakesNoOtherFolderForTheCopy() throws IOException {
+    write("tree/README", 5);
+    write("tree/same", 3);
+    write("other/README", 9);
+    troupe(0, "gfs put ~/other/README ~/tree/same @/");
+    troupe(0, "gfs put -r ~/tree @");
+    assertThat(json("gfs stat @/tree/README").findValuesAsText("length")).containsExactly("5");
+
+    write("tree/README", 6);
+    assertThat(troupe(1, "gfs put -r ~/tree @")).contains("/tree/README is there already");
+  }
+
+  @Test
+  void gfsAppendsToAPlainFileAndLeavesItsSnapshotAlone() throws IOException {
+    Files.writeString(here.resolve("a"), "a");
+    Files.writeString(here.resolve("b"), "b");
+    assertThat(json("gfs append --plain ~/a ~/b @/file").path("length").asInt()).isEqualTo(2);
+    assertThat(json("gfs snapshot @/file @/copy").path("to").asText()).endsWith("/copy");
+    assertThat(json("gfs append ~/a @/file").path("length").asInt()).isEqualTo(3);
+
+    assertThat(troupe(1, "gfs append ~/b ~/missing @/file")).contains("missing");
+    assertThat(troupe(1, "gfs snapshot @/file @/copy")).contains("/copy is there already");
+    assertThat(troupe(2, "gfs append --plain --lines ~/a @/file")).contains("--lines");
+    troupe(0, "gfs get @/file @/copy ~");
+    assertThat(here.resolve("file")).hasContent("aba");
+    assertThat(here.resolve("copy")).hasContent("ab");
+  }
+
   @Test
   void gfsCopiesSourcesOfOneNameInTheirOrder() throws IOException {
     Path slow = write("a/file", 3 << 20);
