@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.files.FileTree.Entry;
 import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
@@ -33,7 +34,16 @@ public final class LocalFiles {
     if (job.input() == InputKind.RECORDS) {
       throw new InvalidJobException("files of records are in GFS only");
     }
-    return LocalTree.await(FileWalk.inputs(new LocalTree(), job.inputs()));
+    InputListing listing = LocalTree.await(FileWalk.inputs(new LocalTree(), job.inputs()));
+    for (Entry file : listing.files()) {
+      Path path = Path.of(file.path());
+      if (file.length() == 0 && LocalTree.leadsNowhere(path)) {
+        throw new InvalidJobException(
+            "%s is a link to %s, which does not exist or cannot be reached"
+                .formatted(path, Files.readSymbolicLink(path)));
+      }
+    }
+    return listing;
   }
 
   /**

@@ -57,6 +57,10 @@ final class LocalTree implements FileTree {
     if (Files.isRegularFile(path)) {
       return Optional.of(new Entry(path.toString(), Kind.PLAIN, Files.size(path), CHUNK_BYTES));
     }
+    if (leadsNowhere(path)) {
+      // Named as a file, so that it is an error only where the job would read it.
+      return Optional.of(new Entry(path.toString(), Kind.PLAIN, 0, CHUNK_BYTES));
+    }
     return Files.isDirectory(path)
         ? Optional.of(new Entry(path.toString(), Kind.FOLDER, 0, 0))
         : Optional.empty();
@@ -77,6 +81,10 @@ final class LocalTree implements FileTree {
       }
     }
     return entries;
+  }
+
+  static boolean leadsNowhere(Path path) {
+    return Files.isSymbolicLink(path) && !Files.exists(path);
   }
 
   /** A link to a folder above it would have that folder's files read without end. */

@@ -175,6 +175,20 @@ class LocalInputTest {
   }
 
   @Test
+  void aLinkToNothingIsAnErrorOnlyWhereItWouldBeRead() throws Exception {
+    put("in/file.txt", "word");
+    Files.createSymbolicLink(folder.resolve("in/.#lock"), Path.of("user@host"));
+    assertThat(lines(new WordCount(), "in", Map.of())).containsExactly("word\t1");
+
+    Files.createSymbolicLink(folder.resolve("in/latest"), Path.of("gone"));
+    assertThat(lines(new WordCount(), "in/*.txt", Map.of())).containsExactly("word\t1");
+    for (String input : List.of("in", "in/*", "in/latest")) {
+      assertThatThrownBy(() -> lines(new WordCount(), input, Map.of()))
+          .hasMessageContaining("in/latest is a link to gone, which does not exist");
+    }
+  }
+
+  @Test
   void eachOfManySmallFilesHasItsOwnMapperAndEncoding() throws Exception {
     List<String> expected = new ArrayList<>();
     for (int i = 1; i <= 60; i++) {

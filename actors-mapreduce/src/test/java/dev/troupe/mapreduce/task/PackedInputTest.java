@@ -112,6 +112,14 @@ class PackedInputTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"gzip, 1", "gzip, 10240", "bzip2, 1", "bzip2, 10240"})
+  void zerosBehindTheLastMemberArePadding(String name, int zeros) throws IOException {
+    byte[] padded = joined(sample("read/" + name), new byte[zeros]);
+    assertThat(text(padded).equals(TEXT)).isTrue();
+    assertThat(refusal(joined(padded, new byte[] {1}))).contains("other bytes follow");
+  }
+
+  @ParameterizedTest
   @MethodSource("empty")
   void aPackedFileMayHaveNoContent(Path file) throws IOException {
     assertThat(text(Files.readAllBytes(file))).isEmpty();

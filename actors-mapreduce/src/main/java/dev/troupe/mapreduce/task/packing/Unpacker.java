@@ -61,7 +61,7 @@ final class Unpacker extends ArrayInput {
     return count;
   }
 
-  /** Tapes and some archivers fill the last block with zeros, which gzip ignores too. */
+  /** Tapes and some archivers fill the last block with zeros, which gzip and bzip2 ignore too. */
   private void skipPadding() throws IOException {
     for (int next = packed.read(); next >= 0; next = packed.read()) {
       if (next != 0) {
@@ -73,7 +73,7 @@ final class Unpacker extends ArrayInput {
   private InputStream open(PackedFormat format, byte[] head) throws IOException {
     return switch (format) {
       case GZIP -> new GzipCompressorInputStream(packed);
-      case BZIP2 -> new BZip2CompressorInputStream(packed, true);
+      case BZIP2 -> new BZip2CompressorInputStream(packed);
       case ZSTD ->
           new ZstdInputStreamNoFinalizer(new LastByteAlone(packed), RecyclingBufferPool.INSTANCE)
               .setLongMax(LARGEST_WINDOW_LOG);
