@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
 import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ final class CoordinatorState {
   private void count(Map<String, Long> counters) {
     counters.forEach(
         (name, amount) -> {
-          if (sums.containsKey(name)) {
+          if (sums.containsKey(name) || Counters.isOfEngine(name)) {
             sums.merge(name, amount, Long::sum);
           } else if (current && letters >= MOST_LETTERS_OF_COUNTERS) {
             sums.merge(LEFT_OUT, 1L, Long::sum);
@@ -235,7 +236,11 @@ final class CoordinatorState {
     saved.lost().forEach(there -> state.restore(there, state.lost));
     saved.reduces().forEach(reduce -> state.finish(new ReduceFinished(reduce, NO_COUNTERS)));
     state.sums.putAll(saved.counters());
-    state.letters = state.sums.keySet().stream().mapToInt(name -> name.length() + Long.BYTES).sum();
+    state.letters =
+        state.sums.keySet().stream()
+            .filter(name -> !Counters.isOfEngine(name))
+            .mapToInt(name -> name.length() + Long.BYTES)
+            .sum();
     return state;
   }
 

@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
@@ -24,9 +25,6 @@ import java.util.TreeSet;
  * too early.
  */
 final class ReportReader {
-
-  /** Counter of map tasks that ran on a node with their input (§3.4). */
-  static final String LOCAL = "map tasks beside their data";
 
   /** A write takes no further report when its events are about so large. */
   private static final int FULL_BYTES = 256 << 10;
@@ -128,7 +126,7 @@ final class ReportReader {
   private MapFinished mapFinished(AttemptReport attempt, Address worker) {
     int map = attempt.id().task().number();
     SortedMap<String, Long> counters = new TreeMap<>(attempt.counters());
-    counters.put(LOCAL, scheduler.isNear(map, worker.node()) ? 1L : 0L);
+    counters.put(Counters.LOCAL_MAPS, scheduler.isNear(map, worker.node()) ? 1L : 0L);
     return new MapFinished(map, attempt.id().attempt(), worker, attempt.lengths(), counters);
   }
 

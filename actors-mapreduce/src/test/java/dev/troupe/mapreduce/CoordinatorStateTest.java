@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.MapReduceEvent.CoordinatorBegan;
 import dev.troupe.mapreduce.MapReduceEvent.MapFinished;
 import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import dev.troupe.net.NetKryo;
@@ -77,5 +78,12 @@ class CoordinatorStateTest {
     assertThat(CODEC.toBytes(state.counters())).hasSizeLessThan(256 << 10);
     assertThat(state.counters().get(CoordinatorState.LEFT_OUT))
         .isEqualTo(30_000 - (state.counters().size() - 1));
+
+    state.apply(done(30_000, 0, Counters.SKIPPED_RECORDS));
+    state = restored(state).apply(new ReduceFinished(0, one(Counters.REDUCE_OUTPUT_RECORDS)));
+    assertThat(state.counters())
+        .as("the engine's own, which come late")
+        .containsEntry(Counters.SKIPPED_RECORDS, 1L)
+        .containsEntry(Counters.REDUCE_OUTPUT_RECORDS, 1L);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.LargeJob.Result;
 import dev.troupe.mapreduce.LargeJob.Size;
+import dev.troupe.mapreduce.task.Counters;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -17,7 +18,7 @@ class LargeJobTest {
     Result result = LargeJob.run(size, System.out::println);
     int tasks = size.maps() + size.reduces();
     assertThat(result.attempts()).isBetween(tasks + 1L, tasks * 12L / 10);
-    assertThat(result.end().counters().get(ReportReader.LOCAL))
+    assertThat(result.end().counters().get(Counters.LOCAL_MAPS))
         .isGreaterThan(size.maps() * 8L / 10);
     assertThat(result.messageBytes()).isLessThan(128 << 10);
     return result;

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task;
 
+import java.util.Set;
+
 /** Names of the counters that the engine itself keeps. */
 public final class Counters {
 
@@ -24,5 +26,39 @@ public final class Counters {
    */
   public static final String HIDDEN_FILES = "hidden files skipped";
 
+  /** Lines in which {@code input.malformed=replace} has replaced bytes. */
+  public static final String REPLACED_LINES = "lines with replaced bytes";
+
+  /** Rows of CSV that were left out because they are empty. */
+  public static final String EMPTY_ROWS = "empty rows skipped";
+
+  /** Map tasks that ran on a node with their input (§3.4). */
+  public static final String LOCAL_MAPS = "map tasks beside their data";
+
+  private static final Set<String> ALL =
+      Set.of(
+          MAP_INPUT_RECORDS,
+          MAP_INPUT_BYTES,
+          MAP_OUTPUT_RECORDS,
+          MAP_OUTPUT_BYTES,
+          COMBINE_INPUT_RECORDS,
+          COMBINE_OUTPUT_RECORDS,
+          SPILLED_BYTES,
+          REDUCE_INPUT_BYTES,
+          REDUCE_INPUT_KEYS,
+          REDUCE_INPUT_RECORDS,
+          REDUCE_OUTPUT_RECORDS,
+          REDUCE_OUTPUT_BYTES,
+          SKIPPED_RECORDS,
+          HIDDEN_FILES,
+          REPLACED_LINES,
+          EMPTY_ROWS,
+          LOCAL_MAPS);
+
   private Counters() {}
+
+  /** Whether the name is one of these, which no limit on a job's own counters touches. */
+  public static boolean isOfEngine(String name) {
+    return ALL.contains(name);
+  }
 }

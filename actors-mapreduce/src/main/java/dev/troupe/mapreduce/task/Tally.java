@@ -24,7 +24,8 @@ final class Tally {
   }
 
   private boolean isTooMuch(String counter) {
-    return counters.size() > MOST || counter.length() > LONGEST_NAME;
+    return !Counters.isOfEngine(counter)
+        && (counters.size() > MOST || counter.length() > LONGEST_NAME);
   }
 
   SortedMap<String, Long> counters() {

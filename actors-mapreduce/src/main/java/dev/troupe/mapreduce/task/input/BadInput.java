@@ -11,9 +11,6 @@ import java.util.TreeMap;
  */
 public final class BadInput {
 
-  /** The counter of lines in which {@link InputParameters#MALFORMED} has replaced bytes. */
-  static final String REPLACED = "lines with replaced bytes";
-
   /** Ends a message about a record that can be left out. */
   static final String HOW_TO_SKIP = "; -D job.skip-bad-records=true skips and counts such records";
 

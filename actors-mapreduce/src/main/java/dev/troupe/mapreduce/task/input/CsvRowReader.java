@@ -5,6 +5,7 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import de.siegmar.fastcsv.reader.StringArrayHandler;
 import dev.troupe.mapreduce.api.CsvRow;
+import dev.troupe.mapreduce.task.Counters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -13,9 +14,6 @@ import java.util.Optional;
 
 /** Rows of CSV (RFC 4180), which FastCSV parses. Rows without any content are no records. */
 final class CsvRowReader implements RecordReader<Long, CsvRow> {
-
-  /** The counter of rows that have nothing but separators, as spreadsheets leave them. */
-  static final String EMPTY_ROWS = "empty rows skipped";
 
   private static final int MOST_FIELDS = 100_000;
 
@@ -217,7 +215,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
         return false;
       }
     }
-    bad.count(EMPTY_ROWS);
+    bad.count(Counters.EMPTY_ROWS);
     return true;
   }
 

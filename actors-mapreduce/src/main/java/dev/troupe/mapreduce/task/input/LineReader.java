@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.input;
 
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Split;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -59,7 +60,7 @@ final class LineReader implements Lines {
     converts = !utf8 || !valid;
     malformed = !valid && !encoding.replaces();
     if (!valid && encoding.replaces()) {
-      bad.count(BadInput.REPLACED);
+      bad.count(Counters.REPLACED_LINES);
     }
     return true;
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Split;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.Charset;
@@ -94,7 +95,7 @@ class LineReaderTest {
       for (int splitBytes = 1; splitBytes <= file.length; splitBytes++) {
         BadInput bad = new BadInput("/f", false);
         assertThat(lines(file, splitBytes, 100, bad)).isEqualTo(wanted);
-        assertThat(bad.counters().getOrDefault(BadInput.REPLACED, 0L)).isEqualTo(replaced);
+        assertThat(bad.counters().getOrDefault(Counters.REPLACED_LINES, 0L)).isEqualTo(replaced);
       }
     }
   }
