@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.InputNotes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -37,29 +38,64 @@ final class AcceptedJobs {
   private static final long MOST_LENGTHS = 1_000_000;
 
   /**
-   * All that a coordinator of fd3f04f6 sees of packed splits. So it fails the job with these words,
-   * and gives no worker a task that it would run wrongly.
+   * All that a coordinator of fd3f04f6 sees of a job in the current format. So it fails the job
+   * with these words. It would otherwise add parts made by its release's rules to the finished
+   * ones.
    */
   private static final List<Split> FOR_OLD_COORDINATORS =
       List.of(new Split(VersionMark.PATH, 0, 1, 1));
 
+  /** Stands for the reducer of a map-only job, which is stored as if it had one reduce task. */
+  private static final String NO_REDUCER = "(map-only)";
+
   private AcceptedJobs() {}
 
   /**
-   * A job gets the format of fd3f04f6 only if it can, and some worker may know no other.
+   * A job gets the format of fd3f04f6 only if it can, and some worker knows no other.
    *
-   * @param allCurrent whether workers have reported, and all know the current format
+   * @param allCurrent whether no worker was of fd3f04f6 when the job was planned
    */
   static JobAccepted of(
       String job, JobSpec spec, List<Split> splits, long millis, boolean allCurrent) {
-    if (JobFormat.needsCurrent(spec)
+    if (allCurrent
+        || JobFormat.needsCurrent(spec)
         || splits.size() > MOST_PLAIN_SPLITS
-        || bytes(splits) > MOST_PLAIN_BYTES) {
+        || bytes(splits) > MOST_PLAIN_BYTES
+        || (long) splits.size() * spec.reducers() > MOST_LENGTHS) {
+      // An old coordinator would commit a job without reduce tasks before it looks at a split.
+      JobSpec stored = spec.isMapOnly() ? withReducers(spec, NO_REDUCER, 1) : spec;
       return new JobAccepted(
-          job, spec, FOR_OLD_COORDINATORS, millis, JobFormat.CURRENT, pack(splits));
+          job, stored, FOR_OLD_COORDINATORS, millis, JobFormat.CURRENT, pack(splits));
     }
-    boolean current = allCurrent || (long) splits.size() * spec.reducers() > MOST_LENGTHS;
-    return new JobAccepted(job, spec, splits, millis, current ? JobFormat.CURRENT : 0, null);
+    return new JobAccepted(job, InputNotes.notedAsFormer(spec), splits, millis);
+  }
+
+  /** The job as it is to run. */
+  static JobSpec spec(JobAccepted job) {
+    JobSpec stored = job.spec();
+    return stored.reducer().equals(NO_REDUCER) ? withReducers(stored, "", 0) : stored;
+  }
+
+  private static JobSpec withReducers(JobSpec job, String reducer, int reducers) {
+    return new JobSpec(
+        job.name(),
+        job.mapper(),
+        reducer,
+        job.combiner(),
+        job.partitioner(),
+        job.input(),
+        job.output(),
+        job.inputs(),
+        job.outputFolder(),
+        reducers,
+        job.splitBytes(),
+        job.parameters(),
+        job.jar(),
+        job.attempts(),
+        job.silence(),
+        job.limit(),
+        job.heapMegabytes(),
+        job.skipBadRecords());
   }
 
   static int mapTasks(JobAccepted job) {

@@ -2,24 +2,20 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
 import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
-import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
@@ -28,7 +24,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * so no job waits for it, and a registry of an older release never meets its events.
  */
 final class AttemptHistory
-    extends EventSourcedBehavior<AttemptHistory.Command, AttemptChange, HistoryState> {
+    extends MastersBehavior<AttemptHistory.Command, AttemptChange, HistoryState> {
 
   /** What it is told: an {@link AttemptChange}, or one of these. */
   interface Command {}
@@ -48,10 +44,6 @@ final class AttemptHistory
   private static final int SNAPSHOT_EVERY = 5_000;
   private static final int MOST_IN_A_WRITE = 1_000;
 
-  /** Thousands of workers may get their tasks during one write. Further changes are dropped. */
-  private static final int MOST_WAITING = 100_000;
-
-  private final ActorContext<Command> context;
   private final int mostJobs;
   private final NodeClock clock;
   private final Network network;
@@ -59,8 +51,7 @@ final class AttemptHistory
 
   private AttemptHistory(
       ActorContext<Command> context, int mostJobs, NodeClock clock, Network network) {
-    super(PersistenceId.ofUniqueId("mapreduce-history"), JobRegistry.AFTER_FAILED_WRITE);
-    this.context = context;
+    super(context, "mapreduce-history");
     this.mostJobs = mostJobs;
     this.clock = clock;
     this.network = network;
@@ -78,21 +69,6 @@ final class AttemptHistory
   }
 
   @Override
-  public String journalPluginId() {
-    return MastersJournal.of(context.getSystem()).journalPluginId();
-  }
-
-  @Override
-  public String snapshotPluginId() {
-    return MastersJournal.of(context.getSystem()).snapshotPluginId();
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(MOST_WAITING);
-  }
-
-  @Override
   public HistoryState emptyState() {
     return new HistoryState(mostJobs);
   }
@@ -104,22 +80,14 @@ final class AttemptHistory
 
   @Override
   public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 1).withDeleteEventsOnSnapshot();
+    return snapshotEvery(SNAPSHOT_EVERY);
   }
 
   @Override
   public SnapshotAdapter<HistoryState> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(HistoryState state) {
-        return state.toSnapshot();
-      }
-
-      @Override
-      public HistoryState fromJournal(Object from) {
-        return HistoryState.of((HistoryState.Snapshot) from, mostJobs);
-      }
-    };
+    return snapshots(
+        HistoryState::toSnapshot,
+        saved -> HistoryState.of((HistoryState.Snapshot) saved, mostJobs));
   }
 
   @Override

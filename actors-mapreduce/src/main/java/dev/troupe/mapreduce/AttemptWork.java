@@ -6,6 +6,8 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.FormerRules;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
@@ -69,8 +71,19 @@ final class AttemptWork {
   }
 
   private RunMap withItsMapper(RunMap order) {
-    JobSpec spec = MapperInputs.ofTask(order.spec(), id.task().number());
-    return new RunMap(id, spec, order.split(), order.skip());
+    JobSpec spec = MapperInputs.ofTask(inFormat(order.spec(), order.format()), id.task().number());
+    return new RunMap(id, spec, order.split(), order.skip(), order.format());
+  }
+
+  /** In the format of fd3f04f6 a task must give what a worker of that release would. */
+  private static JobSpec inFormat(JobSpec spec, int format) {
+    if (format == JobFormat.CURRENT) {
+      return spec;
+    }
+    if (JobFormat.needsCurrent(spec)) {
+      throw new InvalidJobException(JobFormat.NEEDS_UPGRADE);
+    }
+    return FormerRules.on(spec);
   }
 
   private CompletionStage<Result> map(RunMap order, Path own) {
@@ -123,7 +136,8 @@ final class AttemptWork {
   }
 
   CompletionStage<Result> reduce(RunReduce order, Path own, List<Segment> segments) {
-    return jars.of(id.job(), order.spec())
+    return CompletableFuture.completedStage(order.spec())
+        .thenCompose(spec -> jars.of(id.job(), inFormat(spec, order.format())))
         .thenCombine(
             work(own),
             (job, work) -> new ReduceTask(id, job.spec(), segments, order.skip(), work, job.jar()))

@@ -13,10 +13,8 @@ import dev.troupe.mapreduce.ReportReader.Draft;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
-import dev.troupe.net.MastersJournal;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -24,7 +22,6 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -32,7 +29,6 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandlerBuilder;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.slf4j.Logger;
@@ -43,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * tasks are done, and where their output is, is journalled; who runs what, it learns from the
  * workers. So it goes on after its own crash, where the paper's master begins anew.
  */
-final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoordinator, JobState> {
+final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinator, JobState> {
 
   /** What it is told on its own node. */
   sealed interface Command {}
@@ -85,7 +81,6 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
   /** A snapshot grows with the job, so a large job must not take more of them. */
   private static final int SNAPSHOTS_OF_A_LARGE_JOB = 8;
 
-  private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final CoordinatorSetup setup;
 
@@ -97,36 +92,20 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
 
   private Coordinator(
       ActorContext<Command> context, TimerScheduler<Command> timers, CoordinatorSetup setup) {
-    super(persistenceId(setup), JobRegistry.AFTER_FAILED_WRITE);
-    this.context = context;
+    super(context, persistenceId(setup));
     this.timers = timers;
     this.setup = setup;
   }
 
   /** A coordinator of fd3f04f6 that takes over must not meet events that it would misread. */
-  private static PersistenceId persistenceId(CoordinatorSetup setup) {
+  private static String persistenceId(CoordinatorSetup setup) {
     String format = setup.isCurrent() ? "-format-" + setup.format() : "";
-    return PersistenceId.ofUniqueId("mapreduce-coordinator-" + setup.number() + format);
+    return "mapreduce-coordinator-" + setup.number() + format;
   }
 
   static Behavior<Command> create(CoordinatorSetup setup) {
     return Behaviors.withTimers(
         timers -> Behaviors.setup(context -> new Coordinator(context, timers, setup)));
-  }
-
-  @Override
-  public String journalPluginId() {
-    return MastersJournal.of(context.getSystem()).journalPluginId();
-  }
-
-  @Override
-  public String snapshotPluginId() {
-    return MastersJournal.of(context.getSystem()).snapshotPluginId();
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(JobRegistry.STASH_CAPACITY);
   }
 
   @Override
@@ -159,22 +138,14 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
   public RetentionCriteria retentionCriteria() {
     int events =
         Math.max(LEAST_EVENTS_BETWEEN_SNAPSHOTS, setup.splits().size() / SNAPSHOTS_OF_A_LARGE_JOB);
-    return RetentionCriteria.snapshotEvery(events, 1).withDeleteEventsOnSnapshot();
+    return snapshotEvery(events);
   }
 
   @Override
   public SnapshotAdapter<JobState> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(JobState state) {
-        return state.progress.toSnapshot();
-      }
-
-      @Override
-      public JobState fromJournal(Object from) {
-        return JobState.of(CoordinatorState.ofSnapshot(from), setup);
-      }
-    };
+    return snapshots(
+        state -> state.progress.toSnapshot(),
+        saved -> JobState.of(CoordinatorState.ofSnapshot(saved), setup));
   }
 
   @Override
@@ -355,7 +326,7 @@ final class Coordinator extends EventSourcedBehavior<Coordinator.Command, OfCoor
     String folder = setup.spec().outputFolder();
     return setup.spec().isMapOnly() && setup.splits().isEmpty()
         ? setup.files().makeFolder(folder)
-        : setup.files().move(JobPaths.output(setup.job(), setup.spec()), folder, false);
+        : setup.files().move(JobPaths.output(setup.job()), folder, false);
   }
 
   private Effect<OfCoordinator, JobState> onOutputMoved(Committing state, OutputMoved moved) {

@@ -23,22 +23,10 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
   /**
    * What the planner knows of the workers.
    *
-   * @param slots 0 if none has reported yet
-   * @param anyOld whether one is of a release that cannot share a task among files
+   * @param slots 0 if there is none
+   * @param anyOld whether one is of fd3f04f6, and neither shares a task among files nor unpacks
    */
-  record Workers(int slots, boolean anyOld) {
-
-    /** Until workers have reported, a job that ends well without sharing does not bet on it. */
-    private static final int MANY_FILES = 1_000;
-
-    boolean mayShare(int files) {
-      return !anyOld && (slots > 0 || files > MANY_FILES);
-    }
-
-    boolean mayBeOld() {
-      return anyOld || slots == 0;
-    }
-  }
+  record Workers(int slots, boolean anyOld) {}
 
   /** Lists the input, and divides it into at most a few more tasks than {@code most}. */
   static CompletionStage<InputPlan> of(JobSpec spec, JobFiles files, Workers workers, int most) {
@@ -46,13 +34,10 @@ record InputPlan(InputListing listing, List<List<Split>> tasks, boolean packed) 
         .listing(spec.inputs())
         .thenCompose(
             listing -> {
-              boolean share =
-                  FileList.isAllowed(spec)
-                      && files.knowsLists()
-                      && workers.mayShare(listing.files().size());
+              boolean share = FileList.isAllowed(spec) && files.knowsLists() && !workers.anyOld();
               SplitPlan plan =
                   new SplitPlan(spec, listing.files(), Math.max(1, workers.slots()), share);
-              return plan.packed(path -> head(files, path), workers.mayBeOld())
+              return plan.packed(path -> head(files, path), workers.anyOld())
                   .thenApply(
                       packed ->
                           new InputPlan(listing, plan.tasks(packed, most), !packed.isEmpty()));

@@ -29,26 +29,13 @@ public final class JobPaths {
     return folder(attempt.job()) + "/drafts/" + attempt.task() + "-" + attempt.attempt();
   }
 
-  /** Becomes the job's output folder, at once and whole, when the last reduce task is done. */
+  /** Becomes the job's output folder, at once and whole, when its last part is there. */
   static String output(String job) {
     return folder(job) + "/output";
   }
 
   static String part(String job, int reduce) {
     return output(job) + String.format(Locale.ROOT, "/part-r-%05d", reduce);
-  }
-
-  /** The folder in which the job's parts come together. */
-  static String output(String job, JobSpec spec) {
-    return spec.isMapOnly() ? mapOutput(job) : output(job);
-  }
-
-  /**
-   * A coordinator of fd3f04f6 that takes over a job without reduce tasks commits {@link #output} at
-   * once. It must find nothing there, and fail.
-   */
-  private static String mapOutput(String job) {
-    return folder(job) + "/map-output";
   }
 
   /** Where a part belongs, with the suffix of the job's compression. */
@@ -60,6 +47,6 @@ public final class JobPaths {
   static String part(String job, TaskId task) {
     return task.kind() == TaskId.Kind.REDUCE
         ? part(job, task.number())
-        : mapOutput(job) + String.format(Locale.ROOT, "/part-m-%05d", task.number());
+        : output(job) + String.format(Locale.ROOT, "/part-m-%05d", task.number());
   }
 }

@@ -10,7 +10,6 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.files.FileTree;
 import dev.troupe.mapreduce.task.files.InputNotes;
-import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,9 +24,10 @@ import java.util.stream.Stream;
  *
  * @param spec the job as it is journaled, with what the planner has found; null if it is refused
  * @param splits one for each map task
+ * @param anyWorkerOld whether it was planned so that workers of fd3f04f6 can take part
  * @param refusal why the job is not run; empty if it is
  */
-record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
+record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, String refusal) {
 
   private static final String ID = "[A-Za-z0-9_.-]{1,80}";
 
@@ -101,7 +101,7 @@ record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
                       .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
     }
     return inputs
-        .thenCompose(all -> joined(job, spec, all, files, limits))
+        .thenCompose(all -> joined(job, spec, all, files, limits, workers))
         .exceptionallyCompose(
             failure ->
                 failure.getCause() instanceof InvalidJobException
@@ -111,7 +111,12 @@ record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
   }
 
   private static CompletionStage<JobPlan> joined(
-      String job, JobSpec spec, List<InputPlan> inputs, JobFiles files, Limits limits) {
+      String job,
+      JobSpec spec,
+      List<InputPlan> inputs,
+      JobFiles files,
+      Limits limits,
+      InputPlan.Workers workers) {
     List<List<Split>> tasks = inputs.stream().flatMap(input -> input.tasks().stream()).toList();
     if (tasks.size() > limits.mapTasks()) {
       return refused(
@@ -129,21 +134,18 @@ record JobPlan(JobSpec spec, List<Split> splits, String refusal) {
             && inputs.stream()
                 .flatMap(input -> input.listing().files().stream())
                 .anyMatch(file -> file.kind() == FileTree.Kind.RECORDS);
-    if (shares
-        || recordsAsText
-        || inputs.stream().anyMatch(InputPlan::packed)
-        || Packing.isAskedFor(spec)) {
+    if (shares || recordsAsText || inputs.stream().anyMatch(InputPlan::packed)) {
       Map<String, String> parameters = new TreeMap<>(planned.parameters());
       parameters.put(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT));
       planned = planned.withParameters(parameters);
     }
-    JobPlan plan = new JobPlan(planned, list.splits(), "");
+    JobPlan plan = new JobPlan(planned, list.splits(), workers.anyOld(), "");
     return shares
         ? files.write(list.path(), list.bytes()).thenApply(written -> plan)
         : CompletableFuture.completedFuture(plan);
   }
 
   private static CompletionStage<JobPlan> refused(String why) {
-    return CompletableFuture.completedFuture(new JobPlan(null, List.of(), why));
+    return CompletableFuture.completedFuture(new JobPlan(null, List.of(), false, why));
   }
 }

@@ -1,5 +1,8 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.mapreduce.Admission.Accept;
+import dev.troupe.mapreduce.Admission.Decision;
+import dev.troupe.mapreduce.Admission.Refuse;
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceEvent.JobEnded;
 import dev.troupe.mapreduce.MapReduceEvent.JobKilled;
@@ -19,31 +22,21 @@ import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
@@ -52,7 +45,7 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * report. It is on one node; jobs that had not ended when that crashed go on when it is back.
  */
 public final class JobRegistry
-    extends EventSourcedBehavior<JobRegistry.Command, OfRegistry, RegistryState> {
+    extends MastersBehavior<JobRegistry.Command, OfRegistry, RegistryState> {
 
   /** What it is told. */
   public sealed interface Command {}
@@ -63,7 +56,7 @@ public final class JobRegistry
 
   private record Standing(JobStatus status) implements Command {}
 
-  private record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
+  record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
       implements Command {}
 
   private enum Recovered implements Command {
@@ -85,32 +78,18 @@ public final class JobRegistry
 
   static final String KILLED = "killed";
 
-  /** Tells a client to wait on: a tree of very many folders takes longer than its time limit. */
-  static final String PLANNING = "the job's input is still being listed";
-
-  /** Without chance, which would make each run of a simulation another one. */
-  static final BackoffSupervisorStrategy AFTER_FAILED_WRITE =
-      SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.0);
-
-  /** Thousands of workers go on reporting while a write waits for a new leader of the journal. */
-  static final int STASH_CAPACITY = 100_000;
-
   private static final int SNAPSHOT_EVERY = 100;
 
-  private final ActorContext<Command> context;
   private final MapReduceSettings settings;
   private final NodeClock clock;
   private final Network network;
   private final JobFiles files;
   private final Consumer<RegistryStatus> watch;
-  private final ActorRef<JobStatus> standings;
-  private final Map<Integer, ActorRef<Coordinator.Command>> coordinators = new TreeMap<>();
   private final JobStatuses standing = new JobStatuses();
   private final KnownWorkers workers;
-  private final Set<String> planning = new TreeSet<>();
+  private final Admission admission;
+  private final Coordinators coordinators;
   private List<String> resumed = List.of();
-  private ActorRef<AttemptHistory.Command> history;
-  private int spawned;
 
   private JobRegistry(
       ActorContext<Command> context,
@@ -119,15 +98,17 @@ public final class JobRegistry
       Network network,
       JobFiles files,
       Consumer<RegistryStatus> watch) {
-    super(PersistenceId.ofUniqueId("mapreduce-registry"), AFTER_FAILED_WRITE);
-    this.context = context;
+    super(context, "mapreduce-registry");
     this.settings = settings;
     this.clock = clock;
     this.network = network;
     this.files = files;
     this.watch = watch;
-    this.workers = new KnownWorkers(clock, settings.workerTimeout());
-    this.standings = context.messageAdapter(JobStatus.class, Standing::new);
+    this.workers = new KnownWorkers(clock, settings);
+    this.admission = new Admission(settings.limits(), clock, files, workers);
+    ActorRef<JobStatus> statuses = context.messageAdapter(JobStatus.class, Standing::new);
+    this.coordinators =
+        new Coordinators(context, settings, clock, network, files, workers, statuses);
     network.register(
         MapReduceActors.REGISTRY,
         ToRegistry.class,
@@ -150,21 +131,6 @@ public final class JobRegistry
   }
 
   @Override
-  public String journalPluginId() {
-    return MastersJournal.of(context.getSystem()).journalPluginId();
-  }
-
-  @Override
-  public String snapshotPluginId() {
-    return MastersJournal.of(context.getSystem()).snapshotPluginId();
-  }
-
-  @Override
-  public Optional<Integer> stashCapacity() {
-    return Optional.of(STASH_CAPACITY);
-  }
-
-  @Override
   public RegistryState emptyState() {
     return new RegistryState(settings.limits().history());
   }
@@ -176,49 +142,30 @@ public final class JobRegistry
 
   @Override
   public RetentionCriteria retentionCriteria() {
-    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 1).withDeleteEventsOnSnapshot();
+    return snapshotEvery(SNAPSHOT_EVERY);
   }
 
   @Override
   public SnapshotAdapter<RegistryState> snapshotAdapter() {
-    return new SnapshotAdapter<>() {
-      @Override
-      public Object toJournal(RegistryState state) {
-        return state.toSnapshot();
-      }
-
-      @Override
-      public RegistryState fromJournal(Object from) {
-        return RegistryState.of((RegistrySnapshot) from, settings.limits().history());
-      }
-    };
+    return snapshots(
+        RegistryState::toSnapshot,
+        saved -> RegistryState.of((RegistrySnapshot) saved, settings.limits().history()));
   }
 
   @Override
   public SignalHandler<RegistryState> signalHandler() {
     return newSignalHandlerBuilder()
-        .onSignal(
-            RecoveryCompleted.class,
-            (state, signal) -> {
-              // Not with Recovered: the commands that have waited come first, and may spawn.
-              coordinators.clear();
-              standing.clear();
-              planning.clear();
-              resumed =
-                  state.jobs().keySet().stream()
-                      .filter(job -> !state.jobs().get(job).waits())
-                      .toList();
-              spawnHistory();
-              context.getSelf().tell(Recovered.INSTANCE);
-            })
+        .onSignal(RecoveryCompleted.class, (state, signal) -> beginAnew(state))
         .build();
   }
 
-  /** At each recovery, because a restart ends all children. */
-  private void spawnHistory() {
-    history =
-        context.spawn(AttemptHistory.create(settings, clock, network), "history-" + spawned++);
-    resumed.forEach(job -> history.tell(AttemptChange.takeover(job, clock.wallMillis())));
+  /** Not with {@link Recovered}: the commands that have waited come first, and may spawn. */
+  private void beginAnew(RegistryState state) {
+    standing.clear();
+    admission.forgetPlans();
+    resumed = state.jobs().keySet().stream().filter(job -> !state.jobs().get(job).waits()).toList();
+    coordinators.beginAnew(resumed);
+    context.getSelf().tell(Recovered.INSTANCE);
   }
 
   @Override
@@ -246,12 +193,10 @@ public final class JobRegistry
               List.copyOf(state.jobs().keySet()),
               JobFormat.CURRENT));
       workers.take(report);
-      Coordinator.Seen seen = new Coordinator.Seen(report);
-      coordinators.values().forEach(coordinator -> coordinator.tell(seen));
-      watch.accept(new RegistryStatus(state.jobs().size() - waiting(state), waiting(state)));
+      coordinators.tellAll(new Coordinator.Seen(report));
+      watch.accept(new RegistryStatus(state.jobs().size() - state.waiting(), state.waiting()));
     } else if (message instanceof NodeReachable hint && !hint.reachable()) {
-      Coordinator.NodeLost lost = new Coordinator.NodeLost(hint.node());
-      coordinators.values().forEach(coordinator -> coordinator.tell(lost));
+      coordinators.tellAll(new Coordinator.NodeLost(hint.node()));
     } else if (message instanceof Submit submit) {
       onSubmit(state, submit);
     } else if (message instanceof KillJob kill) {
@@ -260,7 +205,7 @@ public final class JobRegistry
       onAsk(state, ask);
     } else if (message instanceof AskTimeline ask) {
       long ended = state.ended(ask.job()).map(JobStatus::endedMillis).orElse(0L);
-      history.tell(new AttemptHistory.Show(ask, ended));
+      coordinators.showTimeline(ask, ended);
     } else if (message instanceof ListJobs list) {
       network.send(list.replyTo(), new Jobs(list.id(), standing.all(state)));
     }
@@ -270,80 +215,40 @@ public final class JobRegistry
   // ---- jobs that come
 
   private void onSubmit(RegistryState state, Submit submit) {
-    String job = submit.job();
-    if (state.jobs().containsKey(job) || state.ended(job).isPresent()) {
-      answer(state, submit, job);
-    } else if (planning.contains(job)) {
-      refuse(submit, true, PLANNING);
-    } else if (waiting(state) + planning.size() >= settings.limits().waitingJobs()) {
-      refuse(submit, true, "too many jobs wait already");
-    } else {
-      planning.add(job);
-      context.pipeToSelf(
-          JobPlan.of(
-              job,
-              VersionMark.remove(submit.spec()),
-              files,
-              settings.limits(),
-              new InputPlan.Workers(workers.slots(), workers.anyIsOld())),
-          (plan, failure) -> new Planned(submit, plan, failure));
+    if (state.knows(submit.job())) {
+      answer(state, submit, submit.job());
+      return;
     }
-  }
-
-  private static int waiting(RegistryState state) {
-    return (int) state.jobs().values().stream().filter(RegisteredJob::waits).count();
+    Optional<String> later = admission.postpone(state, submit.job());
+    if (later.isPresent()) {
+      refuse(submit, true, later.get());
+    } else {
+      context.pipeToSelf(
+          admission.plan(submit), (plan, failure) -> new Planned(submit, plan, failure));
+    }
   }
 
   private Effect<OfRegistry, RegistryState> onPlanned(RegistryState state, Planned planned) {
     Submit submit = planned.submit();
-    planning.remove(submit.job());
-    String output = submit.spec().outputFolder();
-    if (state.jobs().containsKey(submit.job()) || state.ended(submit.job()).isPresent()) {
+    admission.planEnded(submit.job());
+    if (state.knows(submit.job())) {
       answer(state, submit, submit.job()); // planned twice, before and after a restart
-    } else if (planned.failure() != null) {
-      boolean lasting = JobFilesException.isLasting(planned.failure());
-      refuse(submit, !lasting, JobFilesException.text(planned.failure()));
-      if (lasting) {
+      return Effect().none();
+    }
+    Decision decision = admission.decide(state, submit.job(), planned.plan(), planned.failure());
+    if (decision instanceof Refuse refusal) {
+      refuse(submit, refusal.again(), refusal.why());
+      if (!refusal.again()) {
         files.delete(JobPaths.folder(submit.job())); // its jar
       }
-    } else if (!planned.plan().refusal().isEmpty()) {
-      refuse(submit, false, planned.plan().refusal());
-      files.delete(JobPaths.folder(submit.job()));
-    } else if (state.jobs().values().stream()
-        .anyMatch(job -> job.accepted().spec().outputFolder().equals(output))) {
-      refuse(submit, false, "another job writes to " + output);
-      files.delete(JobPaths.folder(submit.job()));
-    } else {
-      return accept(state, submit, planned.plan());
-    }
-    return Effect().none();
-  }
-
-  private Effect<OfRegistry, RegistryState> accept(
-      RegistryState state, Submit submit, JobPlan plan) {
-    JobAccepted accepted =
-        AcceptedJobs.of(
-            submit.job(), plan.spec(), plan.splits(), clock.wallMillis(), workers.allAreCurrent());
-    long bytes = AcceptedJobs.bytes(accepted);
-    if (bytes > AcceptedJobs.MOST_BYTES) {
-      refuse(
-          submit,
-          false,
-          "the list of the job's splits is too long to store: take fewer files, or shorter paths");
-      files.delete(JobPaths.folder(submit.job()));
       return Effect().none();
     }
-    long others =
-        state.jobs().values().stream().mapToLong(job -> AcceptedJobs.bytes(job.accepted())).sum();
-    if (others + bytes > AcceptedJobs.MOST_BYTES_OF_ALL) {
-      refuse(submit, true, "too many large jobs wait already");
-      return Effect().none();
-    }
+    JobAccepted accepted = ((Accept) decision).job();
     return Effect()
         .persist(start(state, accepted))
         .thenRun(
             after -> {
-              spawnMissing(after);
+              coordinators.spawnMissing(after);
               answer(after, submit, submit.job());
             });
   }
@@ -351,7 +256,7 @@ public final class JobRegistry
   /** The new job, and its start if there is a coordinator for it. */
   private List<OfRegistry> start(RegistryState state, JobAccepted accepted) {
     List<OfRegistry> events = new ArrayList<>(List.of(accepted));
-    if (waiting(state) == 0) {
+    if (state.waiting() == 0) {
       state
           .freeCoordinator(settings.limits().jobsAtOnce(), accepted)
           .ifPresent(number -> events.add(new JobStarted(accepted.job(), number)));
@@ -366,44 +271,9 @@ public final class JobRegistry
   // ---- coordinators
 
   private Effect<OfRegistry, RegistryState> onRecovered(RegistryState state) {
-    spawnMissing(state);
+    coordinators.spawnMissing(state);
     context.getSelf().tell(TidyUp.INSTANCE);
     return startNext(state);
-  }
-
-  private void spawnMissing(RegistryState state) {
-    for (RegisteredJob job : state.jobs().values()) {
-      if (!job.waits() && !coordinators.containsKey(job.coordinator())) {
-        coordinators.put(job.coordinator(), spawn(job));
-      }
-    }
-  }
-
-  private ActorRef<Coordinator.Command> spawn(RegisteredJob job) {
-    JobAccepted accepted = job.accepted();
-    ActorRef<Coordinator.Command> coordinator =
-        context.spawn(
-            Coordinator.create(
-                new CoordinatorSetup(
-                    job.coordinator(),
-                    accepted.job(),
-                    accepted.spec(),
-                    AcceptedJobs.splits(accepted),
-                    accepted.format(),
-                    accepted.millis(),
-                    settings,
-                    clock,
-                    network,
-                    files,
-                    standings,
-                    AttemptHistory.listener(history, clock))),
-            "coordinator-" + job.coordinator() + "-" + spawned++);
-    context.watchWith(coordinator, new CoordinatorStopped(job.coordinator(), coordinator));
-    // The job need not wait for the workers' next reports.
-    workers
-        .heardWithin(settings.heartbeatInterval().multipliedBy(2))
-        .forEach(report -> coordinator.tell(new Coordinator.Seen(report)));
-    return coordinator;
   }
 
   private Effect<OfRegistry, RegistryState> onStanding(RegistryState state, JobStatus status) {
@@ -414,7 +284,7 @@ public final class JobRegistry
     if (!status.phase().isLast()) {
       standing.put(status);
       if (job.killed()) {
-        tell(job, Coordinator.Kill.INSTANCE);
+        coordinators.kill(job);
       }
       return Effect().none();
     }
@@ -424,22 +294,17 @@ public final class JobRegistry
             after -> {
               standing.remove(status.job());
               context.getSelf().tell(TidyUp.INSTANCE);
-              Optional.ofNullable(coordinators.get(job.coordinator())).ifPresent(context::stop);
+              coordinators.stop(job);
             });
   }
 
-  /** There may be no coordinator for a moment, after a restart. */
-  private void tell(RegisteredJob job, Coordinator.Command command) {
-    Optional.ofNullable(coordinators.get(job.coordinator())).ifPresent(to -> to.tell(command));
-  }
-
-  /** Only now can its journal have another writer; unless it has one already, after a restart. */
+  /** Only now can its journal have another writer. */
   private Effect<OfRegistry, RegistryState> onCoordinatorStopped(
       RegistryState state, CoordinatorStopped stopped) {
-    if (!coordinators.remove(stopped.number(), stopped.coordinator())) {
+    if (!coordinators.forget(stopped)) {
       return Effect().none();
     }
-    spawnMissing(state);
+    coordinators.spawnMissing(state);
     return startNext(state);
   }
 
@@ -460,7 +325,7 @@ public final class JobRegistry
         .persist(new JobStarted(next.get().job(), number.getAsInt()))
         .thenRun(
             after -> {
-              spawnMissing(after);
+              coordinators.spawnMissing(after);
               context.getSelf().tell(StartNext.INSTANCE);
             });
   }
@@ -512,9 +377,7 @@ public final class JobRegistry
         .persist(events)
         .thenRun(
             after -> {
-              if (!job.waits() && coordinators.containsKey(job.coordinator())) {
-                coordinators.get(job.coordinator()).tell(Coordinator.Kill.INSTANCE);
-              }
+              coordinators.kill(job);
               context.getSelf().tell(TidyUp.INSTANCE);
               context.getSelf().tell(StartNext.INSTANCE);
               answer(after, kill, kill.job());

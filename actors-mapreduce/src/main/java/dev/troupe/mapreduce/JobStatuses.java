@@ -43,7 +43,7 @@ final class JobStatuses {
         accepted.spec().outputFolder(),
         phase,
         new TaskCount(AcceptedJobs.mapTasks(accepted), 0, 0, 0),
-        new TaskCount(accepted.spec().reducers(), 0, 0, 0),
+        new TaskCount(AcceptedJobs.spec(accepted).reducers(), 0, 0, 0),
         0,
         0,
         InputNotes.counters(accepted.spec(), new TreeMap<>()),

@@ -16,13 +16,15 @@ final class KnownWorkers {
 
   private final NodeClock clock;
   private final Duration timeout;
+  private final long firstReportsDue;
 
   /** The longest silent first. */
   private final Map<String, Heard> heard = new LinkedHashMap<>();
 
-  KnownWorkers(NodeClock clock, Duration timeout) {
+  KnownWorkers(NodeClock clock, MapReduceSettings settings) {
     this.clock = clock;
-    this.timeout = timeout;
+    this.timeout = settings.workerTimeout();
+    this.firstReportsDue = clock.monotonicNanos() + 2 * settings.heartbeatInterval().toNanos();
   }
 
   void take(WorkerReport report) {
@@ -62,8 +64,8 @@ final class KnownWorkers {
     return reports().stream().anyMatch(report -> report.format() < JobFormat.CURRENT);
   }
 
-  /** False as long as none has reported. */
-  boolean allAreCurrent() {
-    return !reports().isEmpty() && !anyIsOld();
+  /** Whether the registry is too new to have heard any. A job's format depends on what they say. */
+  boolean areAwaited() {
+    return heard.isEmpty() && clock.monotonicNanos() - firstReportsDue < 0;
   }
 }

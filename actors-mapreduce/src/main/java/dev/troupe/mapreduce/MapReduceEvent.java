@@ -24,7 +24,7 @@ public sealed interface MapReduceEvent extends KryoMessage {
    *
    * @param splits one for each map task (§3.1, step 1), unless they are packed
    * @param format of its coordinator's journal and orders; 0 for that of fd3f04f6
-   * @param packed the splits, if they are many or the job needs the current format; else null
+   * @param packed the splits, if the job has the current format; else null
    */
   @Growing
   record JobAccepted(

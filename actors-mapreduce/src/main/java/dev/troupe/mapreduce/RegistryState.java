@@ -89,6 +89,15 @@ final class RegistryState {
     return ended.stream().filter(status -> status.job().equals(job)).findFirst();
   }
 
+  /** Whether the job runs, waits, or is among the last that have ended. */
+  boolean knows(String job) {
+    return jobs.containsKey(job) || ended(job).isPresent();
+  }
+
+  int waiting() {
+    return (int) jobs.values().stream().filter(RegisteredJob::waits).count();
+  }
+
   /** The lowest number of a coordinator that no job has, if there is memory for this job too. */
   OptionalInt freeCoordinator(int most, JobAccepted next) {
     int running =

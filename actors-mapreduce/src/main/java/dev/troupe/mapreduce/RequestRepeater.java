@@ -167,7 +167,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     }
     if (!(answer instanceof Refused refused)) {
       onGranted(asked, answer);
-    } else if (refused.text().equals(JobRegistry.PLANNING)) {
+    } else if (refused.text().equals(Admission.PLANNING)) {
       asked.sinceNanos = clock.monotonicNanos();
     } else {
       onRefused(asked, refused);

@@ -108,9 +108,7 @@ final class Scheduler {
 
   /** Takes what a worker tells of itself. Its attempts are read later, with those of others. */
   void take(WorkerReport report) {
-    boolean tooOld =
-        report.format() < JobFormat.CURRENT
-            && (setup.isCurrent() || JobFormat.needsCurrent(setup.spec()));
+    boolean tooOld = report.format() < JobFormat.CURRENT && setup.isCurrent();
     long now = now();
     if (tooOld || !workers.take(report, now)) {
       return;

@@ -2,7 +2,6 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
-import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.stream.Stream;
 
 /**
@@ -17,17 +16,9 @@ final class VersionMark {
   private VersionMark() {}
 
   static JobSpec addIfNeeded(JobSpec spec) {
-    return isNeeded(spec)
+    return JobFormat.needsCurrent(spec)
         ? spec.withInputs(Stream.concat(Stream.of(PATH), spec.inputs().stream()).toList())
         : spec;
-  }
-
-  private static boolean isNeeded(JobSpec spec) {
-    try {
-      return JobFormat.needsCurrent(spec) || Packing.isAskedFor(spec);
-    } catch (IllegalArgumentException wrongParameter) {
-      return true; // the registry says what is wrong with it
-    }
   }
 
   static JobSpec remove(JobSpec spec) {

@@ -19,6 +19,8 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AcceptedJobsTest {
 
@@ -98,11 +100,32 @@ class AcceptedJobsTest {
   }
 
   @Test
-  void anOldCoordinatorSeesTheRealSplitsOnlyOfAJobThatItCanRun() {
-    assertThat(AcceptedJobs.of("job", spec(4), chunks(9), 7, true).splits()).isEqualTo(chunks(9));
-    assertThat(AcceptedJobs.of("job", needsCurrent(), chunks(9), 7, true).splits())
-        .singleElement()
-        .satisfies(split -> assertThat(split.path()).contains("needs a newer version"));
+  void anOldCoordinatorSeesTheRealSplitsOnlyOfAJobInItsOwnFormat() {
+    assertThat(AcceptedJobs.of("job", spec(4), chunks(9), 7, false).splits()).isEqualTo(chunks(9));
+    for (JobAccepted job :
+        List.of(
+            AcceptedJobs.of("job", spec(4), chunks(9), 7, true),
+            AcceptedJobs.of("job", needsCurrent(), chunks(9), 7, false))) {
+      assertThat(job.splits())
+          .singleElement()
+          .satisfies(split -> assertThat(split.path()).contains("needs a newer version"));
+    }
+  }
+
+  /** Without one it would never come to the split that says why the job fails. */
+  @Test
+  void anOldCoordinatorSeesAReduceTaskInAMapOnlyJob() {
+    JobAccepted job = AcceptedJobs.of("job", spec(0), chunks(9), 7, true);
+    assertThat(job.spec().reducers()).isOne();
+    assertThat(AcceptedJobs.spec(job)).isEqualTo(spec(0));
+  }
+
+  /** A client of fd3f04f6 does not add that the job needs this release. */
+  @ParameterizedTest
+  @CsvSource({"input.kind, csv", "input.malformed, replace", "output.compression, gzip"})
+  void aParameterThatOldWorkersIgnoreKeepsAJobFromThem(String name, String value) {
+    JobSpec spec = spec(4).withParameters(Map.of(name, value));
+    assertThat(AcceptedJobs.of("job", spec, chunks(9), 7, false).format()).isEqualTo(3);
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.mapreduce.task.TestJobs;
@@ -71,7 +72,12 @@ class AttemptWorkTest {
         TestJobs.spec(
             new WordCount(), Path.of("/in"), Path.of("/out"), Map.of("input.kind", "csv"));
     RunMap order =
-        new RunMap(id, csv, FileList.whole("/in", (long) PIECES * PIECE.size()), List.of());
+        new RunMap(
+            id,
+            csv,
+            FileList.whole("/in", (long) PIECES * PIECE.size()),
+            List.of(),
+            JobFormat.CURRENT);
 
     assertThatThrownBy(() -> work.get().map(order).toCompletableFuture().get(60, SECONDS))
         .hasMessageContaining("stopped");

@@ -45,7 +45,7 @@ class JobPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, true, /in/2499, true", "0, false, /in/2499, true", "4, true, none, false"})
+  @CsvSource({"4, true, /in/2499, true", "4, true, none, false"})
   void onePackedFileAmongManyKeepsAJobFromOldWorkers(
       int slots, boolean anyOld, String packed, boolean needsCurrent) {
     JobSpec spec = TestJobs.spec(new WordCount(), Path.of("/in"), Path.of("/out"), Map.of());

@@ -63,7 +63,9 @@ final class JobJudge {
       String output = job.spec().outputFolder();
       if (path.equals(output) || path.startsWith(output + "/")) {
         outputChanged(job, path);
-      } else if (path.startsWith(JobPaths.output(job.id()) + "/") && store.exists(path)) {
+      } else if (path.startsWith(JobPaths.output(job.id()) + "/")
+          && store.exists(path)
+          && !job.spec().isMapOnly()) { // of which only all parts together are known
         String part = path.substring(path.lastIndexOf('/') + 1);
         mustBe(job, path, job.expected().parts().get(part), new String(store.read(path), UTF_8));
       }

@@ -90,6 +90,7 @@ final class MapReduceWorld implements AutoCloseable {
   private final Set<String> old = new TreeSet<>();
   private BiFunction<String, RandomGenerator, Duration> durations =
       (node, random) -> Duration.ofMillis(random.nextLong(1, 400));
+  private Function<AttemptId, Duration> delays = attempt -> Duration.ZERO;
 
   /**
    * @param disks where the workers' disks are; emptied with this
@@ -124,6 +125,11 @@ final class MapReduceWorld implements AutoCloseable {
   MapReduceWorld withDurationsByNode(BiFunction<String, RandomGenerator, Duration> drawn) {
     durations = drawn;
     return this;
+  }
+
+  /** Lets attempts take so much longer. */
+  void delay(Function<AttemptId, Duration> by) {
+    delays = by;
   }
 
   /** Before the run begins: the node's worker is one of fd3f04f6, until it is upgraded. */
@@ -168,7 +174,8 @@ final class MapReduceWorld implements AutoCloseable {
           SlowRunner runner =
               new SlowRunner(
                   new InProcessRunner(io, new EngineSettings(8 << 10, 3, false)),
-                  () -> durations.apply(world.nodeName(), world.random()),
+                  attempt ->
+                      durations.apply(world.nodeName(), world.random()).plus(delays.apply(attempt)),
                   (delay, action) ->
                       system.scheduler().scheduleOnce(delay, action, system.executionContext()),
                   () -> broken(disk),

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 final class SlowRunner implements TaskRunner {
 
   private final TaskRunner runner;
-  private final Supplier<Duration> duration;
+  private final Function<AttemptId, Duration> duration;
   private final BiConsumer<Duration, Runnable> after;
   private final Supplier<Optional<Fault>> breaks;
   private final Consumer<AttemptId> begins;
@@ -35,7 +36,7 @@ final class SlowRunner implements TaskRunner {
 
   /**
    * @param runner does the work when the time is over
-   * @param duration of the next task
+   * @param duration of an attempt
    * @param after does something later
    * @param breaks what breaks the next task instead of its end
    * @param begins is told of each attempt whose time is over, just before it does its work
@@ -43,7 +44,7 @@ final class SlowRunner implements TaskRunner {
    */
   SlowRunner(
       TaskRunner runner,
-      Supplier<Duration> duration,
+      Function<AttemptId, Duration> duration,
       BiConsumer<Duration, Runnable> after,
       Supplier<Optional<Fault>> breaks,
       Consumer<AttemptId> begins,
@@ -71,7 +72,7 @@ final class SlowRunner implements TaskRunner {
     CompletableFuture<Boolean> waits = new CompletableFuture<>();
     waiting.put(id.toString(), waits);
     watch.accept(waiting.size());
-    Duration half = duration.get().dividedBy(2);
+    Duration half = duration.apply(id).dividedBy(2);
     after.accept(half, () -> progress.accept(new TaskProgress(1, 2, 0)));
     after.accept(half.multipliedBy(2), () -> waits.complete(true));
     return waits.thenCompose(

@@ -18,7 +18,9 @@ final class MutantProbe {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim mapreduce", seed, simulation::run);
     }
-    Probe.tests("dev.troupe.mapreduce", "(?!.*(JobEnds|Scheduling|DamagedOutput)Test$).*");
+    Probe.tests(
+        "dev.troupe.mapreduce",
+        "(?!.*(JobEnds|Scheduling|DamagedOutput|TwoReleases|RareCases|FoundSeeds)Test$).*");
     Probe.survived();
   }
 }

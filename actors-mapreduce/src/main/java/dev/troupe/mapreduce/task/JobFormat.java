@@ -1,6 +1,9 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.packing.Packing;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Tells apart the workers, and the jobs, of a cluster in which two releases run side by side. */
@@ -13,10 +16,23 @@ public final class JobFormat {
   /** The parameter by which a job says that only workers of that format may run it. */
   public static final String NEEDS = "job.needs-format";
 
+  /** Ends the message of a task that cannot run in the format of fd3f04f6. */
+  public static final String NEEDS_UPGRADE =
+      "this job needs a newer version of Troupe on the masters' node; submit it again after the upgrade";
+
   private JobFormat() {}
 
   /** Whether a worker of fd3f04f6 would run the job wrongly, or not at all. */
   public static boolean needsCurrent(JobSpec job) {
-    return job.parameters().containsKey(NEEDS) || job.reducers() == 0;
+    try {
+      // A client of fd3f04f6 passes on parameters without knowing what they need.
+      return job.parameters().containsKey(NEEDS)
+          || job.isMapOnly()
+          || job.parameters().containsKey(InputParameters.MALFORMED)
+          || InputKinds.of(job) != job.input()
+          || Packing.isAskedFor(job);
+    } catch (IllegalArgumentException wrongParameter) {
+      return true; // this release says what is wrong with it
+    }
   }
 }

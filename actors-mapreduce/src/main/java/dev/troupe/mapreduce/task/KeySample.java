@@ -165,6 +165,7 @@ public final class KeySample {
       TaskStatus status = TaskStatus.local();
       status.begin(0);
       TaskFaults.guard(
+          job,
           "mapper " + job.mapper(),
           status,
           () -> keys.addAll(keys(sample, pieces, most, classes.of(sample.job()), status)));

@@ -54,6 +54,7 @@ public final class MapRun {
     AtomicReference<String> place = new AtomicReference<>("");
     try {
       return TaskFaults.guard(
+          task.job(),
           "mapper " + task.job().mapper(),
           status,
           () -> {

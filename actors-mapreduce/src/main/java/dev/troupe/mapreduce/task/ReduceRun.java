@@ -43,6 +43,7 @@ public final class ReduceRun {
       throws TaskFailure {
     status.begin(task.segments().stream().mapToLong(ReduceTask.Segment::length).sum());
     return TaskFaults.guard(
+        task.job(),
         "reducer " + task.job().reducer(),
         status,
         () -> new ReduceRun(task, classes, settings, status).run());

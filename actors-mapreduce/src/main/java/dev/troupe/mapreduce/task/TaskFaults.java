@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
 import java.util.concurrent.Callable;
 
 /** Tells the faults of user code from those of the engine, of its input and of the job. */
@@ -9,9 +10,10 @@ final class TaskFaults {
   private TaskFaults() {}
 
   /** Runs a task; whatever goes wrong comes out as a {@link TaskFailure}. */
-  static <T> T guard(String who, TaskStatus status, Callable<T> task) throws TaskFailure {
+  static <T> T guard(JobSpec job, String who, TaskStatus status, Callable<T> task)
+      throws TaskFailure {
     try {
-      return task.call();
+      return FormerRules.during(job, task);
     } catch (FaultException e) {
       throw new TaskFailure(e.fault(), e);
     } catch (InvalidJobException e) {

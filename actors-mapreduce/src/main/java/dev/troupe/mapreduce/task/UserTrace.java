@@ -13,7 +13,11 @@ final class UserTrace {
 
   /** Whoever calls user code: what lies below in the stack is the engine's. */
   private static final Set<String> CALLERS =
-      Set.of(MapRun.class.getName(), ReduceRun.class.getName(), TaskFaults.class.getName());
+      Set.of(
+          MapRun.class.getName(),
+          ReduceRun.class.getName(),
+          TaskFaults.class.getName(),
+          FormerRules.class.getName());
 
   private UserTrace() {}
 

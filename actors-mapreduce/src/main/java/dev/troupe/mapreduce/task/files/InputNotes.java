@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.files;
 
+import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Counters;
 import java.util.List;
@@ -17,6 +18,8 @@ public final class InputNotes {
 
   private static final String PREFIX = "job.noted.";
   private static final String EMPTY = "input without files: ";
+
+  private static final String FORMER = "run by the rules of fd3f04f6";
 
   /** Any further inputs without files are counted together. */
   private static final int MOST_NAMED = 20;
@@ -44,6 +47,16 @@ public final class InputNotes {
     return job.withParameters(parameters);
   }
 
+  /** The job with the note that it keeps the former rules, if it reads text. */
+  public static JobSpec notedAsFormer(JobSpec job) {
+    if (job.input() != InputKind.TEXT) {
+      return job;
+    }
+    Map<String, String> parameters = new TreeMap<>(job.parameters());
+    parameters.put(PREFIX + FORMER, "1");
+    return job.withParameters(parameters);
+  }
+
   /** The tasks' counters together with the job's notes. */
   public static SortedMap<String, Long> counters(JobSpec job, SortedMap<String, Long> ofTasks) {
     SortedMap<String, Long> all = new TreeMap<>(ofTasks);
@@ -61,12 +74,18 @@ public final class InputNotes {
   public static List<String> lines(SortedMap<String, Long> counters) {
     return counters.entrySet().stream()
         .filter(
-            note -> note.getKey().startsWith(EMPTY) || note.getKey().equals(Counters.HIDDEN_FILES))
+            note ->
+                note.getKey().startsWith(EMPTY)
+                    || note.getKey().equals(Counters.HIDDEN_FILES)
+                    || note.getKey().equals(FORMER))
         .map(note -> line(note.getKey(), note.getValue()))
         .toList();
   }
 
   private static String line(String counter, long count) {
+    if (counter.equals(FORMER)) {
+      return "warning: a worker is not upgraded yet, so this job keeps the old rules: a CR alone ends no line, and a mark ends a word";
+    }
     if (counter.equals(Counters.HIDDEN_FILES)) {
       return count == 1
           ? "skipped 1 file or folder whose name begins with _ or ."

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.FormerRules;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -97,6 +98,7 @@ public final class MapInput implements AutoCloseable {
     }
     begun = true;
     refuse(Packing.refusal(job, task.split().path(), task.head()));
+    refuse(FormerRules.refusal(job, task.split().path(), task.head()));
     if (!plain && task.split().start() > 0) {
       return false;
     }

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.FormerRules;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +18,15 @@ import java.util.Map;
  * @param lineReturn the bytes of a carriage return
  * @param markLength bytes of the byte-order mark at the beginning of the file
  * @param replaces whether bytes that are no text become U+FFFD, or make their line a bad record
+ * @param loneReturnEnds whether a CR without an LF behind it ends a line; see {@link FormerRules}
  */
 record TextEncoding(
-    Charset charset, byte[] lineFeed, byte[] lineReturn, int markLength, boolean replaces) {
+    Charset charset,
+    byte[] lineFeed,
+    byte[] lineReturn,
+    int markLength,
+    boolean replaces,
+    boolean loneReturnEnds) {
 
   private record Mark(Charset charset, byte[] bytes) {
     static Mark of(Charset charset) {
@@ -53,15 +60,14 @@ record TextEncoding(
    * InputParameters#ENCODING}; else UTF-8, or UTF-16 if each other byte there is a zero.
    */
   static TextEncoding of(byte[] head, Parameters parameters) {
-    boolean replaces = InputParameters.replacesMalformed(parameters);
     for (Mark mark : MARKS) {
       if (mark.begins(head)) {
-        return of(mark.charset, mark.bytes.length, replaces);
+        return of(mark.charset, mark.bytes.length, parameters);
       }
     }
     String wanted = parameters.get(InputParameters.ENCODING, "");
     Charset charset = wanted.isEmpty() ? unmarked(head) : named(wanted);
-    return of(BIG_ENDIAN.getOrDefault(charset.name(), charset), 0, replaces);
+    return of(BIG_ENDIAN.getOrDefault(charset.name(), charset), 0, parameters);
   }
 
   /** Without a mark, two characters of ASCII in UTF-16 are valid UTF-8 too, but never meant so. */
@@ -84,7 +90,7 @@ record TextEncoding(
     }
   }
 
-  private static TextEncoding of(Charset charset, int markLength, boolean replaces) {
+  private static TextEncoding of(Charset charset, int markLength, Parameters parameters) {
     byte[] lineFeed = charset.canEncode() ? "\n".getBytes(charset) : new byte[0];
     boolean known =
         lineFeed.length == 2
@@ -95,7 +101,13 @@ record TextEncoding(
           "%s: the ends of lines cannot be found in %s"
               .formatted(InputParameters.ENCODING, charset.name()));
     }
-    return new TextEncoding(charset, lineFeed, "\r".getBytes(charset), markLength, replaces);
+    return new TextEncoding(
+        charset,
+        lineFeed,
+        "\r".getBytes(charset),
+        markLength,
+        InputParameters.replacesMalformed(parameters),
+        !FormerRules.holdFor(parameters));
   }
 
   int unit() {

@@ -1,0 +1,118 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
+import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** The registry's children: a coordinator for each running job, and the history that they share. */
+final class Coordinators {
+
+  private final ActorContext<JobRegistry.Command> registry;
+  private final MapReduceSettings settings;
+  private final NodeClock clock;
+  private final Network network;
+  private final JobFiles files;
+  private final KnownWorkers workers;
+  private final ActorRef<JobStatus> statuses;
+  private final Map<Integer, ActorRef<Coordinator.Command>> byNumber = new TreeMap<>();
+  private ActorRef<AttemptHistory.Command> history;
+  private int spawned;
+
+  /**
+   * @param statuses is told by each coordinator how its job stands
+   */
+  Coordinators(
+      ActorContext<JobRegistry.Command> registry,
+      MapReduceSettings settings,
+      NodeClock clock,
+      Network network,
+      JobFiles files,
+      KnownWorkers workers,
+      ActorRef<JobStatus> statuses) {
+    this.registry = registry;
+    this.settings = settings;
+    this.clock = clock;
+    this.network = network;
+    this.files = files;
+    this.workers = workers;
+    this.statuses = statuses;
+  }
+
+  /** At each recovery of the registry, because a restart ends all its children. */
+  void beginAnew(List<String> resumedJobs) {
+    byNumber.clear();
+    history =
+        registry.spawn(AttemptHistory.create(settings, clock, network), "history-" + spawned++);
+    resumedJobs.forEach(job -> history.tell(AttemptChange.takeover(job, clock.wallMillis())));
+  }
+
+  /** Spawns one for each started job that has none. */
+  void spawnMissing(RegistryState state) {
+    for (RegisteredJob job : state.jobs().values()) {
+      if (!job.waits() && !byNumber.containsKey(job.coordinator())) {
+        byNumber.put(job.coordinator(), spawn(job.coordinator(), job.accepted()));
+      }
+    }
+  }
+
+  private ActorRef<Coordinator.Command> spawn(int number, JobAccepted job) {
+    CoordinatorSetup setup =
+        new CoordinatorSetup(
+            number,
+            job.job(),
+            AcceptedJobs.spec(job),
+            AcceptedJobs.splits(job),
+            job.format(),
+            job.millis(),
+            settings,
+            clock,
+            network,
+            files,
+            statuses,
+            AttemptHistory.listener(history, clock));
+    ActorRef<Coordinator.Command> coordinator =
+        registry.spawn(Coordinator.create(setup), "coordinator-" + number + "-" + spawned++);
+    registry.watchWith(coordinator, new JobRegistry.CoordinatorStopped(number, coordinator));
+    // The job need not wait for the workers' next reports.
+    workers
+        .heardWithin(settings.heartbeatInterval().multipliedBy(2))
+        .forEach(report -> coordinator.tell(new Coordinator.Seen(report)));
+    return coordinator;
+  }
+
+  void tellAll(Coordinator.Command command) {
+    byNumber.values().forEach(coordinator -> coordinator.tell(command));
+  }
+
+  void kill(RegisteredJob job) {
+    of(job).ifPresent(coordinator -> coordinator.tell(Coordinator.Kill.INSTANCE));
+  }
+
+  void stop(RegisteredJob job) {
+    of(job).ifPresent(registry::stop);
+  }
+
+  /** A job has none while it waits, and for a moment after a restart. */
+  private Optional<ActorRef<Coordinator.Command>> of(RegisteredJob job) {
+    return Optional.ofNullable(byNumber.get(job.coordinator()));
+  }
+
+  /** Whether its journal is free for another writer: not if it has one already, after a restart. */
+  boolean forget(JobRegistry.CoordinatorStopped stopped) {
+    return byNumber.remove(stopped.number(), stopped.coordinator());
+  }
+
+  /**
+   * @param endedMillis when the job ended; 0 if it has not
+   */
+  void showTimeline(AskTimeline ask, long endedMillis) {
+    history.tell(new AttemptHistory.Show(ask, endedMillis));
+  }
+}
