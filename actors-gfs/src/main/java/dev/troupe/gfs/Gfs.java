@@ -94,9 +94,27 @@ public interface Gfs extends AutoCloseable {
     return Source.failed(new UnsupportedOperationException("listDeleted"));
   }
 
-  /** Brings back what was last deleted at a path, which must be free. */
+  /**
+   * Brings back what was last deleted at a path, by itself or with a folder above it. Fails with
+   * {@link Refusal#NOT_FOUND} if that is not kept, and with {@link Refusal#ALREADY_EXISTS} if the
+   * path is taken. Folders above it that are missing are made.
+   */
   default CompletionStage<Done> undelete(String path) {
+    return undelete(path, path);
+  }
+
+  /** The same, under another path. */
+  default CompletionStage<Done> undelete(String path, String to) {
     return unsupported("undelete");
+  }
+
+  /**
+   * Frees the room of all that {@link #listDeleted} lists, at once: those who still read it fail.
+   *
+   * @return how many deletions that were
+   */
+  default CompletionStage<Long> purge(String path) {
+    return unsupported("purge");
   }
 
   /** Brings back one of {@link #listDeleted}, under a path that must be free. */

@@ -27,7 +27,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** {@link Gfs} over a {@link GfsClient}. */
-final class GfsClientStreams implements Gfs {
+final class GfsClientStreams extends GfsClientNames {
 
   /** Entries of a folder, or chunks of a file, in one answer of the master. */
   private static final int PAGE = 500;
@@ -73,8 +73,8 @@ final class GfsClientStreams implements Gfs {
     return result;
   }
 
-  private CompletionStage<Answer> askMaster(
-      String path, BiFunction<Address, Long, MasterRequest> request) {
+  @Override
+  CompletionStage<Answer> askMaster(String path, BiFunction<Address, Long, MasterRequest> request) {
     return ask(replyTo -> new GfsClient.Ask(path, request, replyTo));
   }
 
