@@ -4,7 +4,7 @@ package dev.troupe.gfs;
 public enum FileKind {
   /** Has other paths below it. */
   FOLDER,
-  /** Written by one client from its beginning to its end, then published, and never changed. */
+  /** Has one writer at a time, whose bytes appear all at once. */
   PLAIN,
   /** Any number of clients append records to it (§3.3). */
   RECORDS

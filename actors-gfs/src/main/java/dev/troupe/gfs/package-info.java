@@ -7,8 +7,9 @@
  * <p>Where it differs from the paper:
  *
  * <ul>
- *   <li>Chunks only grow. A plain file is written once, from its beginning to its end, and gets its
- *       path when it is whole; a file of records is appended to by anybody.
+ *   <li>Chunks only grow. A plain file has one writer at a time, whose bytes appear all at once; a
+ *       file of records is appended to by anybody.
+ *   <li>A chunk that a snapshot has shared is copied on write even for the last file that has it.
  *   <li>A mutation is acknowledged when all replicas of the chunk's version have it. Where one of
  *       them cannot follow, the master raises the version without it, and the others begin that
  *       version with the same bytes: replicas do not diverge.
