@@ -62,6 +62,11 @@ final class SimulatedDisk implements ChunkFiles {
   }
 
   @Override
+  public void checkFolder() throws IOException {
+    reading().checkFolder();
+  }
+
+  @Override
   public void create(String name) throws IOException {
     writing().create(prefix + name);
   }

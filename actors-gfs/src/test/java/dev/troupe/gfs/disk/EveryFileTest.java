@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Harms each kind of file of a chunkserver, and its folder, and starts three times.
- * docs/internals/gfs.md has the outcomes as a table.
+ * docs/internals/gfs-chunkserver.md has the outcomes as a table.
  */
 class EveryFileTest {
   private static final String HARMED = "0000000000000001";

@@ -35,6 +35,31 @@ final class GfsMeters {
     meters.count("writes", "Mutations ordered as primary", ChunkServerStatus::writes);
     meters.count(
         "written.bytes", "Bytes of mutations ordered as primary", ChunkServerStatus::writtenBytes);
+    meters.bindDisks();
+  }
+
+  private void bindDisks() {
+    gauge(
+        "disks.failed",
+        "Disks without which this chunkserver goes on",
+        now -> now.disks().stream().filter(ChunkServerStatus.Disk::failed).count());
+    gauge(
+        "journal.bytes",
+        "Size of the journals of this chunkserver's disks",
+        now -> now.disks().stream().mapToLong(ChunkServerStatus.Disk::journalBytes).sum());
+    count("scrub.bytes", "Bytes that scrubbing has checked", now -> now.scrubbing().bytes());
+    count(
+        "scrub.damaged",
+        "Replicas that scrubbing has found damaged",
+        now -> now.scrubbing().damaged());
+    gauge(
+        "scrub.passes",
+        "Finished passes over all replicas, before the last start too",
+        now -> now.scrubbing().passes());
+    gauge(
+        "scrub.pass.seconds",
+        "How long the current pass has run; 0 between two",
+        now -> now.scrubbing().passMillis() / 1_000);
   }
 
   private static ChunkServerStatus status(GfsNode gfs) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -85,8 +86,16 @@ final class GfsPart implements NodeService.Running {
     if (hasMaster()) {
       details.set("files", Json.MAPPER.valueToTree(gfs.masterStatus()));
     }
-    alarm.words().ifPresent(status::degrade);
+    Stream.concat(alarm.words().stream(), server.stream().flatMap(GfsPart::failedDisks))
+        .reduce((one, next) -> one + "; " + next)
+        .ifPresent(status::degrade);
     return CompletableFuture.completedFuture(status);
+  }
+
+  private static Stream<String> failedDisks(ChunkServerStatus server) {
+    return server.disks().stream()
+        .filter(ChunkServerStatus.Disk::failed)
+        .map(disk -> "the disk " + disk.folder() + " has failed (" + disk.failure() + ")");
   }
 
   @Override

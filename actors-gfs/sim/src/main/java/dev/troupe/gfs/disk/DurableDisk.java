@@ -24,7 +24,6 @@ final class DurableDisk {
 
   private final SimFiles files;
   private final String prefix;
-  private final List<String> names;
   private final Map<Long, List<Entry>> journal = new TreeMap<>();
 
   /**
@@ -33,16 +32,15 @@ final class DurableDisk {
   DurableDisk(SimFiles files, String prefix) {
     this.files = files;
     this.prefix = prefix;
-    this.names =
-        files.list().stream()
-            .filter(name -> name.startsWith(prefix))
-            .map(name -> name.substring(prefix.length()))
-            .toList();
-    for (String name : names) {
-      if (name.endsWith(FileNames.SEGMENT) && !name.contains("/")) {
-        read(name, files.durable(prefix + name));
+    for (String file : files.list()) {
+      if (file.endsWith(FileNames.SEGMENT) && isHere(file)) {
+        read(file, files.durable(file));
       }
     }
+  }
+
+  private boolean isHere(String file) {
+    return file.startsWith(prefix) && file.indexOf('/', prefix.length()) < 0;
   }
 
   private void read(String name, byte[] segment) {
@@ -69,6 +67,11 @@ final class DurableDisk {
   }
 
   NavigableSet<Long> handles() {
+    List<String> names =
+        files.list().stream()
+            .filter(this::isHere)
+            .map(it -> it.substring(prefix.length()))
+            .toList();
     NavigableSet<Long> handles = FileNames.numbers(names, FileNames.LOG);
     journal.keySet().stream().filter(handle -> files(handle).log != null).forEach(handles::add);
     return handles;
