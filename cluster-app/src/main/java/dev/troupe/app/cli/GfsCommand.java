@@ -26,13 +26,18 @@ import picocli.CommandLine.Option;
       NameCommands.Ls.class,
       NameCommands.Mkdir.class,
       NameCommands.Rm.class,
+      GfsDeletedCommands.Undelete.class,
+      GfsDeletedCommands.Purge.class,
       NameCommands.Mv.class,
       NameCommands.Stat.class,
+      GfsNameCommands.Du.class,
+      GfsNameCommands.SetReplication.class,
       GfsChunkCommands.Locations.class,
       GfsSnapshotCommand.class,
     })
 final class GfsCommand extends FileCommand.Group {
   private final Writing writing = new Writing();
+  private final Deleting deleting = new Deleting();
 
   static final class Writing {
     @Option(
@@ -48,10 +53,18 @@ final class GfsCommand extends FileCommand.Group {
     private long chunkSize;
   }
 
+  static final class Deleting {
+    @Option(
+        names = "--for-good",
+        description = "Free the room soon; undelete cannot bring it back.")
+    private boolean forGood;
+  }
+
   static final class OwnOptions implements IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec gfs) {
       addOptions(gfs, ((GfsCommand) gfs.userObject()).writing, "put");
+      addOptions(gfs, ((GfsCommand) gfs.userObject()).deleting, "rm");
       return gfs;
     }
   }
@@ -59,6 +72,9 @@ final class GfsCommand extends FileCommand.Group {
   @Override
   RemoteFiles connect() {
     return new GfsFiles(
-        GfsConnection.open(cluster.require()), writing.replication, writing.chunkSize);
+        GfsConnection.open(cluster.require()),
+        writing.replication,
+        writing.chunkSize,
+        deleting.forGood);
   }
 }

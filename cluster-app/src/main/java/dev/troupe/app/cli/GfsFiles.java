@@ -26,7 +26,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** GFS for the file commands. */
-record GfsFiles(GfsConnection connection, int replication, long chunkSize) implements RemoteFiles {
+record GfsFiles(GfsConnection connection, int replication, long chunkSize, boolean forGood)
+    implements RemoteFiles {
   @Override
   public List<String> matching(String pattern, boolean mayBeMissing) {
     return new GfsGlob(connection.gfs()).expandOr(pattern, mayBeMissing);
@@ -74,7 +75,10 @@ record GfsFiles(GfsConnection connection, int replication, long chunkSize) imple
 
   @Override
   public void delete(String path, boolean recursive, Counting progress) {
-    await(connection.gfs().delete(path, recursive));
+    await(
+        forGood
+            ? connection.gfs().deleteForGood(path, recursive)
+            : connection.gfs().delete(path, recursive));
   }
 
   @Override

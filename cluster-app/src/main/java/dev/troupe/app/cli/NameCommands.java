@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands of {@code gfs} and {@code fs} that look at names, or change them. */
 final class NameCommands {
-  private static final DateTimeFormatter MINUTE =
+  static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
   private NameCommands() {}
