@@ -31,6 +31,9 @@ final class CheckpointWriter {
   /** For so many ticks the standbys may still read the events that a checkpoint replaces. */
   private static final int TICKS_FOR_STANDBYS = 8;
 
+  /** At most: the disks that take the pieces also sync the clients' changes. */
+  private static final long BYTES_A_MILLI = 8 << 10;
+
   private enum Waited {
     INSTANCE
   }
@@ -39,6 +42,7 @@ final class CheckpointWriter {
   private final TimerScheduler<Object> timers;
   private final OperationLog log;
   private final int pieceBytes;
+  private final Duration pause;
   private final Duration forStandbys;
 
   private CheckpointWriter(
@@ -47,6 +51,7 @@ final class CheckpointWriter {
     this.timers = timers;
     this.log = new OperationLog(context);
     this.pieceBytes = settings.names().checkpointPiece();
+    this.pause = Duration.ofMillis(1 + pieceBytes / BYTES_A_MILLI);
     this.forStandbys = settings.master().tick().multipliedBy(TICKS_FOR_STANDBYS);
   }
 
@@ -98,15 +103,20 @@ final class CheckpointWriter {
     long sequence = at.sequence();
     if (pieces.hasNext()) {
       log.save(OperationLog.PIECES, OperationLog.piece(sequence, index), pieces.next());
-      return then(SaveSnapshotSuccess.class, () -> writing(at, pieces, index + 1));
+      return then(
+          SaveSnapshotSuccess.class, () -> waiting(pause, () -> writing(at, pieces, index + 1)));
     }
     log.save(OperationLog.CHECKPOINTS, sequence, Checkpoint.of(at.state(), index));
     return then(SaveSnapshotSuccess.class, () -> waitingForStandbys(sequence));
   }
 
   private Behavior<Object> waitingForStandbys(long sequence) {
-    timers.startSingleTimer(Waited.INSTANCE, forStandbys);
-    return then(Waited.class, () -> deletingCheckpoints(sequence));
+    return waiting(forStandbys, () -> deletingCheckpoints(sequence));
+  }
+
+  private Behavior<Object> waiting(Duration time, Supplier<Behavior<Object>> next) {
+    timers.startSingleTimer(Waited.INSTANCE, time);
+    return then(Waited.class, next);
   }
 
   private Behavior<Object> deletingCheckpoints(long sequence) {
