@@ -34,6 +34,8 @@ class FormerReleaseTest {
       int replication,
       long modifiedMillis) {}
 
+  record Delete(Address replyTo, long id, String path, boolean recursive) {}
+
   record Checkpoint(
       List<WholeCheckpoint.Folder> folders,
       List<WholeCheckpoint.File> files,
@@ -59,6 +61,7 @@ class FormerReleaseTest {
       table.add(300, Status.class);
       table.add(301, FileKind.class);
       table.add(302, Place.class);
+      table.add(314, Delete.class);
       table.add(360, Batch.class);
       table.add(370, Raised.class);
       table.add(371, Settled.class);
@@ -110,6 +113,16 @@ class FormerReleaseTest {
     ChunkHolders read = ((WholeCheckpoint) CODEC.fromBytes(bytes)).state().holders();
     assertThat(read.of(state.chunk(70))).containsExactly("n1", "n2");
     assertThat(read.retiring()).containsExactly("n1");
+  }
+
+  @Test
+  void bothReleasesReadEachOthersDeletions() {
+    Delete former = new Delete(null, 1, "/a", true);
+
+    assertThat(FORMER.fromBytes(CODEC.toBytes(new GfsMessage.Delete(null, 1, "/a", true, true))))
+        .isEqualTo(former);
+    assertThat(CODEC.fromBytes(FORMER.toBytes(former)))
+        .isEqualTo(new GfsMessage.Delete(null, 1, "/a", true));
   }
 
   @Test

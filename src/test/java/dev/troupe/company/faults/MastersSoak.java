@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class MastersSoak {
   private static final int FILES = Integer.getInteger("soak.masters.files", 100_000);
+  private static final int COPIES = Integer.getInteger("soak.masters.copies", 9);
   private static final int KILLS = Integer.getInteger("soak.masters.kills", 10);
   private static final int RECORDS = 520;
 
@@ -153,11 +154,12 @@ class MastersSoak {
     return last.get();
   }
 
-  /** The time is reported, not judged. Each file has one chunk with one replica. */
+  /** The time is reported, not judged. Each file has one chunk, which its copies share. */
   @Test
   void aLargeNamespaceMovesWhole() throws Exception {
     String settings =
-        "troupe.gfs { sync = flush, replication = 1, master.files = %s }".formatted(FILES + 5_000);
+        "troupe.gfs { sync = flush, replication = 1, master.files = %s }"
+            .formatted((COPIES + 1) * (FILES + 5_000));
     try (Trio trio = new Trio(folder).withAllSystems().with(settings).atFullSpeed().startAll();
         MapReduceConnection client = connect(trio)) {
       GfsConnection files = client.files();
@@ -165,6 +167,9 @@ class MastersSoak {
           Source.range(1, FILES)
               .mapAsyncUnordered(128, i -> put(files, "/many/" + i % 100 + "/" + i))
               .run(files.system()));
+      for (int copy = 0; copy < COPIES; copy++) {
+        await(files.gfs().snapshot("/many", "/copy" + copy));
+      }
       List<Long> millis = new ArrayList<>();
       for (int kill = 0; kill < KILLS; kill++) {
         int victim = active(trio);
@@ -183,7 +188,7 @@ class MastersSoak {
       SoakReport.write(
           "failover",
           "%s files, ms from SIGKILL to the next answer: median %s of %s"
-              .formatted(FILES, median, millis));
+              .formatted(await(files.gfs().contentSummary("/")).files(), median, millis));
     }
   }
 

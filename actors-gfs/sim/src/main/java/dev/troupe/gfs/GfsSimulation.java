@@ -30,6 +30,10 @@ public final class GfsSimulation implements Simulation<CountedReport> {
   public static final Duration FAULTS = Duration.ofSeconds(10);
 
   private static final Duration QUIET = Duration.ofSeconds(3);
+
+  /** {@code keep-deleted} of {@link GfsWorld}. */
+  private static final Duration KEPT = Duration.ofSeconds(2);
+
   private static final Duration PACE = Duration.ofMillis(100);
 
   private final String replay;
@@ -59,6 +63,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     for (int i = 1; i <= USERS; i++) {
       names.add("user" + i);
     }
+    names.add("deleter");
     names.add("auditor");
     try (GfsWorld world = new GfsWorld(seed, SERVERS, names, replay)) {
       Sim sim = world.sim;
@@ -74,20 +79,24 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       for (String name : names.subList(0, USERS)) {
         users.add(new SimUser(world, sim.node(name), PACE, records, claims, leastReplicas));
       }
+      SimDeleter deleter = new SimDeleter(world, sim.node("deleter"), KEPT);
       ReplicaDamage damage = new ReplicaDamage(world);
       SimOperator operator = new SimOperator(world, sim.node("auditor"));
       trouble(sim, damage, operator);
       sim.schedule(QUIET.dividedBy(2), damage::shortenLogs);
       quiet(sim, users);
+      deleter.stop();
       Audit audit = new Audit(world, sim.node("auditor"));
       audit.startAllAgain();
       operator.finish(audit);
       audit.awaitReplicas();
       damage.strikeAtRest(audit);
       users.forEach(user -> audit.read(user.files()));
+      deleter.read(audit);
       audit.read(claims);
       audit.read(records);
-      return report(world, users, damage.exercised().plus(operator.exercised()));
+      return report(
+          world, users, damage.exercised().plus(deleter.exercised()).plus(operator.exercised()));
     }
   }
 
@@ -96,7 +105,13 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     TwoPaths paths = TwoPaths.begin(sim);
     Cancellable files = sim.events("files", Duration.ofMillis(700), damage::strike);
     Cancellable retirements = sim.events("retirements", Duration.ofSeconds(3), operator::strike);
+    Cancellable takeovers =
+        sim.events(
+            "takeovers",
+            Duration.ofSeconds(6),
+            () -> sim.node(GfsWorld.MASTER).tell(SimMasters.Command.TAKE_OVER));
     sim.runFor(FAULTS);
+    takeovers.cancel();
     retirements.cancel();
     files.cancel();
     faults.stop();

@@ -130,15 +130,12 @@ final class GfsWorld implements AutoCloseable {
         server, name -> new FailingFolder(new SimulatedFolder(sim.node(name).files(), DISK_BYTES)));
   }
 
-  private Behavior<Void> master(SimNodeContext world) {
+  private Behavior<SimMasters.Command> master(SimNodeContext world) {
     return Behaviors.setup(
         context -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          GfsSettings settings = GfsSettings.of(context.getSystem().settings().config());
-          context.watch(
-              context.spawn(
-                  Master.create(settings, watch.over(network), network, world.random()), "master"));
-          return Behaviors.empty();
+          return SimMasters.create(
+              watch.over(network), network, world.random(), sim.node(MASTER).disk());
         });
   }
 
