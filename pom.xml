@@ -114,6 +114,7 @@
     <hadoop.version>3.5.0</hadoop.version>           <!-- a real WebHDFS client, its contract tests, and HDFS to compare with -->
     <jetty-util.version>9.4.58.v20250814</jetty-util.version> <!-- those tests log through it; of Hadoop's release -->
     <reload4j.version>1.2.22</reload4j.version>      <!-- likewise -->
+    <hadoop-assertj.version>3.12.2</hadoop-assertj.version> <!-- they link with no later AssertJ, so their module takes this one -->
     <shedlock.version>6.10.0</shedlock.version>      <!-- a lock over it, in scripts/client-trial -->
 
     <!-- build -->

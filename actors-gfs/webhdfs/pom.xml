@@ -12,6 +12,10 @@
   <artifactId>actors-gfs-webhdfs</artifactId>
   <description>Hadoop's WebHDFS protocol for the Google File System</description>
 
+  <properties>
+    <assertj.version>${hadoop-assertj.version}</assertj.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
