@@ -27,6 +27,22 @@ class ClientRulesTest {
   }
 
   @Test
+  void aLateAnswerDoesNotBringBackAChunkThatWasCopiedOnWrite_3_4() {
+    ReadPlaces places = new ReadPlaces(64);
+    ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(7, 0);
+    ChunkPlace shared = new ChunkPlace(0, 70, 9, List.of());
+    ChunkPlace copy = new ChunkPlace(0, 71, 3, List.of());
+    places.put(7, shared);
+    places.put(7, copy);
+    places.put(7, shared);
+    assertThat(places.get(chunk)).isEqualTo(copy);
+
+    places.forget(chunk);
+    places.put(7, shared);
+    assertThat(places.get(chunk)).isNull();
+  }
+
+  @Test
   void equallyNearReplicasShareTheLoad() {
     List<Address> replicas = List.of(at("n1", "h1"), at("n2", "h2"), at("n3", "h3"));
     Address client = new Address("c", "", 0, "client");
