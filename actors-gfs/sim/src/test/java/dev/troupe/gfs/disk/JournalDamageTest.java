@@ -61,6 +61,18 @@ class JournalDamageTest {
   }
 
   @Test
+  void theMarksAreDurableBeforeTheJournalIsDeleted() throws IOException {
+    losePowerAfterAnAppend();
+    disk.rot(SEGMENT, 0);
+    InterruptedFiles files = new InterruptedFiles(new SimulatedFolder(disk, 1 << 30));
+    for (int point = 0; disk.exists(SEGMENT); point++) {
+      files.pointsLeft = point;
+      assertThatThrownBy(new ChunkStore(files, true)::open).hasMessage("as it was told");
+    }
+    assertThat(disk.durable(FileNames.of(1) + FileNames.TORN)).isNotNull();
+  }
+
+  @Test
   void halfAnEntryOrZerosAtTheEndAreWhatACrashLeaves() throws IOException {
     losePowerAfterAnAppend();
     byte[] entry = disk.read(SEGMENT);

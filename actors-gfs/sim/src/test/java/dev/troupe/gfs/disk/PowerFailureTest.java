@@ -248,6 +248,53 @@ class PowerFailureTest {
         .isEqualTo(state);
   }
 
+  /** A real folder, unlike the simulated one, may keep a deletion and lose an earlier name. */
+  @Test
+  void aCheckpointThatIsCutShortHasSyncedAllBeforeItDeletes() throws IOException {
+    for (int point = 0; point == 0 || files.struck; point++) {
+      State state = State.of(youngReplica(point));
+      files.pointsLeft = point;
+      try {
+        checkpoint();
+      } catch (IOException failed) {
+        assertThat(files.struck).isTrue();
+      }
+      assertDurable(1, state);
+    }
+  }
+
+  @Test
+  void whatIsConfirmedAfterACheckpointStays() throws IOException {
+    for (long seed = 1; seed <= 20; seed++) {
+      StoredReplica replica = youngReplica(seed);
+      checkpoint();
+      replica.cut(1);
+      confirmed(1, State.of(replica));
+      disk.losePower();
+      start();
+
+      ScrubCursor cursor = new ScrubCursor(1, 2, seed);
+      cursor.write(store);
+      disk.losePower();
+      assertThat(ScrubCursor.read(store)).contains(cursor);
+    }
+  }
+
+  private StoredReplica youngReplica(long seed) throws IOException {
+    begin(seed, 1 << 20);
+    StoredReplica replica = store.create(1, 1);
+    replica.append(piece(new byte[] {1, 2, 3}));
+    return replica;
+  }
+
+  private void checkpoint() throws IOException {
+    for (int i = 0; i < 3; i++) {
+      nanos += 10;
+      store.checkpoint(nanos);
+    }
+    assertThat(store.journalBytes()).isZero();
+  }
+
   @Test
   void aLogThatIsWrittenAnewLosesNothing() throws IOException {
     for (long journalBytes : List.of(0L, 20_000L)) {
