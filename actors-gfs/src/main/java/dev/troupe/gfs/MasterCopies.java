@@ -19,8 +19,13 @@ import java.util.random.RandomGenerator;
  */
 final class MasterCopies {
 
-  /** Of each urgency after a version has ended; a tick tries a part of a sweep. */
-  private static final int TRIES = 64;
+  /** Chunks of each urgency that are tried in vain, after a version has ended and in a tick. */
+  private static final int TRIES = 32;
+
+  private static final int TRIES_IN_A_TICK = 1_000;
+
+  /** Chunks with too few replicas that a tick looks at again. */
+  private static final int RECHECKED = 1_000;
 
   /** Chunks whose holders are logged in one tick, so that clients hardly wait for it. */
   private static final int MOST_LEARNED = 500;
@@ -93,9 +98,9 @@ final class MasterCopies {
     learned = 0;
     if (!locations.takesFirstReports(turn)) {
       sweep(turn);
-      census.recheck(ChunkSweep.PART, handle -> look(turn, handle));
+      census.recheck(RECHECKED, handle -> look(turn, handle));
     }
-    goOn(turn, ChunkSweep.PART);
+    goOn(turn, TRIES_IN_A_TICK);
   }
 
   private void sweep(MasterTurn turn) {
@@ -171,7 +176,9 @@ final class MasterCopies {
       long handle = handles.next();
       Tried tried = begin(turn, turn.state().chunk(handle));
       handles.set(handle, tried == Tried.HOLDERS_BUSY || tried == Tried.JOINERS_BUSY);
-      left -= tried == Tried.JOINERS_BUSY || tried == Tried.NO_JOINER ? placing : 1;
+      if (tried != Tried.BEGUN) {
+        left -= tried == Tried.JOINERS_BUSY || tried == Tried.NO_JOINER ? placing : 1;
+      }
     }
   }
 

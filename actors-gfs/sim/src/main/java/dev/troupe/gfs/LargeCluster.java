@@ -179,6 +179,7 @@ public final class LargeCluster {
     }
     List<Long> lost = layout.handles(0, Long.MIN_VALUE, Integer.MAX_VALUE);
     if (replicas.size() != lost.size()
+        || copies() != lost.size()
         || !lost.stream().allMatch(one -> replicas.getOrDefault(one, 0) == ModelLayout.REPLICAS)) {
       throw sim.failure(REPAIR, "not just the lost chunks have three new replicas");
     }

@@ -93,6 +93,9 @@ final class ModelChunkServer {
       beat();
     } else if (message instanceof Unknown && registered) {
       dropped = true;
+    } else if (message instanceof ReplicaOrder order
+        && versions.getOrDefault(order.handle(), 0L) == order.version()) {
+      done(order); // It was repeated while the answer was on its way.
     } else if (message instanceof CopyReplica copy && begun.add(copy.id())) {
       copy(copy);
     } else if (message instanceof ReplicaOrder order && begun.add(order.id())) {
