@@ -296,6 +296,30 @@ public interface Gfs extends AutoCloseable {
     return unsupported("endRetirement");
   }
 
+  /**
+   * Checks whether the chunks of a file, or of all files below a folder, have their replicas. It
+   * asks only the master, in steps, so a file that is renamed meanwhile may be missed.
+   */
+  default Source<CheckedFiles, NotUsed> check(String path) {
+    return Source.failed(new UnsupportedOperationException("check"));
+  }
+
+  /** How full the registered chunkservers are, by name. */
+  default CompletionStage<List<ChunkServerUsage>> usage() {
+    return unsupported("usage");
+  }
+
+  /**
+   * Has the master move replicas at full speed until the disks are about equally full (§4.3), and
+   * tells how far it is. Call it again until it is {@link Balancing#done() done}: after five
+   * seconds without a call the master falls back to its own pace.
+   *
+   * @param percent of its share that a chunkserver may hold more or less, 1 to 100
+   */
+  default CompletionStage<Balancing> balance(int percent) {
+    return unsupported("balance");
+  }
+
   /** Ends what is under way with a failure; the ActorSystem and the network stay. */
   @Override
   void close();

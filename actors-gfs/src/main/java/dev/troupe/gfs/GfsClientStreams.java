@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -365,6 +366,45 @@ final class GfsClientStreams extends GfsClientNames {
             "ending the retirement of " + node,
             (self, id) -> new GfsMessage.EndRetirement(self, id, node))
         .thenApply(answer -> Done.getInstance());
+  }
+
+  @Override
+  public Source<CheckedFiles, NotUsed> check(String path) {
+    return Source.unfoldAsync(
+        new GfsMessage.Checked(0, null, true, "", null),
+        last ->
+            last.more()
+                ? askMaster(
+                        path,
+                        (self, id) ->
+                            new GfsMessage.Check(self, id, path, last.after(), last.begun()))
+                    .thenApply(answer -> (GfsMessage.Checked) answer)
+                    .thenApply(next -> Optional.of(Pair.create(next, next.step())))
+                : CompletableFuture.completedFuture(Optional.empty()));
+  }
+
+  @Override
+  public CompletionStage<List<ChunkServerUsage>> usage() {
+    return plain(usageAfter(List.of()));
+  }
+
+  private CompletionStage<List<ChunkServerUsage>> usageAfter(List<ChunkServerUsage> known) {
+    String after = known.isEmpty() ? "" : known.get(known.size() - 1).node();
+    return askMaster("the chunkservers", (self, id) -> new GfsMessage.AskUsage(self, id, after))
+        .thenApply(answer -> (GfsMessage.Usage) answer)
+        .thenCompose(
+            page -> {
+              List<ChunkServerUsage> all =
+                  Stream.concat(known.stream(), page.servers().stream()).toList();
+              return page.more() ? usageAfter(all) : CompletableFuture.completedFuture(all);
+            });
+  }
+
+  @Override
+  public CompletionStage<Balancing> balance(int percent) {
+    return plain(
+        askMaster("balancing", (self, id) -> new GfsMessage.Balance(self, id, percent))
+            .thenApply(answer -> ((GfsMessage.Balanced) answer).progress()));
   }
 
   @Override

@@ -59,6 +59,7 @@ final class MasterCopies {
   private boolean hurries = true;
 
   private boolean severalRacks;
+  private boolean repairWaits;
   private int learned;
 
   MasterCopies(
@@ -80,9 +81,9 @@ final class MasterCopies {
     return census;
   }
 
-  /** Whether chunks wait for replicas that they can get. */
+  /** Whether chunks wait for replicas only because chunkservers are busy. */
   boolean repairs() {
-    return !needs.headMap(Need.TIDYING).isEmpty();
+    return repairWaits;
   }
 
   /** Looks at some chunks, and begins copies. */
@@ -96,6 +97,7 @@ final class MasterCopies {
     }
     severalRacks = locations.hasSeveralRacks(turn);
     learned = 0;
+    repairWaits = false;
     if (!locations.takesFirstReports(turn)) {
       sweep(turn);
       census.recheck(RECHECKED, handle -> look(turn, handle));
@@ -165,17 +167,19 @@ final class MasterCopies {
   }
 
   private void goOn(MasterTurn turn, int tries) {
-    needs.values().forEach(handles -> goOn(turn, handles, tries));
+    needs.forEach((need, handles) -> goOn(turn, need, handles, tries));
     needs.values().removeIf(HandleSet::isEmpty);
   }
 
-  private void goOn(MasterTurn turn, HandleSet handles, int tries) {
+  private void goOn(MasterTurn turn, Need need, HandleSet handles, int tries) {
     int placing = 1 + servers.all().size() / 16; // Looks at every chunkserver.
     int left = tries;
     for (int i = handles.size(); i > 0 && left > 0 && chunks.hasRoom(); i--) {
       long handle = handles.next();
       Tried tried = begin(turn, turn.state().chunk(handle));
-      handles.set(handle, tried == Tried.HOLDERS_BUSY || tried == Tried.JOINERS_BUSY);
+      boolean waits = tried == Tried.HOLDERS_BUSY || tried == Tried.JOINERS_BUSY;
+      handles.set(handle, waits);
+      repairWaits |= waits && !need.equals(Need.TIDYING);
       if (tried != Tried.BEGUN) {
         left -= tried == Tried.JOINERS_BUSY || tried == Tried.NO_JOINER ? placing : 1;
       }
@@ -232,7 +236,6 @@ final class MasterCopies {
     return !locations.awaitsReports(turn)
         && leases.of(chunk.handle()) == null
         && chunks.moving(chunk.handle()) == null
-        && !triedNanos.containsKey(chunk.handle())
         && servers.areHeard(good, turn.nanos())
         && locations.staying(turn, good).size() == good.size();
   }
@@ -240,6 +243,7 @@ final class MasterCopies {
   /** Copies a chunk; the replica on {@code from} is then the one too many. */
   void move(MasterTurn turn, MasterChunk chunk, MasterServer from, MasterServer to) {
     leaving.put(chunk.handle(), from.node());
+    triedNanos.remove(chunk.handle()); // Else the surplus would have to wait.
     to.placed++;
     chunks.begin(turn, chunk, List.of(to.address), false);
   }

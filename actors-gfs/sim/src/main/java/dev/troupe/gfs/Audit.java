@@ -91,12 +91,30 @@ final class Audit {
     return paths;
   }
 
+  /** How many replicas each chunk should have, by handle. */
+  Map<Long, Integer> replication() {
+    Map<Long, Integer> wanted = new TreeMap<>();
+    for (FileStatus file : below("/")) {
+      places(file).forEach(at -> wanted.merge(at.handle(), file.replication(), Math::max));
+    }
+    return wanted;
+  }
+
+  private boolean isMisplaced(ChunkPlace place) {
+    return place.replicas().size() > 1
+        && GfsWorld.racks(place.replicas().stream().map(Address::node).toList()) == 1
+        && GfsWorld.racks(world.servers().stream().filter(world::isSwitchedOn).toList()) > 1;
+  }
+
   private List<String> wrong() {
     Map<Long, ChunkPlace> chunks = new TreeMap<>();
     List<String> wrong = new ArrayList<>();
     for (FileStatus file : below("/")) {
       for (ChunkPlace place : places(file)) {
         chunks.put(place.handle(), place);
+        if (place.version() > 0 && isMisplaced(place)) {
+          wrong.add(file.path() + " has in one rack " + place);
+        }
         // One that nobody has written to yet gets its replicas when somebody does.
         if (place.version() > 0
             && place.replicas().size() != Math.min(file.replication(), world.running())) {

@@ -29,6 +29,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. */
   public static final Duration FAULTS = Duration.ofSeconds(10);
 
+  private static final int MOST_SERVERS = 200;
   private static final Duration QUIET = Duration.ofSeconds(3);
 
   /** {@code keep-deleted} of {@link GfsWorld}. */
@@ -37,6 +38,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
   private static final Duration PACE = Duration.ofMillis(100);
 
   private final String replay;
+  private final int servers;
   private final Consumer<String> trace;
 
   /**
@@ -44,17 +46,30 @@ public final class GfsSimulation implements Simulation<CountedReport> {
    *     dev.troupe.testkit.sim.SimSettings#withReplayHint} takes it
    */
   public GfsSimulation(String replay) {
-    this(replay, null);
+    this(replay, SERVERS, null);
   }
 
-  private GfsSimulation(String replay, Consumer<String> trace) {
+  private GfsSimulation(String replay, int servers, Consumer<String> trace) {
     this.replay = replay;
+    this.servers = servers;
     this.trace = trace;
   }
 
   @Override
   public GfsSimulation tracedTo(Consumer<String> listener) {
-    return new GfsSimulation(replay, listener);
+    return new GfsSimulation(replay, servers, listener);
+  }
+
+  /**
+   * The same with another number of chunkservers.
+   *
+   * @throws IllegalArgumentException unless it is 5 to 200
+   */
+  public GfsSimulation withNodes(int nodes) {
+    if (nodes < SERVERS || nodes > MOST_SERVERS) {
+      throw new IllegalArgumentException("must be " + SERVERS + " to " + MOST_SERVERS);
+    }
+    return new GfsSimulation(replay, nodes, trace);
   }
 
   @Override
@@ -65,7 +80,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     }
     names.add("deleter");
     names.add("auditor");
-    try (GfsWorld world = new GfsWorld(seed, SERVERS, names, replay)) {
+    try (GfsWorld world = new GfsWorld(seed, servers, names, replay)) {
       Sim sim = world.sim;
       world.chunkServers.configure(SimChunkServers.SCRUBBING);
       if (trace != null) {
@@ -91,12 +106,24 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       operator.finish(audit);
       audit.awaitReplicas();
       damage.strikeAtRest(audit);
+      SimBalancer balancer = new SimBalancer(world, audit);
+      if (seed % 2 == 0) {
+        balancer.addServerAndBalance();
+        audit.awaitReplicas();
+        balancer.check();
+      }
       users.forEach(user -> audit.read(user.files()));
       deleter.read(audit);
       audit.read(claims);
       audit.read(records);
       return report(
-          world, users, damage.exercised().plus(deleter.exercised()).plus(operator.exercised()));
+          world,
+          users,
+          damage
+              .exercised()
+              .plus(deleter.exercised())
+              .plus(operator.exercised())
+              .plus(balancer.exercised()));
     }
   }
 

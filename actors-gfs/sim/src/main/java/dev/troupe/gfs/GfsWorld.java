@@ -91,11 +91,26 @@ final class GfsWorld implements AutoCloseable {
     watch = new ProtocolWatch(sim);
     sim.node(MASTER, this::master);
     for (int i = 1; i <= chunkServers; i++) {
-      String rack = "rack" + (i + 1) / 2;
-      servers.add("s" + i);
-      sim.node("s" + i, world -> chunkServer(world, rack));
+      addServer();
     }
     users.forEach(user -> sim.node(user, this::user));
+  }
+
+  /** Starts one more chunkserver, and returns its name. */
+  String addServer() {
+    String server = "s" + (servers.size() + 1);
+    servers.add(server);
+    sim.node(server, world -> chunkServer(world, rack(server)));
+    return server;
+  }
+
+  private static String rack(String server) {
+    return "rack" + (Integer.parseInt(server.substring(1)) + 1) / 2;
+  }
+
+  /** In how many racks these chunkservers stand. */
+  static int racks(List<String> servers) {
+    return (int) servers.stream().map(GfsWorld::rack).distinct().count();
   }
 
   List<String> servers() {

@@ -13,6 +13,9 @@ final class Rule {
   static final String ONCE = "a request takes effect once, and in its turn";
   static final String MAY_LEAVE = "a chunkserver that may leave takes nothing acknowledged with it";
   static final String OTHER_DISKS = "a chunkserver goes on without a dead disk, and says so";
+  static final String BALANCED = "a new chunkserver gets its share, and balancing ends (§4.3)";
+  static final String MOVE_KEEPS = "a move costs a chunk no replica and no rack (§4.3)";
+  static final String CHECKED = "a check finds what is wrong, and nothing else";
 
   private Rule() {}
 }

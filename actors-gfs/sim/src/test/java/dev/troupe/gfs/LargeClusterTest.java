@@ -2,13 +2,41 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.gfs.GfsMessage.Check;
+import dev.troupe.gfs.GfsMessage.Checked;
 import dev.troupe.gfs.LargeCluster.Result;
 import dev.troupe.gfs.LargeCluster.Size;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What {@code ./troupe sim gfs --large} and {@code --figures} run, with fewer chunks. */
 class LargeClusterTest {
+
+  @Test
+  void aCheckGoesOnInTheMiddleOfAFile() {
+    GfsSettings settings = GfsSettings.of(ConfigFactory.load());
+    MasterServers none = new MasterServers(settings);
+    MasterLocations locations =
+        new MasterLocations(settings, none, new MasterArrivals(settings), 0);
+    MasterTurn turn =
+        new MasterTurn(new ModelLayout(10, 12_000).state(), Duration.ofHours(1).toNanos(), 0);
+    List<FileHealth> found = new ArrayList<>();
+    Checked last = new Checked(0, null, true, "", null);
+    int begun = 0;
+    while (last.more()) {
+      Check ask = new Check(null, 1, "/data", last.after(), last.begun());
+      last = (Checked) new MasterCheck(turn, none, locations).answer(ask);
+      found.addAll(last.step().unhealthy());
+      begun += last.begun() == null ? 0 : 1;
+    }
+
+    assertThat(begun).isEqualTo(2);
+    assertThat(found).extracting(FileHealth::path).hasSize(120).doesNotHaveDuplicates();
+    assertThat(found).extracting(FileHealth::lost).containsOnly(100);
+  }
 
   @Test
   void repairGetsFasterWithMoreServersAndNoneIsOverworked_6_2_5() {

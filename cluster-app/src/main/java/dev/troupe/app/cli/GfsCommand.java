@@ -33,6 +33,9 @@ import picocli.CommandLine.Option;
       GfsNameCommands.Du.class,
       GfsNameCommands.SetReplication.class,
       GfsChunkCommands.Locations.class,
+      GfsCareCommands.Fsck.class,
+      GfsCareCommands.Df.class,
+      GfsCareCommands.Balance.class,
       GfsSnapshotCommand.class,
     })
 final class GfsCommand extends FileCommand.Group {

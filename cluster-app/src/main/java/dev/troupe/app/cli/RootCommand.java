@@ -23,5 +23,6 @@ import picocli.CommandLine.Command;
       "2:wrong usage or a bad setting",
       "3:degraded: a node is unreachable, a group has no leader that serves, or a service is not ready or has lost data",
       "4:no node answers",
+      "5:gfs fsck, gfs balance: replicas are missing or badly placed",
     })
 class RootCommand {}

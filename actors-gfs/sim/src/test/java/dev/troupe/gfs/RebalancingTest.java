@@ -1,0 +1,50 @@
+package dev.troupe.gfs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.gfs.disk.FoundReplica;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real chunkservers give replicas to a new one (§4.3), also while the master dies. */
+class RebalancingTest {
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewServerFillsAndNoChunkLosesAReplicaOrARack(boolean masterDies) {
+    try (GfsWorld world = new GfsWorld(1, 3, List.of("user"), "")) {
+      Audit audit = new Audit(world, world.sim.node("user"));
+      String text = "some words. ".repeat(300);
+      List<String> paths = IntStream.range(0, 40).mapToObj(i -> "/f" + i).toList();
+      paths.forEach(path -> audit.ask(user -> user.gfs().writeString(path, text)));
+      world.sim.runFor(Duration.ofSeconds(5));
+      SimBalancer balancer = new SimBalancer(world, audit);
+      if (masterDies) {
+        world.sim.schedule(
+            Duration.ofMillis(1_100),
+            () -> {
+              world.sim.node(GfsWorld.MASTER).crash();
+              world.sim.node(GfsWorld.MASTER).restart();
+            });
+      }
+
+      balancer.addServerAndBalance();
+      // A fifth server opens a rack, and the sixth shares it.
+      balancer.addServerAndBalance();
+      balancer.addServerAndBalance();
+
+      audit.awaitReplicas();
+      balancer.check();
+      // Its share is 15, but the first rack must keep a replica of each chunk, which is above its
+      // own.
+      assertThat(FoundReplica.handles(world.sim.node("s6").files())).hasSizeGreaterThan(4);
+      for (String path : paths) {
+        String read = audit.ask(user -> user.gfs().readString(path));
+        assertThat(read).isEqualTo(text);
+      }
+    }
+  }
+}
