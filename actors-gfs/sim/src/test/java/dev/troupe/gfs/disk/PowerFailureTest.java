@@ -282,6 +282,8 @@ class PowerFailureTest {
 
   private StoredReplica youngReplica(long seed) throws IOException {
     begin(seed, 1 << 20);
+    // The first entry of a segment syncs the folder, with the names of its replica.
+    change(2, State.of(1, new byte[0]), () -> store.create(2, 1));
     StoredReplica replica = store.create(1, 1);
     replica.append(piece(new byte[] {1, 2, 3}));
     return replica;
