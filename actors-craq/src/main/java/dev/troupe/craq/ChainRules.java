@@ -86,6 +86,10 @@ final class ChainRules {
     if (chain.leaving().isPresent()) { // it stays after all if no other member is left to serve
       return when(nodes.leasesEndedSince(changedAt), () -> chain.withLeaving(Optional.empty()));
     }
+    if (chain.joiner().filter(joiner -> shows(joiner, chain, Sign.COPY_FAILED)).isPresent()) {
+      nodes.bar(chain.joiner().get().node(), ""); // else it would keep all others from joining
+      return Optional.of(chain.withJoiner(Optional.empty()));
+    }
     return dismissFaulty(chain)
         .or(() -> when(hasUselessJoiner(chain), () -> chain.withJoiner(Optional.empty())))
         .or(() -> chain.paused() ? resume(chain, changedAt) : improve(chain));
@@ -146,7 +150,6 @@ final class ChainRules {
         .filter(
             joiner ->
                 nodes.hasLeaseEnded(joiner)
-                    || shows(joiner, chain, Sign.COPY_FAILED)
                     || !wanted(chain).contains(nodes.find(joiner))
                     || nodes.find(joiner).isFull())
         .isPresent();

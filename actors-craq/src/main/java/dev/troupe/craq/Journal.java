@@ -143,21 +143,22 @@ abstract class Journal extends AbstractPersistentActor {
     }
   }
 
-  /** A store without its journal lacks writes, so it is a new storage, as an empty one is. */
+  /** A new store gets its identity behind an event, so that the loss of the journal shows. */
   private void onRecovered() {
-    if (identity != null && lastSequenceNr() > 0) {
+    if (identity == null) {
+      identity = new Identity(host.random().nextLong(1, Long.MAX_VALUE), 0);
+      persist(new Written(identity.storage(), List.of()), first -> orStop(this::begin));
+    } else if (lastSequenceNr() == 0) {
+      throw new IllegalStateException(
+          "the folder craq is there, but its journal is not. Put the journal back, or delete that folder.");
+    } else {
       server.tell(new Server.Recovered(store, identity, logs));
-      return;
     }
-    store.write(List.of(new Row(Rows.IDENTITY, null)), Durability.SYNCED);
-    store.clear(Rows.SAVED_FROM, Rows.SAVED_TO, Durability.SYNCED);
-    identity = new Identity(host.random().nextLong(1, Long.MAX_VALUE), 0);
-    persist(new Written(identity.storage(), List.of()), first -> orStop(this::begin));
   }
 
   private void begin() {
     store.write(List.of(new Row(Rows.IDENTITY, codec.toBytes(identity))), Durability.SYNCED);
-    host.meters().pendingBytes.set(0);
+
     server.tell(new Server.Recovered(store, identity, Map.of()));
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -59,7 +60,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final class WaitingOutLeases implements Phase {
     @Override
     public List<Event> decide(Configuration configuration) {
-      if (nodes.leasesEndedSince(startedAt)) {
+      if (nodes.leasesEndedSince(startedAt) && !nodes.expectsMore(startedAt)) {
         phase = new Serving();
       }
       return List.of();
@@ -222,6 +223,13 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   private static List<Event> changes(Configuration before, Function<Chain, Optional<Chain>> next) {
     List<Chain> changed = before.chains().stream().map(next).flatMap(Optional::stream).toList();
+    Map<String, Integer> removed = new TreeMap<>();
+    for (Chain chain : changed) {
+      before.chains().get(chain.number()).members().stream()
+          .filter(member -> !chain.members().contains(member))
+          .forEach(member -> removed.merge(member.node(), 1, Integer::sum));
+    }
+    removed.forEach((node, chains) -> LOG.info("Removing {} from {} chains", node, chains));
     return changed.isEmpty() ? List.of() : List.of(new Configuration.ChainsChanged(changed));
   }
 

@@ -12,8 +12,11 @@ import java.util.function.Predicate;
 
 /** What one run of the manager has heard from the nodes, and which leases it has granted. */
 final class Nodes {
-  /** Leases after which a node that was removed for a stall may join again. */
+  /** Leases after which a node may join again that has stalled a chain or failed to copy one. */
   private static final int BARRED_LEASES = 10;
+
+  /** Leases for which the nodes may follow each other when the whole cluster starts. */
+  private static final int START_LEASES = 10;
 
   /** One storage on one node. */
   static final class Node {
@@ -26,6 +29,7 @@ final class Nodes {
     private long heardAt;
     private long leasedAt;
     private long steadySince;
+    private long askingSince;
 
     private Node(String name, long storage, long now) {
       this.name = name;
@@ -33,6 +37,7 @@ final class Nodes {
       heardAt = now;
       leasedAt = now;
       steadySince = now;
+      askingSince = now;
     }
 
     boolean isFull() {
@@ -51,6 +56,7 @@ final class Nodes {
   private final Map<Id, Node> nodes = new LinkedHashMap<>();
   private final Map<String, Bar> barred = new TreeMap<>();
   private long now;
+  private boolean someoneRanBefore;
 
   /** An earlier run may have granted each member a lease just now. */
   Nodes(CraqSettings settings, Configuration stored, Predicate<String> isSuspected, long now) {
@@ -80,11 +86,24 @@ final class Nodes {
     if (!isAlive(node)) {
       node.steadySince = now;
     }
+    if (node.last == null || isLongAgo(node.heardAt)) {
+      node.askingSince = now;
+    }
+    someoneRanBefore |= node.last == null && beat.version() >= 0;
     node.last = beat;
     node.heardAt = now;
     if (beat.leased()) {
       node.leasedAt = now;
     }
+  }
+
+  /**
+   * Whether all nodes have started anew, and a member that is missing may be only a little late.
+   */
+  boolean expectsMore(long startedAt) {
+    return !someoneRanBefore
+        && now - startedAt < START_LEASES * lease
+        && nodes.values().stream().anyMatch(node -> node.last == null);
   }
 
   void forgetOld() {
@@ -111,7 +130,10 @@ final class Nodes {
   /** Whether it asks for leases, and has got none for long. */
   boolean isDeaf(Copy copy) {
     Node node = find(copy);
-    return node != null && leasesEndedSince(node.leasedAt) && !isLongAgo(node.heardAt);
+    return node != null
+        && !isLongAgo(node.heardAt)
+        && leasesEndedSince(node.askingSince)
+        && leasesEndedSince(node.leasedAt);
   }
 
   boolean isAlive(Node node) {
@@ -156,7 +178,11 @@ final class Nodes {
     return nodes.values().stream().filter(Node::isFull).map(node -> node.name).toList();
   }
 
+  /** Without an accuser the fault is surely this node's, so those that it has accused are free. */
   void bar(String node, String accuser) {
+    if (accuser.isEmpty()) {
+      barred.values().removeIf(bar -> bar.accuser().equals(node));
+    }
     barred.put(node, new Bar(accuser, now));
   }
 

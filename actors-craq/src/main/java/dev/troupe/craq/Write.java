@@ -20,7 +20,7 @@ import java.util.List;
 record Write(
     long number, Caller caller, Result result, Key key, Item item, boolean clears, Totals totals) {
 
-  /** About what a write or a call costs on the heap beside its value. */
+  /** About what a write or a call costs on the heap beside its bytes. */
   static final int OVERHEAD = 256;
 
   /**
@@ -46,7 +46,9 @@ record Write(
   }
 
   int size() {
-    return OVERHEAD + (item == null ? 0 : item.value().length);
+    return OVERHEAD
+        + (key == null ? 0 : key.bytes().length)
+        + (item == null ? 0 : item.value().length);
   }
 
   static long size(List<Write> writes) {

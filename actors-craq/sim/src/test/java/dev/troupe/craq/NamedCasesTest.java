@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.craq.Chain.Copy;
 import dev.troupe.craq.CraqException.Reason;
 import dev.troupe.craq.CraqMessage.Ack;
 import dev.troupe.craq.CraqMessage.Fetched;
@@ -148,6 +149,57 @@ class NamedCasesTest {
     assertThat(member(0)).isEqualTo(head);
     assertThat(world.chain(0).has(second)).isFalse();
     assertThat(answering).as("the second never acts as a head").isEmpty();
+  }
+
+  @Test
+  void aHeadThatReachesOnlyTheManagerDoesNotKeepTheChainForItself() {
+    start("");
+    String head = member(0);
+    List<String> others = List.of(member(1), member(2));
+    others.forEach(other -> sim.network().cut(head, other));
+
+    set(CLIENT, KEY, "1");
+    sim.runFor(Duration.ofSeconds(10));
+
+    assertThat(world.chain(0).members()).map(Copy::node).isEqualTo(others);
+  }
+
+  @Test
+  void aHeadThatDoesNotHearTheManagerIsRemovedAlthoughItKeepsAsking() {
+    start("");
+    String head = member(0);
+    sim.network().cutOneWay(CraqWorld.MANAGER, head);
+
+    // Its lease, the time in which it counts as deaf, and the lease that it may hold all the same.
+    sim.runUntil(() -> !world.chain(0).has(head), Duration.ofMillis(300 + 2 * 375 + 100));
+    set(member(1), KEY, "1");
+  }
+
+  @Test
+  void aManagerThatHasStoodStillRemovesNobody() {
+    start("");
+    long epoch = world.chain(0).epoch();
+
+    sim.node(CraqWorld.MANAGER).pause();
+    sim.runFor(Duration.ofSeconds(2));
+    sim.heal();
+    world.awaitSettled();
+
+    assertThat(world.chain(0).epoch()).isEqualTo(epoch);
+  }
+
+  @Test
+  void aManagerThatHasLostItsJournalDeletesNoItem() {
+    start("");
+    sim.runFor(Duration.ofMillis(10));
+    List<String> items = world.store("n1").items(0);
+
+    world.replaceDisk(CraqWorld.MANAGER);
+    world.addServer();
+    sim.runFor(Duration.ofSeconds(5));
+
+    assertThat(world.store("n1").items(0)).hasSize(1).isEqualTo(items);
+    assertThat(world.call(CLIENT, CraqClient::status).chainsOn("n1")).isZero();
   }
 
   @Test
