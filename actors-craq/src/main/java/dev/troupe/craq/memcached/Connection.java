@@ -1,0 +1,337 @@
+package dev.troupe.craq.memcached;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.troupe.craq.Craq;
+import dev.troupe.craq.Item;
+import dev.troupe.craq.memcached.Request.Access;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client. Its requests for different keys run side by side, and it gets the answers in order.
+ * While it takes no answers, or too many requests run, its socket is not read.
+ */
+final class Connection extends ChannelInboundHandlerAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+
+  /** Enough for pipelined writes to share their syncs. */
+  static final int MAX_RUNNING = 128;
+
+  private static final int MAX_RUNNING_BYTES = 1 << 20;
+
+  /** A call without a value may bring one back, so fewer of those run at once. */
+  private static final int UNKNOWN_BYTES = MAX_RUNNING_BYTES / 16;
+
+  private static final int WRITE_BYTES = 32 << 10;
+
+  /** A request that has begun, until its answer is written. */
+  private static final class Running<T> {
+    final Request<T> request;
+    final CompletableFuture<T> answer;
+    int bytes;
+
+    Running(Request<T> request, Craq craq) {
+      this.request = request;
+      this.answer = request.call().apply(craq).toCompletableFuture();
+    }
+
+    int weigh() {
+      if (!answer.isDone()) {
+        return request.bytes() > 0 ? request.bytes() : UNKNOWN_BYTES;
+      }
+      Object value = answer.isCompletedExceptionally() ? null : answer.join();
+      return value instanceof Optional<?> found && found.orElse(null) instanceof Item item
+          ? item.value().length
+          : request.bytes();
+    }
+
+    void write(ByteBuf out) {
+      T value;
+      try {
+        value = answer.join();
+      } catch (CompletionException e) {
+        request.reply().write(out, null, e.getCause());
+        return;
+      }
+      request.reply().write(out, value, null);
+    }
+  }
+
+  private final Craq craq;
+  private final Stats stats;
+  private final Buffers buffers;
+  private final Deque<Running<?>> running = new ArrayDeque<>();
+  private Channel channel;
+  private Protocol protocol;
+  private ByteBuf in = Unpooled.EMPTY_BUFFER;
+  private ByteBuf out;
+
+  /** Parsed, and waiting for an earlier request. */
+  private Request<?> next;
+
+  private long runningBytes;
+  private long unsentBytes;
+  private boolean inputEnded;
+
+  /** No further request begins. */
+  private boolean ending;
+
+  private boolean advancing;
+  private boolean advanceAgain;
+  private volatile long heldBytes;
+
+  Connection(Craq craq, Stats stats, Buffers buffers) {
+    this.craq = craq;
+    this.stats = stats;
+    this.buffers = buffers;
+  }
+
+  long heldBytes() {
+    return heldBytes;
+  }
+
+  Object peer() {
+    return channel.remoteAddress();
+  }
+
+  /** Ends it from any thread, and drops the requests that have not begun. */
+  void abort() {
+    channel
+        .eventLoop()
+        .execute(
+            () -> {
+              ending = true;
+              close();
+              advance();
+            });
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    channel = context.channel();
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    if (!buffers.admit(this)) {
+      ending = true;
+      ByteBuf error = Unpooled.copiedBuffer("ERROR Too many open connections\r\n", ISO_8859_1);
+      var unused = channel.writeAndFlush(error);
+      close();
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf bytes = (ByteBuf) message;
+    stats.add(Stats.Count.BYTES_READ, bytes.readableBytes());
+    in = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), in, bytes);
+    advance();
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    advance();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      inputEnded = true;
+      advance();
+    }
+  }
+
+  /** What has arrived still runs: a client may send writes with noreply and leave at once. */
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    inputEnded = true;
+    advance();
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+    if (failure instanceof IOException || failure.getCause() instanceof SSLException) {
+      LOG.debug("the memcached client {} is lost", peer(), failure);
+    } else {
+      LOG.warn("closing the memcached client {}", peer(), failure);
+    }
+    close();
+  }
+
+  /** Writing calls back into this handler, so a nested call only asks for another pass. */
+  private void advance() {
+    advanceAgain = true;
+    if (advancing) {
+      return;
+    }
+    advancing = true;
+    try {
+      while (advanceAgain) {
+        advanceAgain = false;
+        pass();
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("closing the memcached client {}", peer(), e);
+      abort();
+    } finally {
+      advancing = false;
+    }
+  }
+
+  private void pass() {
+    boolean needsBytes = false;
+    writeAnswers();
+    while (!ending && hasRoom()) {
+      next = next != null ? next : parse();
+      if (next == null) {
+        needsBytes = true;
+        ending = ending || inputEnded;
+        break;
+      } else if (mustWait(next)) {
+        break;
+      }
+      Request<?> request = next;
+      next = null;
+      begin(request);
+      writeAnswers();
+    }
+    if (ending || !in.isReadable()) {
+      in.release();
+      in = Unpooled.EMPTY_BUFFER;
+    } else if (needsBytes) {
+      in.discardReadBytes();
+    }
+    send();
+    channel.flush();
+    if (ending && running.isEmpty() && unsentBytes == 0) {
+      close();
+      buffers.remove(this);
+    }
+    channel.config().setAutoRead(needsBytes && !ending);
+    account();
+  }
+
+  private boolean hasRoom() {
+    return running.size() < MAX_RUNNING && runningBytes < MAX_RUNNING_BYTES && takesAnswers();
+  }
+
+  private boolean takesAnswers() {
+    return channel.isWritable() || !channel.isActive();
+  }
+
+  private boolean mustWait(Request<?> request) {
+    for (Running<?> earlier : running) {
+      if (request.mustFollow(earlier.request) && !earlier.answer.isDone()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Request<?> parse() {
+    if (protocol == null && in.isReadable()) {
+      byte first = in.getByte(in.readerIndex());
+      if (first == BinaryProtocol.MAGIC) {
+        protocol = new BinaryProtocol(stats);
+      } else if (first >= ' ' || first == '\r' || first == '\n') {
+        protocol = new TextProtocol(stats);
+      } else {
+        // A web page can put lines of its own into a browser's handshake of TLS or STUN.
+        return Request.close(nothing -> {});
+      }
+    }
+    return protocol == null ? null : protocol.read(in);
+  }
+
+  private void begin(Request<?> request) {
+    ending = request.access() == Access.CLOSE;
+    Running<?> call = new Running<>(request, craq);
+    running.add(call);
+    boolean done = call.answer.isDone();
+    reweigh(call, call.weigh());
+    if (!done) {
+      var unused =
+          call.answer.whenCompleteAsync(
+              (answer, failure) -> {
+                if (running.contains(call)) {
+                  reweigh(call, call.weigh());
+                }
+                advance();
+              },
+              channel.eventLoop());
+    }
+  }
+
+  private void reweigh(Running<?> call, int bytes) {
+    runningBytes += bytes - call.bytes;
+    call.bytes = bytes;
+  }
+
+  private void writeAnswers() {
+    while (!running.isEmpty() && running.peek().answer.isDone() && takesAnswers()) {
+      Running<?> call = running.remove();
+      reweigh(call, 0);
+      out = out != null ? out : channel.alloc().ioBuffer();
+      call.write(out);
+      if (out.readableBytes() >= WRITE_BYTES) {
+        send();
+      }
+    }
+  }
+
+  private void send() {
+    ByteBuf answers = out;
+    out = null;
+    if (answers == null) {
+      return;
+    } else if (!answers.isReadable() || !channel.isActive()) {
+      answers.release();
+      return;
+    }
+    int bytes = answers.capacity();
+    unsentBytes += bytes;
+    stats.add(Stats.Count.BYTES_WRITTEN, answers.readableBytes());
+    var unused =
+        channel
+            .write(answers)
+            .addListener(
+                sent -> {
+                  unsentBytes -= bytes;
+                  if (!advancing || ending) {
+                    advance();
+                  }
+                });
+  }
+
+  private void account() {
+    long parsed = ending || protocol == null ? 0 : protocol.heldBytes();
+    long waiting = ending || next == null ? 0 : next.bytes();
+    long now = in.capacity() + parsed + waiting + unsentBytes;
+    for (Running<?> call : running) {
+      now += call.answer.isDone() ? call.bytes : call.request.bytes();
+    }
+    long more = now - heldBytes;
+    heldBytes = now;
+    buffers.change(more);
+  }
+
+  private void close() {
+    var unused = channel.close(); // it ends, one way or the other
+  }
+}
