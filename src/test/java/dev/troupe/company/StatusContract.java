@@ -55,7 +55,8 @@ final class StatusContract {
         "sftp",
         "zookeeper",
         "slots",
-        "webhdfs");
+        "webhdfs",
+        "memcached");
     assertThat(node.path("ports")).allMatch(JsonNode::isInt);
   }
 

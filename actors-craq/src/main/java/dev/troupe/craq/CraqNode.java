@@ -26,6 +26,9 @@ public final class CraqNode implements Extension {
   /** Its role in the cluster's directory, and the name of its folder. */
   public static final String ROLE = "craq";
 
+  /** Where the masters are pinned, the manager lives with the master of GFS. */
+  private static final String MASTERS_ROLE = "gfs";
+
   private static final NodeExtensionId<CraqNode> ID = new NodeExtensionId<>(CraqNode::new);
 
   private final Host host;
@@ -45,7 +48,7 @@ public final class CraqNode implements Extension {
             NodeClock.system(),
             new SecureRandom(),
             name -> directory.nodes().containsKey(name),
-            () -> masters.node(ROLE));
+            () -> masters.node(MASTERS_ROLE));
     Predicate<String> isSuspected =
         name ->
             Optional.ofNullable(directory.nodes().get(name))
@@ -53,7 +56,9 @@ public final class CraqNode implements Extension {
                 .isEmpty();
     actors.addAll(
         masters.host(
-            ROLE, Manager.NAME, run -> Manager.create(host.on(run.network()), isSuspected)));
+            MASTERS_ROLE,
+            Manager.NAME,
+            run -> Manager.create(host.on(run.network()), isSuspected)));
     client =
         CraqClient.start(
             host,

@@ -217,7 +217,7 @@ final class TextProtocol implements Protocol {
     }
     storage = null;
     byte[] value = new byte[it.bytes()];
-    if (in.readBytes(value).readShort() != ('\r' << 8 | '\n')) {
+    if (in.readBytes(value).readShort() != (('\r' << 8) | '\n')) {
       return say("CLIENT_ERROR bad data chunk", it.quiet());
     }
     boolean cas = it.token().isPresent();

@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
       StatusCommand.class,
       MembersCommand.class,
       ShardsCommand.class,
+      ChainsCommand.class,
       TxCommand.class,
       KvCommand.class,
       BackupCommands.Save.class,

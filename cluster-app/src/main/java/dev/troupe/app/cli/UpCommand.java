@@ -2,6 +2,8 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.node.AllServices;
+import dev.troupe.app.ops.AddedRoles;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
@@ -11,7 +13,10 @@ import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeFolders;
 import dev.troupe.app.ops.NodeLauncher;
+import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.Processes;
 import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.app.ops.StatusTable;
 import dev.troupe.shards.Shards;
@@ -21,6 +26,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,6 +81,15 @@ final class UpCommand implements Callable<Integer> {
   private Integer groups;
 
   @Option(
+      names = "--with",
+      paramLabel = "ROLE",
+      split = ",",
+      description =
+          "Add a system that is off by default: craq, with a memcached port on each node. "
+              + "It is remembered. Running nodes are restarted to add it.")
+  private List<String> with = new ArrayList<>();
+
+  @Option(
       names = "--detach",
       description =
           "Return when all nodes and services are ready. Otherwise the command stays until "
@@ -96,11 +111,19 @@ final class UpCommand implements Callable<Integer> {
       description = "How long the nodes may take to come up (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds;
 
+  private volatile boolean nodesHaveEnded;
+
   @Override
   public Integer call() throws IOException {
     TimeLimit.check(timeoutSeconds, 1);
     if (groups != null && (groups < 1 || groups > Shards.MOST_GROUPS)) {
       throw CommandFailure.usage("--groups must be 1 to " + Shards.MOST_GROUPS + ", not " + groups);
+    }
+    if (!with.isEmpty()) {
+      Optional<String> refusal = AllServices.refusal(AddedRoles.configured(options.data()), with);
+      if (refusal.isPresent()) {
+        throw CommandFailure.usage("--with: " + refusal.get());
+      }
     }
     ClusterFile file = cluster();
     LocalCluster cluster =
@@ -112,11 +135,11 @@ final class UpCommand implements Callable<Integer> {
       if (before.isPresent()) {
         takeOver(before.get(), cluster.file());
       }
+      addRoles(cluster.file());
       file.write();
       NodeConfigWriter.writeCommonIfMissing(cluster.file());
       if (!detach) {
-        Runtime.getRuntime()
-            .addShutdownHook(new Thread(() -> cluster.end(STOP_LIMIT), "troupe-down"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> endNodes(cluster), "troupe-down"));
       }
       sayWhoIsLeftOut(file);
       started = cluster.startMissing();
@@ -129,6 +152,29 @@ final class UpCommand implements Callable<Integer> {
       report(cluster.awaitReady(started, limit), started);
     }
     return detach || started.isEmpty() ? ExitCode.OK : stay(started);
+  }
+
+  /** Once its own nodes have ended, those in the folder are another {@code up}'s. */
+  private void endNodes(LocalCluster cluster) {
+    if (!nodesHaveEnded) {
+      cluster.end(STOP_LIMIT);
+    }
+  }
+
+  /** A node reads its roles only at its start. Added nodes have files of their own. */
+  private void addRoles(ClusterFile file) throws IOException {
+    if (AddedRoles.read(file.data()).containsAll(with)) {
+      return;
+    }
+    List<ProcessHandle> running =
+        file.ownPlaces().stream().map(LocalCluster::process).flatMap(Optional::stream).toList();
+    if (!running.isEmpty()) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.println("restarting the running nodes to add " + String.join(", ", with));
+      err.flush();
+      Processes.stop(running, STOP_LIMIT);
+    }
+    AddedRoles.add(file.data(), with);
   }
 
   private void takeOver(ClusterFile before, ClusterFile now) throws IOException {
@@ -237,6 +283,12 @@ final class UpCommand implements Callable<Integer> {
     }
     out.println();
     out.print(StatusTable.of(view));
+    for (NodeView node : view.nodes()) {
+      if (node.services().has("craq")) {
+        out.println(
+            node.place().name() + " memcached at port " + node.ports().get(NodePort.MEMCACHED));
+      }
+    }
     out.println("\nThe cluster's page: " + view.nodes().get(0).place().page());
     out.flush();
   }
@@ -260,6 +312,7 @@ final class UpCommand implements Callable<Integer> {
                       out.flush();
                     }));
     started.values().forEach(process -> process.onExit().join());
+    nodesHaveEnded = true;
     boolean asTold =
         started.values().stream().allMatch(process -> TOLD.contains(process.exitValue()));
     return asTold ? ExitCode.OK : ExitCode.FAILED;

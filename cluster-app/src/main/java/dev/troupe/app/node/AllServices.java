@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The systems that a node can run: the store, and those that {@code
@@ -35,6 +36,37 @@ public final class AllServices {
   /** Their names, which are the roles that a node can have. */
   static SortedSet<String> names() {
     return NAMES;
+  }
+
+  /** The roles of a node whose settings name none. */
+  static SortedSet<String> usual() {
+    return ALL.stream()
+        .filter(NodeService::isUsual)
+        .map(NodeService::name)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Why {@code with} cannot be added to these roles; nothing if it can. */
+  @InternalApi
+  public static Optional<String> refusal(Collection<String> roles, Collection<String> with) {
+    SortedSet<String> others = new TreeSet<>(NAMES);
+    others.removeAll(usual());
+    SortedSet<String> all = new TreeSet<>(roles);
+    all.addAll(with);
+    return with.stream()
+        .filter(role -> !others.contains(role))
+        .findFirst()
+        .map(role -> "takes " + String.join(", ", others) + ", not " + role)
+        .or(() -> lacking(all));
+  }
+
+  /** With what each service derives from the node's settings. */
+  static Config complete(Config config, NodeSettings node) {
+    Config all = config;
+    for (NodeService service : ALL) {
+      all = service.complete(all, node);
+    }
+    return all;
   }
 
   /** What a node with these roles lacks, as a message; nothing if it lacks nothing. */

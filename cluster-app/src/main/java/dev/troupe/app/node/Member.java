@@ -29,9 +29,9 @@ public record Member(
     roles = Collections.unmodifiableSortedSet(new TreeSet<>(roles));
   }
 
-  /** One that plays all services. */
+  /** One that has the usual roles. */
   public Member(String name, String host, int clusterPort, int redisPort) {
-    this(name, host, clusterPort, redisPort, AllServices.names());
+    this(name, host, clusterPort, redisPort, AllServices.usual());
   }
 
   /** The address of its ActorSystem. */

@@ -103,7 +103,10 @@ public final class NodeConfig {
                 "troupe.redis.host", text(settings.clientHost(settings.passwordFile().isPresent())))
             .withValue("troupe.redis.port", number(settings.redisPort()))
             .withValue("troupe.redis.password", text(password(settings)));
-    Config shared = withinHeap(withBoundedPlugins(withMasters(all, settings)), settings);
+    Config shared =
+        withinHeap(
+            withBoundedPlugins(withMasters(AllServices.complete(all, settings), settings)),
+            settings);
     return settings.tls().map(tls -> withTls(shared, tls)).orElse(shared);
   }
 

@@ -26,6 +26,16 @@ public interface NodeService {
   /** Its name: its role, and its key in a node's status. Lower-case letters. */
   String name();
 
+  /** False for one that nodes run only on demand, as by {@code up --with}. */
+  default boolean isUsual() {
+    return true;
+  }
+
+  /** Adds those of its settings that follow from the node's, also on a node without its role. */
+  default Config complete(Config config, NodeSettings node) {
+    return config;
+  }
+
   /** The services that a node must play besides, if it plays this one. */
   default Set<String> needs() {
     return Set.of();

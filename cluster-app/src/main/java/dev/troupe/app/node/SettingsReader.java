@@ -99,6 +99,13 @@ final class SettingsReader {
         "roles",
         "must not have zookeeper on a node with seeds, as ZooKeeper's port needs a vote: give its clients the voters' ports");
     roles.remove(ZooKeeperNode.ROLE);
+    return withAdded(roles);
+  }
+
+  private SortedSet<String> withAdded(SortedSet<String> roles) {
+    List<String> with = texts("with");
+    AllServices.refusal(roles, with).ifPresent(problem -> require(false, "with", problem));
+    roles.addAll(with);
     return roles;
   }
 
@@ -216,7 +223,7 @@ final class SettingsReader {
         !all.isEmpty() && all.size() <= NodeSettings.MAX_MEMBERS,
         "members",
         "must list 1 to " + NodeSettings.MAX_MEMBERS + " nodes, not " + all.size());
-    SortedSet<String> roles = roles("roles");
+    SortedSet<String> roles = withAdded(roles("roles"));
     SortedMap<String, Member> members = new TreeMap<>();
     for (String name : all.keySet()) {
       members.put(name, member(name, redisPort, clusterPort, roles));

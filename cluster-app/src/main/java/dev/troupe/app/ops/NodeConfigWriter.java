@@ -99,15 +99,16 @@ public final class NodeConfigWriter {
         }
         %sinclude %s
         """
-        .formatted(
-            COMMON_FILE,
-            place.name(),
-            quoted(place.data().toString()),
-            ports(place),
-            others,
-            password,
-            defaults,
-            "file(" + quoted(cluster.data().resolve(COMMON_FILE).toString()) + ")");
+            .formatted(
+                COMMON_FILE,
+                place.name(),
+                quoted(place.data().toString()),
+                ports(place),
+                others,
+                password,
+                defaults,
+                "file(" + quoted(cluster.data().resolve(COMMON_FILE).toString()) + ")")
+        + AddedRoles.setting(cluster.data());
   }
 
   /** In this node's file alone: the others still list the store's first voters. */

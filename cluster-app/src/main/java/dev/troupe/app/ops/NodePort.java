@@ -23,7 +23,9 @@ public enum NodePort {
   /** The Redis protocol for clients of Redis Cluster, where a node speaks for its own slots. */
   SLOTS("store"),
   /** WebHDFS, to the files of GFS. It skips a number, which the port for monitoring has. */
-  WEBHDFS("gfs");
+  WEBHDFS("gfs"),
+  /** memcached's protocols, to the items of the chains. */
+  MEMCACHED("craq");
 
   /** Null for the ports that every node is given. */
   private final String role;

@@ -18,7 +18,7 @@ public final class SettingsTemplate {
 
   /** Sections that stand in the {@code reference.conf} of their modules, and nowhere else. */
   private static final List<String> SECTIONS =
-      List.of("net", "gfs", "webhdfs", "mapreduce", "shards", "frangipani", "zookeeper");
+      List.of("net", "gfs", "webhdfs", "mapreduce", "shards", "frangipani", "zookeeper", "craq");
 
   private SettingsTemplate() {}
 

@@ -8,11 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.craq.CraqMeters;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
+import dev.troupe.craq.CraqCounters;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -220,7 +222,17 @@ class OperationsTest {
           return page.has("troupe_raft_follower_lag_entries");
         });
     page.add(certificateMeters());
+    page.add(craqMeters());
     page.check();
+  }
+
+  /** The nodes of this test have the usual roles. */
+  private static String craqMeters() {
+    try (NodeMetrics metrics = new NodeMetrics()) {
+      CraqCounters none = new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+      CraqMeters.bind(metrics.registry(), () -> none, () -> 0, () -> 0);
+      return metrics.text(List.of());
+    }
   }
 
   private String scrape(Place node) {

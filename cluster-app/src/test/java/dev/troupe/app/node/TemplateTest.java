@@ -67,7 +67,8 @@ class TemplateTest {
         "mapreduce",
         "shards",
         "frangipani",
-        "zookeeper"
+        "zookeeper",
+        "craq"
       })
   void hasEveryKeyWithItsDefault(String section) throws IOException {
     TreeMap<String, Object> defaults = leaves(ConfigFactory.defaultReference(), section);
@@ -108,7 +109,7 @@ class TemplateTest {
     assertThat(troupe.toConfig().entrySet()).isEmpty();
     assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
         .isEqualTo(
-            "frangipani gfs journal kv mapreduce net node raft redis shards webhdfs zookeeper");
+            "craq frangipani gfs journal kv mapreduce net node raft redis shards webhdfs zookeeper");
   }
 
   @Test

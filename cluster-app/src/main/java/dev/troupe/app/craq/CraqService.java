@@ -1,0 +1,125 @@
+package dev.troupe.app.craq;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.node.Handover;
+import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.NodePort;
+import dev.troupe.craq.CraqNode;
+import dev.troupe.craq.CraqSettings;
+import dev.troupe.craq.CraqStatus;
+import dev.troupe.craq.memcached.MemcachedPort;
+import dev.troupe.craq.memcached.MemcachedSettings;
+import dev.troupe.gfs.cluster.GfsNode;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Chain replication: members of chains and a memcached port on each node that has the role. */
+@InternalApi
+public final class CraqService implements NodeService {
+  private static final int LIMIT_SECONDS = 3;
+
+  @Override
+  public String name() {
+    return CraqNode.ROLE;
+  }
+
+  @Override
+  public boolean isUsual() {
+    return false;
+  }
+
+  /** The manager is one of the masters, whose group comes with that role. */
+  @Override
+  public Set<String> needs() {
+    return Set.of(GfsNode.ROLE);
+  }
+
+  /** A node without the role may still have to run the manager, or to ask it. */
+  @Override
+  public Config complete(Config config, NodeSettings node) {
+    return node.roles().contains(name())
+        ? config
+        : config.withValue("troupe.craq.hold-chains", ConfigValueFactory.fromAnyRef(false));
+  }
+
+  @Override
+  public void check(Config config) {
+    CraqSettings.of(config);
+    MemcachedSettings.of(config);
+  }
+
+  @Override
+  public long heapBytes(Config config) {
+    CraqSettings settings = CraqSettings.of(config);
+    return settings.maxPendingBytes() + settings.maxWaitingBytes();
+  }
+
+  @Override
+  public Running start(NodeContext node) throws Exception {
+    int port = node.settings().ports().get(NodePort.MEMCACHED);
+    return new CraqPart(
+        node.system(), CraqNode.get(node.system()), MemcachedPort.bind(node.system(), port));
+  }
+
+  /** Starts nothing until some node has the role, so other clusters pay nothing for it. */
+  @Override
+  public void standBy(NodeContext node) {
+    AtomicBoolean started = new AtomicBoolean();
+    node.cluster()
+        .subscribe(
+            all -> {
+              if (all.values().stream().anyMatch(it -> it.roles().contains(name()))
+                  && !started.getAndSet(true)) {
+                node.system()
+                    .dispatchers()
+                    .lookup(DispatcherSelector.blocking())
+                    .execute(() -> CraqNode.get(node.system()));
+              }
+            });
+  }
+
+  @Override
+  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
+    boolean isAlone =
+        cluster.nodes().stream()
+            .filter(other -> !other.place().name().equals(leaving))
+            .allMatch(other -> other.reachable() && !other.services().has(name()));
+    if (isAlone) {
+      return CompletableFuture.completedFuture(
+          Handover.refused(leaving + " is the only node that can hold chains"));
+    }
+    return CraqNode.get(here.system())
+        .admin()
+        .drain(leaving)
+        .thenApply(status -> handover(status, leaving))
+        .toCompletableFuture()
+        .completeOnTimeout(
+            Handover.waiting("the manager does not answer"), LIMIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private static Handover handover(CraqStatus status, String leaving) {
+    int left = status.chainsOn(leaving);
+    return left == 0 ? Handover.DONE : Handover.moving(left + " chains to move");
+  }
+
+  @Override
+  public CompletionStage<?> keep(NodeContext here, String staying) {
+    if (here.cluster().playing(name()).isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return CraqNode.get(here.system())
+        .admin()
+        .undrain(staying)
+        .toCompletableFuture()
+        .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS);
+  }
+}

@@ -1,0 +1,130 @@
+package dev.troupe.app.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.AddedRoles;
+import dev.troupe.app.ops.ClusterFile;
+import dev.troupe.app.ops.LocalHttp;
+import dev.troupe.app.ops.NodeConfigWriter;
+import dev.troupe.app.ops.Place;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The role {@code craq} on nodes. */
+@Timeout(300)
+class CraqServiceTest {
+  @TempDir Path folder;
+
+  @Test
+  void addedRolesReachVotersAndWorkers() throws IOException {
+    ClusterFile cluster = new ClusterFile(folder, 1, 9000, Optional.empty()).withWorkers(1);
+    Place voter = cluster.places().get(0);
+    assertThat(settings(cluster, voter).roles()).doesNotContain("craq");
+
+    AddedRoles.add(folder, List.of("craq"));
+
+    assertThat(settings(cluster, voter).roles()).contains("craq", "zookeeper");
+    assertThat(settings(cluster, cluster.places().get(1)).roles()).contains("craq", "gfs");
+  }
+
+  @Test
+  void upRefusesARoleThatCouldNotStart() {
+    assertThat(troupe(ExitCode.USAGE, "up", "--with", "crack")).contains("takes craq, not crack");
+    NodesInThisJvm.configure(folder, "troupe.node.roles = [store]");
+    assertThat(troupe(ExitCode.USAGE, "up", "--with", "craq")).contains("craq needs gfs");
+    assertThat(AddedRoles.read(folder)).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void workersHoldChainsUnderAVoterWithoutTheRoleAndARemovalDrainsOne() throws Exception {
+    NodesInThisJvm.configure(
+        folder,
+        """
+        troupe.node { roles = [store, gfs], with = [craq], members.n1.roles = [store, gfs] }
+        troupe.craq { chains = 8, copies = 1, lease = 3s, call-timeout = 60s, kept-free = 16 MiB }
+        """);
+    NodesInThisJvm nodes = NodesInThisJvm.prepare(folder, 1, 2);
+    nodes.remember();
+    try {
+      for (int node = 0; node < 3; node++) {
+        nodes.start(node);
+      }
+      Place stays = nodes.places().get(1);
+      NodesInThisJvm.await(
+          () -> {
+            JsonNode now = get(stays, "/chains");
+            return now.path("settled").asBoolean()
+                && now.findValuesAsText("node").containsAll(List.of("w1", "w2"));
+          });
+      StringBuilder sets = new StringBuilder();
+      StringBuilder gets = new StringBuilder("get");
+      for (int key = 0; key < 50; key++) {
+        sets.append("set k").append(key).append(" 0 0 1\r\nv\r\n");
+        gets.append(" k").append(key);
+      }
+      assertThat(send(stays, sets.toString())).isEqualTo("STORED\r\n".repeat(50));
+      assertThat(get(stays, "/status").at("/services/craq/manager").asText()).isEqualTo("n1");
+      assertThat(get(stays, "/page/chains/all").path("chains")).hasSize(8);
+      assertThat(troupe(ExitCode.OK, "chains")).contains("EPOCH").containsPattern("w2: [1-8] ");
+      assertThat(troupe(ExitCode.FAILED, "chains", "drain", "w9")).contains("knows no node w9");
+
+      troupe(ExitCode.OK, "members", "remove", "w2");
+      nodes.stop(2);
+
+      assertThat(send(stays, gets + "\r\n").lines().filter("v"::equals)).hasSize(50);
+      assertThat(troupe(ExitCode.OK, "chains")).contains("w1: 8 chains");
+    } finally {
+      nodes.stop();
+    }
+  }
+
+  private static NodeSettings settings(ClusterFile cluster, Place place) {
+    NodeConfigWriter.write(cluster, place);
+    return NodeSettings.of(NodeConfig.load(place.configFile()));
+  }
+
+  private static JsonNode get(Place node, String path) {
+    return LocalHttp.get(node.http(), path, Duration.ofSeconds(15))
+        .orElse(MissingNode.getInstance());
+  }
+
+  private static String send(Place node, String commands) throws IOException {
+    int port = get(node, "/status").at("/ports/memcached").asInt();
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout(90_000);
+      socket.getOutputStream().write((commands + "quit\r\n").getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
+  private String troupe(int status, String... words) {
+    StringWriter said = new StringWriter();
+    List<String> line = new ArrayList<>(List.of(words));
+    line.addAll(List.of("--data", folder.toString()));
+    int ended =
+        TroupeCommand.commandLine()
+            .setOut(new PrintWriter(said, true))
+            .setErr(new PrintWriter(said, true))
+            .execute(line.toArray(String[]::new));
+    assertThat(ended).as("%s", said).isEqualTo(status);
+    return said.toString();
+  }
+}
