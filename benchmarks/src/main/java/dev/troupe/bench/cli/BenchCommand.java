@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
       JournalCommand.class,
       TxCommand.class,
       ZooKeeperCommand.class,
+      CraqCommand.class,
       FailoverCommand.class,
       RecoveryCommand.class,
       SnapshotCommand.class,

@@ -1,0 +1,137 @@
+package dev.troupe.bench.craq;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.troupe.bench.drive.Folders;
+import dev.troupe.bench.drive.FreePorts;
+import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.launch.Program;
+import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.work.Stint;
+import dev.troupe.bench.work.Stints;
+import dev.troupe.bench.work.StopWatch;
+import dev.troupe.bench.work.Work;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
+
+/** The same clients drive the chains of three nodes, one memcached, and the nodes' Raft store. */
+public record CraqBench(
+    Path launcher,
+    Path folder,
+    int clients,
+    int runs,
+    Duration time,
+    Duration warmUp,
+    Consumer<String> progress) {
+
+  private static final String OURS = "craq";
+  private static final String MEMCACHED = "memcached";
+  private static final String STORE = "raft store";
+
+  public static final List<String> SYSTEMS = List.of(OURS, MEMCACHED, STORE);
+
+  /** The writes come first, so that the reads find their values. */
+  public static final List<Work> WORKS =
+      List.of(new Work("write", "request"), new Work("read", "request"));
+
+  private static final String ROLES = "troupe.node { roles = [store, gfs], with = [craq] }\n";
+  private static final Duration SETTLING = Duration.ofMinutes(2);
+
+  /** The table's figures, and for each run the longest wait of a write after a kill. */
+  public record Figures(Stints stints, List<Long> pauseMillis) {}
+
+  /** Measures, and leaves no server and no data behind. */
+  public Figures run() throws IOException, InterruptedException {
+    Path program = Program.find("memcached", "install Debian's package of that name");
+    TroupeNodes nodes = new TroupeNodes(launcher, folder, ROLES);
+    int port = FreePorts.find(1).get(0);
+    // memcached refuses to run as root, and ignores -u otherwise.
+    Process memcached =
+        new ProcessBuilder(program.toString(), "-l", "127.0.0.1", "-p", "" + port, "-u", "nobody")
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    AtExit servers =
+        AtExit.of(
+            () -> {
+              memcached.destroy();
+              nodes.close();
+            });
+    try (servers) {
+      progress.accept("starting memcached, and Troupe " + TroupeNodes.version(launcher));
+      nodes.start();
+      awaitSettled(nodes);
+      Stints stints = new Stints();
+      for (int run = 0; run <= runs; run++) {
+        progress.accept(run == 0 ? "warming up" : "run " + run + " of " + runs);
+        Duration length = run == 0 ? warmUp.dividedBy(6) : time;
+        for (Work work : WORKS) {
+          for (String system : SYSTEMS) {
+            boolean peer = system.equals(MEMCACHED);
+            Clients load =
+                new Clients(
+                    peer ? List.of(port) : ports(nodes, system), system.equals(STORE), clients);
+            StopWatch watch =
+                new StopWatch(peer ? List.of(memcached.toHandle()) : nodes.processes());
+            Stint stint = watch.time(all -> load.run(work.name().equals("write"), length, all));
+            if (run > 0) {
+              stints.add(work, system, stint);
+            }
+          }
+        }
+      }
+      List<Long> pauses = new ArrayList<>();
+      for (int run = 0; run < runs; run++) {
+        progress.accept("kill " + (run + 1) + " of " + runs);
+        pauses.add(pauseMillis(nodes, run % 3, run > 0));
+      }
+      return new Figures(stints, pauses);
+    } finally {
+      Folders.delete(folder);
+    }
+  }
+
+  /** Every node for the chains; for the store its leader, which spares it a hop. */
+  private static List<Integer> ports(TroupeNodes nodes, String system)
+      throws IOException, InterruptedException {
+    List<Integer> ports = new ArrayList<>();
+    for (JsonNode node : nodes.status().path("nodes")) {
+      if (system.equals(OURS)) {
+        ports.add(node.at("/ports/memcached").asInt());
+      } else if (node.at("/groups/0/role").asText().equals("leader")) {
+        ports.add(node.at("/ports/redis").asInt());
+      }
+    }
+    return ports;
+  }
+
+  /** Each node is in every chain, so the first writes after the kill wait for the whole pause. */
+  private long pauseMillis(TroupeNodes nodes, int victim, boolean revive)
+      throws IOException, InterruptedException {
+    if (revive) {
+      nodes.revive();
+      awaitSettled(nodes);
+    }
+    Clients load = new Clients(List.of(ports(nodes, OURS).get((victim + 1) % 3)), false, clients);
+    Histogram latencies = StopWatch.latencies();
+    nodes.processes().get(victim).destroyForcibly();
+    load.run(true, Duration.ofSeconds(1), latencies);
+    return latencies.getMaxValue() / 1_000;
+  }
+
+  private static void awaitSettled(TroupeNodes nodes) throws IOException, InterruptedException {
+    long end = System.nanoTime() + SETTLING.toNanos();
+    while (true) {
+      JsonNode now = new ObjectMapper().readTree(nodes.troupe(SETTLING, "chains", "--json"));
+      if (now.path("settled").asBoolean() && now.at("/chains/0/members").size() == 3) {
+        return;
+      } else if (System.nanoTime() - end > 0) {
+        throw new IOException("the chains do not settle: " + now.path("nodes"));
+      }
+    }
+  }
+}
