@@ -41,7 +41,7 @@ public final class CraqMeters {
     meters.gauge("stored.bytes", "Keys and values in this node's chains", () -> node.get().bytes());
     meters.gauge("pending.bytes", "Bytes of uncommitted writes", () -> node.get().pendingBytes());
     meters.gauge("memcached.connections", "Open connections at the memcached port", connections);
-    meters.gauge("memcached.buffered.bytes", "Their requests and answers in memory", bufferedBytes);
+    meters.gauge("memcached.buffered.bytes", "Memory that the memcached port holds", bufferedBytes);
   }
 
   /** The registry holds a counter's object weakly; the gauges keep this one alive. */
