@@ -15,7 +15,10 @@ import org.apache.pekko.util.ByteString;
  */
 final class WritePieces {
 
-  private ByteBuffer piece = ByteBuffer.allocate(GfsLimits.PIECE);
+  private ByteBuffer piece = ByteBuffer.allocate(0);
+
+  /** Whether a piece was full; until then the file may be tiny, and its buffer grows as needed. */
+  private boolean large;
 
   private WritePieces() {}
 
@@ -32,14 +35,26 @@ final class WritePieces {
     List<byte[]> full = new ArrayList<>();
     ByteString left = bytes;
     while (!left.isEmpty()) {
+      makeRoom(left.size());
       int copied = left.copyToBuffer(piece);
       left = left.drop(copied);
-      if (!piece.hasRemaining()) {
+      if (piece.position() == GfsLimits.PIECE) {
         full.add(piece.array());
-        piece = ByteBuffer.allocate(GfsLimits.PIECE);
+        piece = ByteBuffer.allocate(0);
+        large = true;
       }
     }
     return full;
+  }
+
+  private void makeRoom(int bytes) {
+    if (piece.remaining() < bytes && piece.capacity() < GfsLimits.PIECE) {
+      long wanted =
+          large
+              ? GfsLimits.PIECE
+              : Math.max(2L * piece.capacity(), (long) piece.position() + bytes);
+      piece = ByteBuffer.allocate((int) Math.min(GfsLimits.PIECE, wanted)).put(piece.flip());
+    }
   }
 
   private List<byte[]> rest() {
