@@ -5,6 +5,7 @@ import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.Once;
 import dev.troupe.gfs.GfsActors;
+import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.NodeReachable;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Master;
@@ -69,12 +70,21 @@ final class MasterHost implements MasterPeers {
     run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
     return Master.create(
         settings,
-        run.network(),
+        run.network(MasterHost::isLogged),
         NodeClock.system(),
         new SecureRandom(),
         this::onStatus,
         this,
         standby.get());
+  }
+
+  /** The master logs its answers to these, refusals too, unless it says to ask again. */
+  private static boolean isLogged(Object request) {
+    return request instanceof GfsMessage.OpenDraft
+        || request instanceof GfsMessage.Publish
+        || request instanceof GfsMessage.MakeFolder
+        || request instanceof GfsMessage.Rename
+        || request instanceof GfsMessage.Delete;
   }
 
   private void onStatus(MasterStatus now) {
