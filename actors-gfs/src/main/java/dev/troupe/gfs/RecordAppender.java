@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Refused;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,6 +24,9 @@ final class RecordAppender {
   private record Item(
       ByteString record, long number, ActorRef<StatusReply<Done>> replyTo, long sinceNanos) {}
 
+  /** Ends a wait during which nothing comes; Pekko rounds it up to the tick of its scheduler. */
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(5);
+
   private final GfsClientWorld world;
   private final GfsClientCalls calls;
   private final GfsClientMaster master;
@@ -33,6 +37,9 @@ final class RecordAppender {
   private final Runnable onIdle;
   private final Deque<Item> queue = new ArrayDeque<>();
   private final List<Item> batch = new ArrayList<>();
+  private final AppendGathering gathering = new AppendGathering();
+  private long pushedNanos;
+  private long batches;
   private long queuedBytes;
   private long lastNumber;
   private FileStatus file;
@@ -75,7 +82,7 @@ final class RecordAppender {
     } else {
       queuedBytes += record.size() + RecordFormat.HEADER;
       queue.add(new Item(record, ++lastNumber, replyTo, world.clock().monotonicNanos()));
-      if (batch.isEmpty()) {
+      if (batch.isEmpty() && !gathering.waitsOn(queue.size(), world.clock().monotonicNanos())) {
         next();
       }
     }
@@ -101,6 +108,7 @@ final class RecordAppender {
           });
       return;
     }
+    batches++;
     // One at least, so that it is known that an append is under way.
     take();
     if (file == null) {
@@ -183,13 +191,14 @@ final class RecordAppender {
   }
 
   private void push() {
+    pushedNanos = world.clock().monotonicNanos();
     ByteBuffer bytes = ByteBuffer.allocate(size());
     batch.forEach(
         item -> RecordFormat.put(bytes, file.originId(), writer, item.number, item.record));
     data.push(
         lease,
         bytes.array(),
-        name -> data.write(lease, name, GfsLimits.APPEND, this::ended),
+        sent -> data.write(lease, sent, GfsLimits.APPEND, this::ended),
         this::again);
   }
 
@@ -214,14 +223,33 @@ final class RecordAppender {
 
   private void done(long upTo) {
     failures = 0;
+    int records = batch.size();
+    boolean small = size() + queuedBytes <= GfsLimits.BLOCK;
     batch.stream()
         .filter(item -> item.number <= upTo)
         .forEach(item -> item.replyTo.tell(StatusReply.ack()));
     batch.removeIf(item -> item.number <= upTo);
     if (batch.isEmpty()) {
       doubtful = false;
-      next();
+      long now = world.clock().monotonicNanos();
+      // Larger batches gain more from being written while the next one is made.
+      if (small && gathering.begin(records, queue.size(), now - pushedNanos, now)) {
+        limitGathering();
+      } else {
+        next();
+      }
     }
+  }
+
+  private void limitGathering() {
+    long last = batches;
+    calls.after(
+        LONGEST_GATHERING,
+        () -> {
+          if (last == batches && gathering.giveUp()) {
+            next();
+          }
+        });
   }
 
   private void nextChunk() {

@@ -14,11 +14,24 @@ import java.util.function.Consumer;
 /**
  * The two steps of a mutation as the client sees them (§3.2): the data go along a chain of all
  * replicas, and when each has them the primary is told to write them.
+ *
+ * <p>Beyond the paper: a few bytes go to the primary first, with the request to write them right
+ * behind, which saves a round through all replicas. A secondary holds an order until its data come.
  */
 final class WriteData {
 
   /** The primary may have to wait for others; the request is repeated meanwhile. */
   private static final int WRITE_TIMES = 3;
+
+  /** After a write has failed, so many pushes wait until all replicas confirm them. */
+  static final int CAUTIOUS_PUSHES = 256;
+
+  /**
+   * Data that are on their way.
+   *
+   * @param confirmed whether all replicas have said that they have them
+   */
+  record Sent(DataId name, boolean confirmed) {}
 
   private final GfsClientWorld world;
   private final GfsClientCalls calls;
@@ -26,6 +39,8 @@ final class WriteData {
 
   /** Chunkservers that have answered since data last got lost. */
   private final Set<Address> met = new HashSet<>();
+
+  private int cautiousPushes;
 
   WriteData(GfsClientWorld world, GfsClientCalls calls) {
     this.world = world;
@@ -63,24 +78,21 @@ final class WriteData {
   /**
    * Brings data to all replicas.
    *
-   * @param onPushed gets the name that the data have there
+   * @param onPushed is told when the write may follow, which may be at once
    * @param onFailure gets why one of the replicas has no room for them; null if it says nothing
    */
-  void push(Lease lease, byte[] bytes, Consumer<DataId> onPushed, Consumer<Refused> onFailure) {
+  void push(Lease lease, byte[] bytes, Consumer<Sent> onPushed, Consumer<Refused> onFailure) {
     long id = calls.nextId();
     DataId name = new DataId(calls.self().actor(), id);
+    if (cautiousPushes == 0 && WriteRules.goesUnconfirmed(calls.self(), bytes.length)) {
+      send(WriteRules.primaryFirst(lease), null, name, bytes);
+      onPushed.accept(new Sent(name, false));
+      return;
+    }
+    cautiousPushes = Math.max(0, cautiousPushes - 1);
     List<Address> chain = GfsClientRules.nearestFirst(lease.replicas(), calls.self(), 0);
     pushes.put(id, new Push(name, chain.size(), new HashSet<>(), onPushed));
-    world
-        .network()
-        .send(
-            chain.get(0),
-            new GfsMessage.Push(
-                calls.self(),
-                name,
-                bytes,
-                WritePart.sums(bytes),
-                List.copyOf(chain.subList(1, chain.size()))));
+    send(chain, calls.self(), name, bytes);
     calls.await(
         id,
         world.settings().serverWait(),
@@ -100,6 +112,13 @@ final class WriteData {
         });
   }
 
+  private void send(List<Address> chain, Address replyTo, DataId name, byte[] bytes) {
+    List<Address> rest = List.copyOf(chain.subList(1, chain.size()));
+    world
+        .network()
+        .send(chain.get(0), new GfsMessage.Push(replyTo, name, bytes, WritePart.sums(bytes), rest));
+  }
+
   /** One of the replicas has the data. */
   void pushed(GfsMessage.Pushed message) {
     long id = message.data().number();
@@ -111,18 +130,26 @@ final class WriteData {
     if (push.having.size() == push.replicas) {
       pushes.remove(id);
       calls.forget(id);
-      push.onPushed.accept(push.name);
+      push.onPushed.accept(new Sent(push.name, true));
     }
   }
 
   /** Asks the primary to write what was pushed; see {@link GfsMessage.Write}. */
-  void write(Lease lease, DataId data, long offset, Consumer<Optional<Answer>> onEnd) {
+  void write(Lease lease, Sent data, long offset, Consumer<Optional<Answer>> onEnd) {
     calls.ask(
         lease.primary(),
-        (self, id) -> new GfsMessage.Write(self, id, lease.handle(), lease.version(), data, offset),
-        WRITE_TIMES,
-        onEnd);
+        (self, id) ->
+            new GfsMessage.Write(self, id, lease.handle(), lease.version(), data.name(), offset),
+        // Without a confirmation, silence may mean that the primary is gone.
+        data.confirmed() ? WRITE_TIMES : 1,
+        answer -> {
+          if (answer.isEmpty()
+              || (answer.get() instanceof Refused refused && refused.why() != Refusal.CHUNK_FULL)) {
+            cautiousPushes = CAUTIOUS_PUSHES;
+          }
+          onEnd.accept(answer);
+        });
   }
 
-  private record Push(DataId name, int replicas, Set<String> having, Consumer<DataId> onPushed) {}
+  private record Push(DataId name, int replicas, Set<String> having, Consumer<Sent> onPushed) {}
 }

@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,6 +31,23 @@ final class WriteRules {
       begin += length;
     }
     return parts;
+  }
+
+  /**
+   * Whether a write may follow its data without waiting for the replicas. Only a client outside the
+   * cluster, which has no port, sends both over one connection, where neither overtakes the other.
+   * Larger data wait, so that a chunkserver without room can hold the client back.
+   */
+  static boolean goesUnconfirmed(Address client, int bytes) {
+    return client.port() == 0 && bytes <= GfsLimits.BLOCK;
+  }
+
+  /** The chain that begins at the primary. */
+  static List<Address> primaryFirst(Lease lease) {
+    List<Address> chain = new ArrayList<>(lease.replicas());
+    chain.removeIf(replica -> replica.node().equals(lease.primary().node()));
+    chain.add(0, lease.primary());
+    return chain;
   }
 
   /**

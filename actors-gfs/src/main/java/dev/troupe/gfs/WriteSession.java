@@ -40,7 +40,7 @@ final class WriteSession {
     private final Piece piece;
     private WritePart data;
     private Stage stage = Stage.WAITING;
-    private DataId name;
+    private WriteData.Sent sent;
 
     Part(Piece piece, WritePart data) {
       this.piece = piece;
@@ -261,9 +261,9 @@ final class WriteSession {
       data.push(
           lease,
           part.data.bytes(),
-          name -> {
+          sent -> {
             if (now == round) {
-              part.name = name;
+              part.sent = sent;
               part.stage = Stage.PUSHED;
               writeInOrder();
             }
@@ -286,7 +286,7 @@ final class WriteSession {
         int now = round;
         data.write(
             lease,
-            part.name,
+            part.sent,
             part.data.offset(),
             answer -> {
               if (now == round) {

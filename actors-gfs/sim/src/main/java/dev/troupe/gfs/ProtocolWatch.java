@@ -63,8 +63,8 @@ final class ProtocolWatch {
   }
 
   private void sent(String node, int life, Address to, KryoMessage message) {
-    if (message instanceof Push push && push.replyTo() != null) {
-      pushed.put(push.data(), push.bytes());
+    if (message instanceof Push push) {
+      pushed.putIfAbsent(push.data(), push.bytes());
     } else if (message instanceof Write write) {
       writes.put(new Request(write.replyTo().node(), write.replyTo().actor(), write.id()), write);
     } else if (message instanceof Written written) {
