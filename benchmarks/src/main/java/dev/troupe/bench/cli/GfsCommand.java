@@ -73,7 +73,7 @@ final class GfsCommand implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
-      defaultValue = "30",
+      defaultValue = "100",
       description = "Warm-up time of each turn (default: ${DEFAULT-VALUE}).")
   private int warmUp;
 
@@ -120,7 +120,7 @@ final class GfsCommand implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Least time of each work that only reads (default: ${DEFAULT-VALUE}).")
+      description = "Least time of each work that reads or renames (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Override

@@ -36,9 +36,14 @@ public enum FileWork {
     return compareTo(CREATE) >= 0;
   }
 
-  /** Whether it changes nothing, and so can be repeated. */
+  /** Whether it changes nothing. */
   boolean onlyReads() {
     return this == READ || this == RANDOM || this == FETCH || this == STAT || this == LIST;
+  }
+
+  /** Whether it can be done again at once. */
+  boolean repeats() {
+    return onlyReads() || this == RENAME;
   }
 
   /** As tables speak of it. */

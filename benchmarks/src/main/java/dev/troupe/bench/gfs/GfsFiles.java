@@ -128,8 +128,8 @@ final class GfsFiles implements MeasuredFiles {
           i ->
               gfs.list(files.folder(i))
                   .thenAccept(inside -> Answers.together(inside.size(), files, i));
-      case RENAME -> i -> gfs.rename(files.name(i), files.renamed(i), false);
-      case DELETE -> i -> gfs.delete(files.renamed(i), false);
+      case RENAME -> i -> gfs.rename(files.name(i), files.renamed().name(i), false);
+      case DELETE -> i -> gfs.delete(files.name(i), false);
       default -> throw new IllegalArgumentException(work.name());
     };
   }
@@ -141,7 +141,7 @@ final class GfsFiles implements MeasuredFiles {
 
   @Override
   public void delete(String name) {
-    GfsConnection.await(gfs.delete(name, true));
+    GfsConnection.await(gfs.deleteForGood(name, true));
   }
 
   @Override

@@ -31,7 +31,7 @@ public record GfsPlan(
    * @param bytes of the large files of all clients together
    * @param records that are appended to one file
    * @param files small ones
-   * @param least for how long a work that only reads is repeated
+   * @param least for how long reads and renames are repeated
    */
   public record Amounts(long bytes, int records, int files, Duration least) {
 

@@ -122,8 +122,8 @@ final class HdfsFiles implements MeasuredFiles {
       }
       case STAT -> Answers.length(first.length(files.name(number)));
       case LIST -> Answers.together(first.list(files.folder(number)), files, number);
-      case RENAME -> first.rename(files.name(number), files.renamed(number));
-      case DELETE -> first.delete(files.renamed(number));
+      case RENAME -> first.rename(files.name(number), files.renamed().name(number));
+      case DELETE -> first.delete(files.name(number));
       default -> throw new IllegalArgumentException(work.name());
     }
   }

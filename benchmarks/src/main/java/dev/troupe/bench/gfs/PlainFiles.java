@@ -168,8 +168,8 @@ class PlainFiles implements MeasuredFiles {
           Answers.together((int) inside.count(), files, number);
         }
       }
-      case RENAME -> Files.move(path(files.name(number)), path(files.renamed(number)));
-      case DELETE -> Files.delete(path(files.renamed(number)));
+      case RENAME -> Files.move(path(files.name(number)), path(files.renamed().name(number)));
+      case DELETE -> Files.delete(path(files.name(number)));
       default -> throw new IllegalArgumentException(work.name());
     }
   }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.HdrHistogram.Histogram;
 
@@ -40,16 +41,16 @@ record Round(
       }
     }
     if (plan.works().stream().anyMatch(FileWork::isOfSmallFiles)) {
-      small(new SmallFiles(prefix + "-small", amounts.files()));
+      small(new SmallFiles(prefix + "-small", amounts.files(), false));
     }
   }
 
   private void measure(FileWork kind, Work work, double amount, StopWatch.Doing doing)
       throws IOException, InterruptedException {
     if (plan.works().contains(kind)) {
-      long least = kind.onlyReads() ? amounts.least().toNanos() : 0;
+      long least = kind.repeats() ? amounts.least().toNanos() : 0;
       done.accept(work, watch.time(latencies -> amount * repeat(doing, least, latencies)));
-    } else if (!kind.onlyReads()) {
+    } else if (!kind.repeats()) {
       doing.run(StopWatch.latencies());
     }
   }
@@ -132,8 +133,18 @@ record Round(
   }
 
   private void small(SmallFiles small) throws IOException, InterruptedException {
+    AtomicReference<SmallFiles> now = new AtomicReference<>(small);
     for (FileWork work : EnumSet.range(FileWork.CREATE, FileWork.DELETE)) {
-      measure(work, work.work(), small.count(), latencies -> files.each(work, small, latencies));
+      measure(
+          work,
+          work.work(),
+          small.count(),
+          latencies -> {
+            files.each(work, now.get(), latencies);
+            if (work == FileWork.RENAME) {
+              now.updateAndGet(SmallFiles::renamed);
+            }
+          });
     }
   }
 }

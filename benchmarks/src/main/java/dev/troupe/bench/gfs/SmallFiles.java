@@ -1,12 +1,13 @@
 package dev.troupe.bench.gfs;
 
 /**
- * Where small files are: in folders of equally many. A file has another name once it was renamed.
+ * Where small files are: in folders of equally many. Each has one of two names.
  *
  * @param folder above them all
  * @param count how many there are
+ * @param second whether they have their second names
  */
-record SmallFiles(String folder, int count) {
+record SmallFiles(String folder, int count, boolean second) {
 
   /** Files in a folder: a few groups of those that are under way together. */
   private static final int TOGETHER = 2 * MeasuredFiles.TOGETHER;
@@ -25,11 +26,12 @@ record SmallFiles(String folder, int count) {
   }
 
   String name(int number) {
-    return folder(number) + "/new-" + number;
+    return folder(number) + (second ? "/old-" : "/new-") + number;
   }
 
-  String renamed(int number) {
-    return folder(number) + "/old-" + number;
+  /** The same files with their other names. */
+  SmallFiles renamed() {
+    return new SmallFiles(folder, count, !second);
   }
 
   /** What is in it. */
