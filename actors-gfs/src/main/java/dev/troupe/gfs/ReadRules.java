@@ -11,6 +11,33 @@ final class ReadRules {
 
   private ReadRules() {}
 
+  static void check(long offset, long length) {
+    if (offset < 0 || length < 0) {
+      throw new IllegalArgumentException("offset and length must not be negative");
+    }
+  }
+
+  /**
+   * A large piece of a plain file, widened to whole blocks. The chunkserver reads those anyway, and
+   * would copy the piece out of them.
+   */
+  static Piece inWholeBlocks(FileStatus file, Piece piece) {
+    if (piece.most() < 4 * GfsLimits.BLOCK) {
+      return piece;
+    }
+    long begin = piece.offset() / GfsLimits.BLOCK * GfsLimits.BLOCK;
+    long blocks = (piece.offset() + piece.most() + GfsLimits.BLOCK - 1) / GfsLimits.BLOCK;
+    long length = Math.min(file.chunkSize(), file.length() - piece.chunk() * file.chunkSize());
+    return new Piece(
+        piece.chunk(), begin, (int) (Math.min(blocks * GfsLimits.BLOCK, length) - begin));
+  }
+
+  /** The pieces of a part of a plain file, which may end sooner. */
+  static Iterator<Piece> pieces(FileStatus file, long offset, long length) {
+    long begin = Math.min(offset, file.length());
+    return pieces(file.chunkSize(), begin, begin + Math.min(length, file.length() - begin));
+  }
+
   /**
    * The pieces of a range. But for the first one they begin where a piece was written, so that no
    * block is checked twice.
