@@ -43,7 +43,9 @@ final class Threads {
   }
 
   private static Callable<Void> call(Task task, int number) {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
     return () -> {
+      Thread.currentThread().setContextClassLoader(loader); // Hadoop finds its classes by it.
       task.run(number);
       return null;
     };
