@@ -200,6 +200,14 @@ public interface Gfs extends AutoCloseable {
   }
 
   /**
+   * The same bytes all at once, for readers that jump about in a file: it saves the start of a
+   * stream for each read. They have to fit into memory.
+   */
+  default CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("readAt"));
+  }
+
+  /**
    * Writes a plain file. It appears under its path whole, when the stream has ended and all is as
    * safe as {@code troupe.gfs.sync} says, and not at all if the stream fails. Folders above it that
    * are missing are made.

@@ -4,7 +4,10 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.net.Address;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -101,30 +104,34 @@ final class GfsClientStreams extends GfsClientNames {
     if (most < 1) {
       throw new IllegalArgumentException("most must be at least 1");
     }
-    return plain(
-        Source.unfoldAsync(Optional.of(after), last -> page(path, last, Math.min(most, PAGE)))
-            .mapConcat(files -> files)
-            .take(most)
-            .runWith(Sink.seq(), system));
+    CompletableFuture<List<FileStatus>> all = new CompletableFuture<>();
+    list(path, after, most, new ArrayList<>(), all);
+    return all;
   }
 
-  private CompletionStage<Optional<Pair<Optional<String>, List<FileStatus>>>> page(
-      String path, Optional<String> after, int most) {
-    if (after.isEmpty()) {
-      return CompletableFuture.completedFuture(Optional.empty());
-    }
-    return askMaster(
-            path, (self, id) -> new GfsMessage.ListFolder(self, id, path, after.get(), most))
-        .thenApply(answer -> (GfsMessage.Listing) answer)
-        .thenApply(
-            listing ->
-                Optional.of(
-                    Pair.create(
-                        Optional.of(listing)
-                            .filter(GfsMessage.Listing::more)
-                            .map(GfsMessage.Listing::files)
-                            .map(files -> name(files.get(files.size() - 1))),
-                        listing.files())));
+  private void list(
+      String path,
+      String after,
+      int most,
+      List<FileStatus> found,
+      CompletableFuture<List<FileStatus>> all) {
+    int page = Math.min(most - found.size(), PAGE);
+    askMaster(path, (self, id) -> new GfsMessage.ListFolder(self, id, path, after, page))
+        .thenAccept(
+            answer -> {
+              GfsMessage.Listing listing = (GfsMessage.Listing) answer;
+              found.addAll(listing.files());
+              if (listing.more() && found.size() < most) {
+                list(path, name(found.get(found.size() - 1)), most, found, all);
+              } else {
+                all.complete(Collections.unmodifiableList(found));
+              }
+            })
+        .exceptionally(
+            failure -> {
+              all.completeExceptionally(failure.getCause());
+              return null;
+            });
   }
 
   private static String name(FileStatus file) {
@@ -220,17 +227,57 @@ final class GfsClientStreams extends GfsClientNames {
 
   private Source<ByteString, NotUsed> read(
       String path, Source<FileStatus, NotUsed> opened, long offset, long length) {
-    if (offset < 0 || length < 0) {
-      throw new IllegalArgumentException("offset and length must not be negative");
-    }
+    ReadRules.check(offset, length);
     return opened
-        .flatMapConcat(
-            file -> {
-              long begin = Math.min(offset, file.length());
-              long end = begin + Math.min(length, file.length() - begin);
-              return pieces(path, file, begin, end, true);
-            })
-        .map(ByteString::fromArrayUnsafe);
+        .mapConcat(file -> piecesOf(file, offset, length))
+        .mapAsync(settings.readAhead(), piece -> readPiece(path, piece.first(), piece.second()));
+  }
+
+  private static Iterable<Pair<FileStatus, ReadRules.Piece>> piecesOf(
+      FileStatus file, long offset, long length) {
+    return () ->
+        new Iterator<>() {
+          private final Iterator<ReadRules.Piece> pieces = ReadRules.pieces(file, offset, length);
+
+          @Override
+          public boolean hasNext() {
+            return pieces.hasNext();
+          }
+
+          @Override
+          public Pair<FileStatus, ReadRules.Piece> next() {
+            return Pair.create(file, pieces.next());
+          }
+        };
+  }
+
+  private CompletionStage<ByteString> readPiece(
+      String path, FileStatus file, ReadRules.Piece piece) {
+    ReadRules.Piece blocks = ReadRules.inWholeBlocks(file, piece);
+    int skipped = (int) (piece.offset() - blocks.offset());
+    return readPiece(path, file, blocks, true)
+        .thenApply(read -> ByteString.fromArrayUnsafe(read.bytes(), skipped, piece.most()));
+  }
+
+  @Override
+  public CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
+    if (file.kind() != FileKind.PLAIN) {
+      return CompletableFuture.failedFuture(GfsClientRules.notOfKind(file.path(), file.kind()));
+    }
+    ReadRules.check(offset, length);
+    List<ReadRules.Piece> pieces = new ArrayList<>();
+    for (var all = ReadRules.pieces(file, offset, length); all.hasNext(); ) {
+      if (pieces.size() == settings.readAhead()) {
+        return whole(read(file, offset, length)); // Only the stream bounds what is under way.
+      }
+      pieces.add(all.next());
+    }
+    CompletionStage<ByteString> read =
+        CompletableFuture.completedFuture(ByteString.emptyByteString());
+    for (ReadRules.Piece piece : pieces) {
+      read = read.thenCombine(readPiece(file.path(), file, piece), ByteString::concat);
+    }
+    return read;
   }
 
   private Source<FileStatus, NotUsed> opened(String path, FileKind kind) {
@@ -315,8 +362,11 @@ final class GfsClientStreams extends GfsClientNames {
 
   @Override
   public CompletionStage<String> readString(String path) {
-    return plain(read(path).runFold(ByteString.emptyByteString(), ByteString::concat, system))
-        .thenApply(ByteString::utf8String);
+    return whole(read(path)).thenApply(ByteString::utf8String);
+  }
+
+  private CompletionStage<ByteString> whole(Source<ByteString, NotUsed> bytes) {
+    return plain(bytes.runFold(ByteString.emptyByteString(), ByteString::concat, system));
   }
 
   @Override

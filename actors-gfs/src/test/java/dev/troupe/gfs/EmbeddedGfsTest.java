@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
@@ -135,6 +136,29 @@ class EmbeddedGfsTest {
     assertThat(await(gfs.locations("/a/b")))
         .extracting(FileChunk::nodes)
         .containsOnly(List.of("n1"));
+  }
+
+  @Test
+  void aFileThatCameInAnyPartsIsReadAtAnyOffset() {
+    Random random = new Random(2);
+    byte[] bytes = new byte[5 * GfsLimits.PIECE + 17];
+    random.nextBytes(bytes);
+    ByteString all = ByteString.fromArray(bytes);
+    List<ByteString> parts = new ArrayList<>();
+    for (int at = 0; at < bytes.length; at += parts.get(parts.size() - 1).size()) {
+      parts.add(all.slice(at, at + random.nextInt(2 + at)));
+    }
+    WriteOptions small = ALONE.withChunkSize(2L * GfsLimits.PIECE + 100);
+    FileStatus file = await(Source.from(parts).runWith(gfs.write("/at", small), system));
+
+    for (int length : new int[] {0, 1, 1000, GfsLimits.PIECE, bytes.length}) {
+      for (int from : new int[] {0, 2 * GfsLimits.PIECE - 1, bytes.length - 5, bytes.length + 5}) {
+        assertThat(await(gfs.readAt(file, from, length)).toArray())
+            .isEqualTo(all.drop(from).take(length).toArray());
+      }
+    }
+    assertRefused(gfs.readAt(await(gfs.stat("/")), 0, 1), Refusal.IS_A_FOLDER);
+    assertRefused(gfs.list("/at/below"), Refusal.NOT_A_FOLDER);
   }
 
   /** The master answers with at most 500 at a time. */

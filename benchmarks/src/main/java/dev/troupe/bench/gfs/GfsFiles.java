@@ -76,21 +76,17 @@ final class GfsFiles implements MeasuredFiles {
         .getValue();
   }
 
-  /** By its array: CRC32C would copy the read-only buffers of a ByteString. */
   private static CRC32C add(CRC32C sum, ByteString piece) {
-    sum.update(piece.toArrayUnsafe());
+    piece.getByteBuffers().forEach(sum::update);
     return sum;
   }
 
   @Override
   public OpenFile open(int number, String name) {
-    GfsConnection own = clients.get(number);
+    Gfs own = clients.get(number).gfs();
+    FileStatus file = GfsConnection.await(own.stat(name));
     return (offset, length) ->
-        GfsConnection.await(
-                own.gfs()
-                    .read(name, offset, length)
-                    .runWith(Sink.fold(new CRC32C(), GfsFiles::add), own.system()))
-            .getValue();
+        add(new CRC32C(), GfsConnection.await(own.readAt(file, offset, length))).getValue();
   }
 
   @Override
