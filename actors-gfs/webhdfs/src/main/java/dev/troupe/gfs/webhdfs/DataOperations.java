@@ -60,7 +60,7 @@ final class DataOperations {
     } else if (length == 0) {
       return completedFuture(Responses.empty());
     }
-    Source<ByteString, NotUsed> bytes = gfs.read(file.path(), offset, length);
+    Source<ByteString, NotUsed> bytes = gfs.read(file, offset, length);
     beginTransfer();
     return Responses.bytes(
         length,
@@ -76,7 +76,7 @@ final class DataOperations {
       return toHolder(file, 0);
     }
     var sum = Sink.fold(new FileChecksum(file.chunkSize()), FileChecksum::add);
-    return transfer(() -> gfs.read(file.path(), 0, file.length()).runWith(sum, call.system()))
+    return transfer(() -> gfs.read(file, 0, file.length()).runWith(sum, call.system()))
         .thenApply(all -> Responses.json("FileChecksum", all.json()));
   }
 
@@ -128,7 +128,7 @@ final class DataOperations {
             : at.plainFile(Lookup.WRITE);
     return isFirstStep()
         ? completedFuture(redirects.to(request.with("fileid", file.fileId()), node -> true))
-        : transfer(() -> whole(body).runWith(gfs.appendTo(file.path()), call.system()))
+        : transfer(() -> whole(body).runWith(gfs.appendTo(file), call.system()))
             .thenApply(done -> Responses.empty());
   }
 

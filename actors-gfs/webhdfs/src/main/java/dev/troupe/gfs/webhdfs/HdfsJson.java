@@ -3,6 +3,7 @@ package dev.troupe.gfs.webhdfs;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.gfs.ChunkServerUsage;
 import dev.troupe.gfs.ContentSummary;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileChunk;
@@ -56,6 +57,12 @@ final class HdfsJson {
         .put("quota", -1)
         .put("spaceConsumed", summary.replicatedLength())
         .put("spaceQuota", -1);
+  }
+
+  static ObjectNode usage(List<ChunkServerUsage> servers) {
+    long used = servers.stream().mapToLong(ChunkServerUsage::usedBytes).sum();
+    long free = servers.stream().mapToLong(ChunkServerUsage::freeBytes).sum();
+    return object().put("capacity", used + free).put("used", used).put("remaining", free);
   }
 
   static ObjectNode serverDefaults(GfsSettings settings) {

@@ -64,6 +64,12 @@ final class Operations {
               Responses.json(
                   "FsServerDefaults",
                   HdfsJson.serverDefaults(GfsSettings.of(system.settings().config()))));
+      case GETSTATUS ->
+          setup
+              .gfs()
+              .get()
+              .usage()
+              .thenApply(all -> Responses.json("FsStatus", HdfsJson.usage(all)));
       default -> {
         Optional<String> checked = request.user().filter(any -> settings.checkPermissions());
         Call call = new Call(request, setup.gfs().get(), checked, system);

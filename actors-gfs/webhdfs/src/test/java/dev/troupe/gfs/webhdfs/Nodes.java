@@ -26,7 +26,7 @@ final class Nodes implements AutoCloseable {
   Nodes(int count) {
     cluster =
         TroupeCluster.ofVoters(count)
-            .config("troupe.gfs.replication = " + count)
+            .config("troupe.gfs { sync = flush, replication = " + count + " }")
             .config("troupe.gfs { heartbeat = 200ms, server-lease = 2s, master.start-wait = 2s }")
             .with(GfsNode::get)
             .start();
