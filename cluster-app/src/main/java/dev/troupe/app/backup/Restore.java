@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes the keys of a backup into an empty store, by ordinary commands: so any cluster takes them.
@@ -57,8 +58,7 @@ public final class Restore {
 
   /** Writes all keys; the store itself drops those whose deadline has passed. */
   public void into(StoreClient store) {
-    requireEmpty(store);
-    requireRoom(store);
+    requireFit(store);
     try {
       read(item -> add(item, store));
       flush(store);
@@ -71,6 +71,15 @@ public final class Restore {
     } finally {
       screen.clear();
     }
+  }
+
+  /**
+   * @throws CommandFailure if the store has a key, or too little room
+   */
+  @InternalApi
+  public void requireFit(StoreClient store) {
+    requireEmpty(store);
+    requireRoom(store);
   }
 
   private Header read(Consumer<Item> consumer) throws IOException {

@@ -1,2 +1,2 @@
-/** The store to a file and back, over its Redis port. */
+/** The store, GFS and Frangipani to this machine's disk and back. */
 package dev.troupe.app.backup;

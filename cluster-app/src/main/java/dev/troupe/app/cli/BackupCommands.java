@@ -1,12 +1,15 @@
 package dev.troupe.app.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Backup;
+import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.Restore;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.ops.Json;
 import dev.troupe.raft.kv.BackupFile.Header;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,8 +38,32 @@ final class BackupCommands {
     @Spec CommandSpec spec;
     @Mixin StoreOptions options;
 
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "The backup: a file of the store, or a folder.")
     Path file;
+
+    @Option(
+        names = "--only",
+        split = ",",
+        paramLabel = "SERVICE",
+        description = "Only these services of a folder: ${COMPLETION-CANDIDATES}.")
+    List<Service> only = new ArrayList<>();
+
+    @Option(names = "--json", description = "Print one JSON object and nothing else.")
+    private boolean json;
+
+    final ObjectNode result = Json.MAPPER.createObjectNode();
+
+    abstract void work() throws IOException;
+
+    @Override
+    public final Integer call() throws IOException {
+      work();
+      if (json) {
+        spec.commandLine().getOut().println(result.toPrettyString());
+        spec.commandLine().getOut().flush();
+      }
+      return ExitCode.OK;
+    }
 
     Screen progress() {
       return new Screen(spec.commandLine().getErr(), Progress.isTerminal(), Duration.ofSeconds(2));
@@ -46,40 +75,76 @@ final class BackupCommands {
         return file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
       }
       if (!Files.isRegularFile(file)) {
-        throw CommandFailure.usage(file + " is not a regular file");
+        throw CommandFailure.usage(
+            file
+                + " is not a regular file"
+                + (Files.isDirectory(file) ? "; --all takes a folder" : ""));
       }
       return file.toRealPath();
     }
 
-    int report(Header header, String what) {
-      spec.commandLine()
-          .getOut()
-          .printf(
-              Locale.ROOT,
-              "%s: %,d keys as of %s, %s%n",
-              file,
-              header.keys(),
-              Instant.ofEpochMilli(header.timeMillis()),
-              what)
-          .flush();
-      return ExitCode.OK;
+    Restore checked(Path name, FileChannel channel) {
+      try {
+        return new Restore(channel, progress());
+      } catch (IOException e) {
+        throw new CommandFailure(
+            ExitCode.FAILED, name + ": " + e.getMessage() + "; nothing was written", e);
+      }
+    }
+
+    void restore(Path name, Restore restore) {
+      try (StoreClient store = options.client()) {
+        restore.into(store);
+        report(
+            name,
+            restore.header(),
+            String.format(
+                Locale.ROOT, "restored; the store has %,d now", (Long) store.read("DBSIZE")));
+      }
+    }
+
+    void saved(Path name, Header header) throws IOException {
+      report(name, header, String.format(Locale.ROOT, "%,d bytes", Files.size(name)));
+    }
+
+    void report(Path name, Header header, String what) {
+      Instant taken = Instant.ofEpochMilli(header.timeMillis());
+      result.putObject("store").put("taken", taken.toString()).put("keys", header.keys());
+      say("%s: %,d keys as of %s, %s", name, header.keys(), taken, what);
+    }
+
+    void say(String format, Object... values) {
+      if (!json) {
+        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
+        spec.commandLine().getOut().flush();
+      }
     }
   }
 
   @Command(
       name = "backup",
       description = {
-        "Copies the store to a file while the cluster serves.",
-        "The file has the keys, values and deadlines of one moment, and nothing of GFS. "
-            + "An existing FILE is replaced only when the backup is whole."
+        "Copies the store, GFS and Frangipani while the cluster serves.",
+        "Without --all or --only, FILE gets the store's keys, values and deadlines of one moment. "
+            + "An existing backup is replaced only when the new one is whole."
       })
   static final class Save extends Base {
+    @Option(
+        names = "--all",
+        description =
+            "FILE is a folder for the store, GFS and Frangipani. "
+                + "A later backup into it copies only the files' new bytes.")
+    private boolean all;
+
     @Override
-    public Integer call() throws IOException {
+    void work() throws IOException {
+      if (all || !only.isEmpty()) {
+        new FolderBackups(this, progress()).save();
+        return;
+      }
       Path target = regularFile();
       try (StoreClient store = options.client()) {
-        Header header = new Backup(store::read, progress()).to(target);
-        return report(header, String.format(Locale.ROOT, "%,d bytes", Files.size(target)));
+        saved(file, new Backup(store::read, progress()).to(target));
       }
     }
   }
@@ -87,36 +152,32 @@ final class BackupCommands {
   @Command(
       name = "restore",
       description = {
-        "Writes a backup into the empty store of a running cluster.",
-        "The cluster may have any size. The command checks the whole file first."
+        "Writes a backup into a running cluster that has none of its data.",
+        "The cluster may have any size. The command checks the whole backup first."
       })
   static final class Load extends Base {
-    @Option(names = "--check", description = "Only check the file; needs no cluster.")
+    @Option(names = "--check", description = "Only check the backup; needs no cluster.")
     boolean check;
 
-    @Override
-    public Integer call() throws IOException {
-      try (FileChannel channel = FileChannel.open(regularFile())) {
-        Restore restore = checked(channel);
-        if (check) {
-          return report(restore.header(), "undamaged");
-        }
-        try (StoreClient store = options.client()) {
-          restore.into(store);
-          return report(
-              restore.header(),
-              String.format(
-                  Locale.ROOT, "restored; the store has %,d now", (Long) store.read("DBSIZE")));
-        }
-      }
-    }
+    @Option(names = "--resume", description = "Keep the files that are there, and add the others.")
+    private boolean resume;
 
-    private Restore checked(FileChannel channel) {
-      try {
-        return new Restore(channel, progress());
-      } catch (IOException e) {
-        throw new CommandFailure(
-            ExitCode.FAILED, file + ": " + e.getMessage() + "; nothing was written", e);
+    @Override
+    void work() throws IOException {
+      if (Files.isDirectory(file)) {
+        new FolderBackups(this, progress()).load(check, resume);
+        return;
+      }
+      if (resume || !only.isEmpty()) {
+        throw CommandFailure.usage("--only and --resume need the folder of a backup, not " + file);
+      }
+      try (FileChannel channel = FileChannel.open(regularFile())) {
+        Restore restore = checked(file, channel);
+        if (check) {
+          report(file, restore.header(), "undamaged");
+        } else {
+          restore(file, restore);
+        }
       }
     }
   }

@@ -74,17 +74,26 @@ final class StoreOptions {
   StoreClient client() {
     TimeLimit.check(timeoutSeconds, 1);
     Duration limit = Duration.ofSeconds(timeoutSeconds);
-    Optional<KnownCluster> named = config.cluster(cluster);
     if (node != null && node.contains(":")) {
+      Optional<KnownCluster> named = config.cluster(cluster);
       return new StoreClient(List.of(address(node)), password(named), tls(), limit);
     }
-    KnownCluster found =
-        named
-            .or(cluster::findOrGuess)
-            .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, cluster.nothingFound()));
+    KnownCluster found = localCluster();
     List<Place> places = new ArrayList<>(found.places());
     places.addAll(found.elsewhere());
     return new StoreClient(endpoints(places), password(Optional.of(found)), tls(), limit);
+  }
+
+  /** The cluster of this machine; only the store can be reached by its address alone. */
+  KnownCluster localCluster() {
+    if (node != null && node.contains(":")) {
+      throw CommandFailure.usage(
+          "--node HOST:PORT reaches only the store; for files, run this on a node's machine");
+    }
+    return config
+        .cluster(cluster)
+        .or(cluster::findOrGuess)
+        .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, cluster.nothingFound()));
   }
 
   /**

@@ -1,0 +1,74 @@
+package dev.troupe.app.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.app.ops.Json;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The names in a backup of a file system: a line of JSON for a header, and one for each entry. */
+record FileList(Path file) {
+  /** So many entries are in memory at once. */
+  static final int BATCH = 256;
+
+  private static final int FORMAT = 1;
+
+  private record Header(int format, String taken) {}
+
+  interface Batches {
+    void take(List<Entry> entries) throws IOException;
+  }
+
+  interface Filler {
+    void fill(Batches list) throws IOException;
+  }
+
+  /** Replaces the list, if the filler succeeds. */
+  void write(Instant taken, Filler filler) throws IOException {
+    GzipFile.write(
+        file,
+        /* compressed= */ true,
+        out -> {
+          line(new Header(FORMAT, taken.toString()), out);
+          filler.fill(
+              entries -> {
+                for (Entry entry : entries) {
+                  line(entry, out);
+                }
+              });
+        });
+    GzipFile.sync(file.getParent());
+  }
+
+  private static void line(Object value, OutputStream out) throws IOException {
+    out.write(Json.MAPPER.writeValueAsBytes(value));
+    out.write('\n');
+  }
+
+  /** Returns when the snapshot was taken. */
+  Instant read(Batches reader) throws IOException {
+    try (BufferedReader lines =
+        new BufferedReader(new InputStreamReader(GzipFile.open(file), UTF_8))) {
+      Header header = Json.MAPPER.readValue(String.valueOf(lines.readLine()), Header.class);
+      if (header == null || header.format() != FORMAT) {
+        throw new IOException("it is not of format " + FORMAT + ", which this release reads");
+      }
+      List<Entry> batch = new ArrayList<>();
+      for (String line; (line = lines.readLine()) != null; ) {
+        batch.add(Json.MAPPER.readValue(line, Entry.class));
+        if (batch.size() == BATCH) {
+          reader.take(batch);
+          batch = new ArrayList<>();
+        }
+      }
+      reader.take(batch);
+      return Instant.parse(header.taken());
+    }
+  }
+}

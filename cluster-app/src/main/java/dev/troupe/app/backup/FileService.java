@@ -1,0 +1,42 @@
+package dev.troupe.app.backup;
+
+import dev.troupe.app.backup.Pieces.Piece;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** What a backup needs of GFS or Frangipani. Several threads call it, for different files. */
+interface FileService extends AutoCloseable {
+
+  /** A file, folder or link of a snapshot. */
+  record Found(Entry entry, List<Piece> pieces) {}
+
+  interface Visitor {
+    /** Takes the work of describing one name, which may run on another thread. */
+    void visit(Supplier<Found> file) throws IOException;
+  }
+
+  /** Takes a snapshot of all files, in place of one of this name that a killed backup has left. */
+  void takeSnapshot(String name);
+
+  /** Visits all of the snapshot, each folder before its contents. */
+  void walk(Visitor visitor) throws IOException;
+
+  /** One that is not there is fine. */
+  void deleteSnapshot(String name);
+
+  boolean exists(String path);
+
+  /**
+   * Makes a file, folder or link in a folder that is there. A file appears whole and with its
+   * attributes, or not at all.
+   */
+  void create(Entry entry, Pieces pieces) throws IOException;
+
+  /** Gives a path the times, owner and permission of an entry. */
+  void setAttributes(String path, Entry entry);
+
+  /** Makes all that was created durable. */
+  @Override
+  void close();
+}

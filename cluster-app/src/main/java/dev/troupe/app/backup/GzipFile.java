@@ -1,0 +1,62 @@
+package dev.troupe.app.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** A file of a backup. Gzip gives it a checksum and a length, and any machine a way to read it. */
+final class GzipFile {
+  private static final int BUFFER = 64 << 10;
+
+  interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  private static final class Output extends GZIPOutputStream {
+    Output(OutputStream file, boolean compressed) throws IOException {
+      super(file, BUFFER);
+      def.setLevel(compressed ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+    }
+  }
+
+  private GzipFile() {}
+
+  /** The file gets its name when all of it is on disk. */
+  static void write(Path file, boolean compressed, Content content) throws IOException {
+    Path draft = file.resolveSibling(file.getFileName() + ".part");
+    try {
+      try (OutputStream raw = Files.newOutputStream(draft);
+          OutputStream out = new Output(raw, compressed)) {
+        content.writeTo(out);
+      }
+      sync(draft);
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  /** The stream fails, at its end at the latest, if the file is damaged. */
+  static InputStream open(Path file) throws IOException {
+    InputStream raw = Files.newInputStream(file);
+    try {
+      return new GZIPInputStream(raw, BUFFER);
+    } catch (IOException e) {
+      raw.close();
+      throw e;
+    }
+  }
+
+  static void sync(Path fileOrFolder) throws IOException {
+    try (FileChannel channel = FileChannel.open(fileOrFolder)) {
+      channel.force(true);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.troupe.app.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The bytes of a backup's files. A piece is named after what its file system says of it, such as a
+ * chunk's handle, so a later backup knows without reading it that it has it.
+ */
+record Pieces(Path folder) {
+
+  /** Bytes that never change under their name. */
+  record Piece(String name, boolean compressed, GzipFile.Content content) {}
+
+  /** 32 hexadecimal digits. */
+  static String name(String identity) {
+    return UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).toString().replace("-", "");
+  }
+
+  Path file(String name) throws IOException {
+    if (!isName(name)) {
+      throw new IOException("the list of files names no piece: " + name);
+    }
+    return folder.resolve(name.substring(0, 2)).resolve(name);
+  }
+
+  private static boolean isName(String text) {
+    return text.length() == 32 && text.chars().allMatch(HexFormat::isHexDigit);
+  }
+
+  boolean has(Piece piece) throws IOException {
+    return Files.exists(file(piece.name()));
+  }
+
+  /** Returns how many bytes it takes on disk. */
+  long add(Piece piece) throws IOException {
+    Path file = file(piece.name());
+    Files.createDirectories(file.getParent());
+    GzipFile.write(file, piece.compressed(), piece.content());
+    return Files.size(file);
+  }
+
+  InputStream open(String name) throws IOException {
+    return GzipFile.open(file(name));
+  }
+
+  /** Makes the names of all pieces durable. */
+  void sync() throws IOException {
+    for (Path group : list(Files.createDirectories(folder))) {
+      GzipFile.sync(group);
+    }
+    GzipFile.sync(folder);
+  }
+
+  /** Half of a name is enough to tell what may go, and takes little memory. */
+  static long shortName(String name) {
+    return HexFormat.fromHexDigitsToLong(name, 0, 16);
+  }
+
+  /** Deletes all other pieces, and what a killed backup has left of one. */
+  void keepOnly(LongStream shortNames) throws IOException {
+    long[] kept = shortNames.sorted().toArray();
+    for (Path group : list(folder)) {
+      for (Path file : list(group)) {
+        String name = file.getFileName().toString();
+        if (!isName(name) || Arrays.binarySearch(kept, shortName(name)) < 0) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
+  private static List<Path> list(Path folder) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.toList();
+    }
+  }
+}
