@@ -135,7 +135,7 @@ final class ChainRules {
         Copy successor = members.get(i + 1);
         boolean itself = nodes.hasAccusedAnother(member.node(), successor.node());
         Copy faulty = itself ? member : successor;
-        if (hasWitness(chain, List.of(faulty))) {
+        if (!nodes.isJustBack(successor) && hasWitness(chain, List.of(faulty))) {
           nodes.bar(faulty.node(), itself ? "" : member.node());
           return Optional.of(chain.withLeaving(Optional.of(faulty)));
         }

@@ -136,6 +136,12 @@ final class Nodes {
         && leasesEndedSince(node.leasedAt);
   }
 
+  /** Whether it has just come back, and has had no time to answer its predecessor. */
+  boolean isJustBack(Copy copy) {
+    Node node = find(copy);
+    return node != null && !isLongAgo(node.askingSince);
+  }
+
   boolean isAlive(Node node) {
     return node != null && node.last != null && node.last.leased() && !isLongAgo(node.leasedAt);
   }

@@ -71,7 +71,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void allLosePowerAndKeepTheirCopies() {
+  void allLosePowerAndKeepTheirCopiesAlthoughOneReturnsLate() {
     start("");
     long epoch = world.chain(0).epoch();
     Cancellable counting = count();
@@ -80,6 +80,8 @@ class NamedCasesTest {
 
     sim.nodes().forEach(node -> node.disk().losesAllUnsynced(true));
     sim.nodes().forEach(SimNode::crash);
+    List.of(CraqWorld.MANAGER, "n1", "n2").forEach(node -> sim.node(node).restart());
+    sim.runFor(Duration.ofSeconds(2));
     sim.heal();
     world.awaitSettled();
 
