@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The members of Pekko's cluster that run Troupe, as this node sees them. All of it is a hint: it
@@ -41,6 +42,15 @@ public interface Directory {
 
   /** All nodes by name, this one included; it may take a moment until they are there. */
   SortedMap<String, Node> nodes();
+
+  /**
+   * Whether a reachable member has joined lately, and {@link #nodes} shows none of its systems yet.
+   * Their announcements come by gossip, later than the member.
+   */
+  @InternalApi
+  default boolean awaitsAnnouncements() {
+    return false;
+  }
 
   /** Those with a role, in the order of their names. */
   default List<Node> playing(String role) {

@@ -65,6 +65,19 @@ final class KnownMembers {
     return Collections.unmodifiableSortedMap(nodes);
   }
 
+  /** The reachable members of which no system is known. */
+  List<UniqueAddress> unannounced() {
+    return members.values().stream()
+        .filter(this::isReachable)
+        .filter(
+            member ->
+                node(member).stream()
+                    .flatMap(node -> node.roles().stream())
+                    .allMatch(Directory.CLUSTER_NODE::equals))
+        .map(Member::uniqueAddress)
+        .toList();
+  }
+
   private boolean isReachable(Member member) {
     return !unreachable.contains(member.uniqueAddress());
   }

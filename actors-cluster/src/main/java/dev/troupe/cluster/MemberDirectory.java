@@ -1,6 +1,8 @@
 package dev.troupe.cluster;
 
 import dev.troupe.net.Address;
+import dev.troupe.net.NodeClock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,17 +24,25 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.cluster.ClusterEvent.MemberEvent;
 import org.apache.pekko.cluster.ClusterEvent.ReachabilityEvent;
+import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
 
 /** The {@link Directory} by the events of Pekko's cluster, and the members' announcements. */
 final class MemberDirectory implements Directory {
+  /** A member that announces no system for so long is taken to run none. */
+  private static final Duration ANNOUNCING = Duration.ofSeconds(20);
+
+  private final NodeClock clock = NodeClock.system();
   private final ActorSystem<?> system;
   private final Address self;
   private final boolean byReceptionist;
   private final Set<String> announced = ConcurrentHashMap.newKeySet();
   private final ActorRef<Command> actor;
   private volatile SortedMap<String, Node> nodes = Collections.emptySortedMap();
+
+  /** By member, since when it is known without a system. */
+  private volatile Map<UniqueAddress, Long> unannounced = Map.of();
 
   /** Starts the one of an ActorSystem, whose data lane has this address. */
   MemberDirectory(ActorSystem<?> system, Address self) {
@@ -60,6 +70,12 @@ final class MemberDirectory implements Directory {
   @Override
   public SortedMap<String, Node> nodes() {
     return nodes;
+  }
+
+  @Override
+  public boolean awaitsAnnouncements() {
+    long now = clock.monotonicNanos();
+    return unannounced.values().stream().anyMatch(since -> now - since < ANNOUNCING.toNanos());
   }
 
   @Override
@@ -134,7 +150,18 @@ final class MemberDirectory implements Directory {
         nodes = now;
         listeners.forEach(listener -> listener.accept(now));
       }
+      if (byReceptionist) {
+        noteUnannounced();
+      }
       return this;
+    }
+
+    private void noteUnannounced() {
+      Map<UniqueAddress, Long> since = new HashMap<>();
+      for (UniqueAddress member : members.unannounced()) {
+        since.put(member, unannounced.getOrDefault(member, clock.monotonicNanos()));
+      }
+      unannounced = since;
     }
   }
 }

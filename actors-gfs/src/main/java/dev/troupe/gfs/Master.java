@@ -61,6 +61,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
   private ActorContext<Batch> context;
   private MasterDesk desk;
   private MasterUpgrade upgrade;
+  private long sinceNanos;
 
   /** Not Pekko's empty state, which it would keep in the heap for as long as the actor lives. */
   private LogPosition position;
@@ -173,6 +174,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     NodeClock clock = setup.clock();
     MasterTurn turn = new MasterTurn(position.state(), clock.monotonicNanos(), clock.wallMillis());
     upgrade.look(turn);
+    expectChunkServers(turn, batch);
     for (GfsMessage.ToMaster message : batch.messages()) {
       if (upgrade.admits(turn, message)) {
         desk.take(turn, message);
@@ -186,6 +188,16 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     }
     decided = turn.state();
     return Effect().persist(turn.batches()).thenRun(now -> finish(turn, batch.tick()));
+  }
+
+  /** The cluster's hints come only now and then, and a new master's first lease may be sooner. */
+  private void expectChunkServers(MasterTurn turn, Batch batch) {
+    if (turn.nanos() - sinceNanos < setup.settings().master().missingAfter().toNanos()
+        && batch.messages().stream().anyMatch(GfsMessage.AskLease.class::isInstance)) {
+      for (String node : setup.peers().expected()) {
+        desk.take(turn, new GfsMessage.NodeReachable(node, true));
+      }
+    }
   }
 
   private void finish(MasterTurn turn, boolean tick) {
@@ -222,6 +234,7 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     position.require(lastSequenceNumber(context));
     long nanos = setup.clock().monotonicNanos();
     desk = new MasterDesk(setup.settings(), self, setup.random(), nanos);
+    sinceNanos = nanos;
     upgrade = new MasterUpgrade(setup.settings(), setup.peers(), nanos);
     queue.tell(new MasterQueue.Ready(null, position));
   }

@@ -80,13 +80,17 @@ final class MasterLocations {
   boolean mayBegin(MasterTurn turn, MasterChunk chunk, MasterFile file) {
     List<MasterServer> known =
         chunk.isNew()
-            ? staying(turn).stream().filter(server -> server.hasReported).toList()
+            ? staying(turn).stream().filter(one -> one.hasReported && !one.measuring).toList()
             : servers.withGood(chunk);
     int expected = Math.max(file.replication(), turn.state().holders().of(chunk).size());
     return LeaseRules.mayBegin(
-        known,
-        expected,
-        hasJustBegun(turn) || (awaitsReports(turn) && arrivals.expectsMore(turn.nanos())));
+        known, expected, hasJustBegun(turn) || (awaitsReports(turn) && expectsMore(turn.nanos())));
+  }
+
+  private boolean expectsMore(long nanos) {
+    return arrivals.expectsMore(nanos)
+        || servers.all().stream()
+            .anyMatch(one -> one.measuring && !servers.isSuspected(one, nanos));
   }
 
   /** The registered chunkservers that do not retire. */

@@ -3,7 +3,7 @@ package dev.troupe.gfs;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
 
-/** What the master's node knows of the releases that the other nodes run. Neither call blocks. */
+/** What the master's node knows of the other nodes. No call blocks. */
 @InternalApi
 public interface MasterPeers {
 
@@ -16,5 +16,10 @@ public interface MasterPeers {
   /** Whether none does, not even among those that are down. */
   default boolean areUpgraded() {
     return older().isEmpty();
+  }
+
+  /** The names of the nodes that have a reachable chunkserver, or may show one in a moment. */
+  default List<String> expected() {
+    return List.of();
   }
 }

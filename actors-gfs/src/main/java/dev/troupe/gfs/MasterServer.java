@@ -46,6 +46,9 @@ final class MasterServer {
   /** Whether a heartbeat has told its free space. Until then it gets no new chunk. */
   boolean hasReported;
 
+  /** Whether its only heartbeat has told of no room: it may have come before the disk's answer. */
+  boolean measuring;
+
   /** What new chunks may take; 0 before its first heartbeat. */
   long freeBytes;
 
@@ -112,6 +115,7 @@ final class MasterServer {
   void heard(GfsMessage.Heartbeat beat, long nanos, LongConsumer changed) {
     heardNanos = nanos;
     unreachable = false;
+    measuring = !hasReported && beat.freeBytes() == 0;
     hasReported = true;
     freeBytes = beat.freeBytes();
     usedBytes = beat.usedBytes();

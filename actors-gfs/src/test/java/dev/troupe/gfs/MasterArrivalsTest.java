@@ -61,6 +61,38 @@ class MasterArrivalsTest {
   }
 
   @Test
+  void itWaitsForThemBeforeAnyHintHasCome() {
+    world.expected = LATE;
+    assertThat(write(5, false)).isEmpty();
+
+    LATE.forEach(name -> world.sim.node(name).restart());
+
+    assertThat(write(3, false)).containsOnly(3);
+  }
+
+  @Test
+  void itWaitsForThoseWhoseFirstHeartbeatCameBeforeTheyKnewTheirRoom() {
+    arriveWithoutRoom();
+    world.tell(id -> new AskLease(MasterWorld.client(), id, file, 0, 0));
+    world.sim.runFor(Duration.ofMillis(100));
+    LATE.forEach(name -> world.servers.get(name).freeBytes = 10L << 30);
+
+    assertThat(write(3, true)).containsOnly(3);
+  }
+
+  @Test
+  void itDoesNotWaitForFullOnes() {
+    arriveWithoutRoom();
+    assertThat(write(3, true)).containsOnly(1);
+  }
+
+  private void arriveWithoutRoom() {
+    LATE.forEach(name -> world.servers.get(name).freeBytes = 0);
+    LATE.forEach(name -> world.sim.node(name).restart());
+    world.sim.runFor(Duration.ofMillis(700)); // One heartbeat of each.
+  }
+
+  @Test
   void itDoesNotWaitForUnreachableOnes() {
     assertThat(write(1, false)).containsOnly(1);
   }

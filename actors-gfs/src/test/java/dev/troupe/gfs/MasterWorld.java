@@ -36,6 +36,22 @@ final class MasterWorld implements AutoCloseable {
   /** What the master told last. */
   MasterStatus status;
 
+  /** The nodes whose chunkservers the master's own node expects. */
+  List<String> expected = List.of();
+
+  private final MasterPeers peers =
+      new MasterPeers() {
+        @Override
+        public List<String> older() {
+          return List.of();
+        }
+
+        @Override
+        public List<String> expected() {
+          return expected;
+        }
+      };
+
   private long lastId;
 
   MasterWorld(long seed, int chunkServers) {
@@ -52,7 +68,9 @@ final class MasterWorld implements AutoCloseable {
         "master",
         world -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
-          return Master.create(gfs, network, network, world.random(), now -> status = now);
+          return Master.withOwnStandby(
+              new Master.Setup(gfs, network, network, world.random(), now -> status = now, peers),
+              Standby.create(gfs, world.random()));
         });
     sim.node(
         "client",

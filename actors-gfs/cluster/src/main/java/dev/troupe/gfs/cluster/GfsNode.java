@@ -36,6 +36,9 @@ public final class GfsNode implements Extension {
   /** The role of the members with a chunkserver, and the name of its folder. */
   public static final String ROLE = "gfs";
 
+  /** The role of the other members, so that a new master does not wait for their chunkservers. */
+  private static final String NO_CHUNKS = "gfs-client";
+
   private static final String CHUNK_SERVER = "troupe.cluster.gfs.chunkserver";
   private static final NodeExtensionId<GfsNode> ID = new NodeExtensionId<>(GfsNode::new);
 
@@ -55,6 +58,9 @@ public final class GfsNode implements Extension {
     master = new MasterHost(node);
     chunkServer =
         config.getBoolean(CHUNK_SERVER) ? Optional.of(new ChunkServerHost(node)) : Optional.empty();
+    if (chunkServer.isEmpty()) {
+      node.announce(NO_CHUNKS);
+    }
     client = new Once<>(() -> connect(node.network()));
     hints =
         system

@@ -17,6 +17,7 @@ import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -127,15 +128,31 @@ final class MasterHost implements MasterPeers {
     }
   }
 
+  @Override
+  public List<String> expected() {
+    // In this order, so that one which announces its chunkserver meanwhile is among them.
+    List<String> names = new ArrayList<>(votersStillJoining());
+    directory.playing(GfsNode.ROLE).stream()
+        .filter(Directory.Node::reachable)
+        .forEach(other -> names.add(other.name()));
+    return names;
+  }
+
   /**
-   * A majority has elected this master, which needs no membership. While the directory shows fewer
-   * nodes than that, the cluster is still forming.
+   * A majority has elected this master, which needs no membership. The cluster is still forming
+   * while the directory shows fewer nodes than that, or a member has yet to announce its systems.
    */
   private List<String> votersStillJoining() {
+    boolean announcing = directory.awaitsAnnouncements();
     Set<String> voters = node.settings().voters().keySet();
-    Set<String> known = directory.nodes().keySet();
-    return known.size() > voters.size() / 2
+    Map<String, Directory.Node> known = directory.nodes();
+    return known.size() > voters.size() / 2 && !announcing
         ? List.of()
-        : voters.stream().filter(voter -> !known.contains(voter)).toList();
+        : voters.stream().filter(voter -> showsNoSystem(known.get(voter))).toList();
+  }
+
+  private static boolean showsNoSystem(Directory.Node voter) {
+    return voter == null
+        || (voter.reachable() && voter.roles().equals(Set.of(Directory.CLUSTER_NODE)));
   }
 }

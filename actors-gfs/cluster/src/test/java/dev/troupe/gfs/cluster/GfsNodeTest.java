@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.FileIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +78,31 @@ class GfsNodeTest {
       Gfs gfs = cluster.on(cluster.mastersNode(), GfsNode::get).client();
       await(gfs.writeString("/first", "kept thrice"));
 
+      assertThat(await(gfs.locations("/first")).get(0).nodes()).hasSize(3);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void theFirstFileWaitsForAVoterThatHasJoinedButNotAnnouncedItsChunkServer() {
+    TroupeCluster nodes =
+        TroupeCluster.ofVoters(3)
+            .config(
+                """
+                troupe.gfs { heartbeat = 100ms, server-lease = 200ms, master.start-wait = 200ms }
+                """);
+    try (TroupeCluster cluster = nodes.start()) {
+      Gfs gfs = cluster.on("n1", GfsNode::get).client();
+      cluster.on("n2", GfsNode::get);
+      await(gfs.mkdirs("/ready"));
+      var written = gfs.writeString("/first", "kept thrice").toCompletableFuture();
+      // Longer than suspect-after, for which the hints of a cluster that was forming last.
+      assertThatThrownBy(() -> written.get(4, TimeUnit.SECONDS))
+          .isInstanceOf(TimeoutException.class);
+
+      cluster.on("n3", GfsNode::get);
+
+      await(written);
       assertThat(await(gfs.locations("/first")).get(0).nodes()).hasSize(3);
     }
   }
