@@ -1,9 +1,11 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.FolderRow.Totals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The master's regular scan of the namespace (§4.4). What was hidden long enough expires, expired
@@ -18,6 +20,7 @@ final class MasterDeletions {
 
   private final GfsSettings settings;
   private final MasterServers servers;
+  private final MasterLocations locations;
   private final MasterGarbage garbage;
   private final MasterRoom room;
   private final Sweep unnamed = new Sweep(PART);
@@ -26,6 +29,7 @@ final class MasterDeletions {
   /** By the id of a draft, as far as this life of the master knows. */
   private final TreeMap<Long, Use> drafts = new TreeMap<>();
 
+  /** When room was last enough, or was last made. */
   private long relievedNanos;
 
   /** When somebody last worked on a draft. */
@@ -37,11 +41,13 @@ final class MasterDeletions {
   MasterDeletions(
       GfsSettings settings,
       MasterServers servers,
+      MasterLocations locations,
       MasterGarbage garbage,
       MasterRoom room,
       long sinceNanos) {
     this.settings = settings;
     this.servers = servers;
+    this.locations = locations;
     this.garbage = garbage;
     this.room = room;
     this.relievedNanos = sinceNanos;
@@ -83,21 +89,38 @@ final class MasterDeletions {
 
   /**
    * Beyond the paper, which lets its users suffer this (§4.4.2): where writers would soon be
-   * refused, the oldest tenth of what is hidden goes early. The next goes when that shows.
+   * refused, the oldest tenth of what is hidden goes early, and the next two heartbeats later.
+   *
+   * <p>The shortage must have lasted that long, because a chunkserver that has just started tells
+   * of no room. A new master may not have heard of those that have some.
    */
   private void relieve(MasterTurn turn) {
     Namespace names = turn.state().names();
-    if (names.hidden().size() == 0
-        || names.hasGarbage()
-        || turn.nanos() - relievedNanos < 2 * settings.heartbeat().toNanos()) {
-      return;
-    }
-    if (room.isShort(turn.state()) || GarbageRules.lackRoom(servers.all(), settings)) {
+    boolean disks =
+        !locations.awaitsReports(turn) && GarbageRules.lackRoom(servers.all(), settings);
+    if (names.hidden().size() == 0 || !(disks || room.isShort(turn.state()))) {
       relievedNanos = turn.nanos();
-      int tenth = Math.min(MOST_EXPIRED_EARLY, names.hidden().size() / 10 + 1);
+    } else if (!names.hasGarbage()
+        && turn.nanos() - relievedNanos >= 2 * settings.heartbeat().toNanos()) {
+      relievedNanos = turn.nanos();
+      int tenth = tenth(names, disks ? Totals::space : tree -> tree.files() + tree.folders());
       // Younger ones would free nothing yet, since their readers get that time.
       expire(turn, tenth, name -> GarbageRules.isForgotten(name.millis(), settings, turn.millis()));
     }
+  }
+
+  /** How many of the oldest deletions are a tenth of all, by their number and by their size. */
+  private static int tenth(Namespace names, ToLongFunction<Totals> size) {
+    long missing = size.applyAsLong(names.folder(FolderRow.HIDDEN).below()) / 10;
+    int count = 0;
+    for (HiddenName name : names.hidden().after(0)) {
+      if (count == MOST_EXPIRED_EARLY || (count > names.hidden().size() / 10 && missing <= 0)) {
+        break;
+      }
+      missing -= size.applyAsLong(names.totals(names.child(FolderRow.HIDDEN, name.name())));
+      count++;
+    }
+    return count;
   }
 
   private void forget(MasterTurn turn) {

@@ -81,7 +81,7 @@ final class MasterDesk {
     this.revocations =
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.room = new MasterRoom(settings);
-    this.deletions = new MasterDeletions(settings, servers, garbage, room, sinceNanos);
+    this.deletions = new MasterDeletions(settings, servers, locations, garbage, room, sinceNanos);
     this.writers = new MasterWriters(settings, sinceNanos);
     this.copyOnWrite = new MasterCopyOnWrite(settings, servers, locations, self, random);
   }

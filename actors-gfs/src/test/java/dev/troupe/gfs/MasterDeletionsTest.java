@@ -138,6 +138,57 @@ class MasterDeletionsTest {
     }
   }
 
+  /** A file that was deleted long enough ago to go early, on disks that tell their use. */
+  private static long hide(MasterWorld world, String path) {
+    long handle = world.place(world.published(path, 3)).handle();
+    delete(world, path);
+    world.servers.values().forEach(server -> server.tellsUse = true);
+    world.sim.runFor(Duration.ofSeconds(35));
+    return handle;
+  }
+
+  @Test
+  void fullDisksGetRoomSoonThoughTheOldestDeletionsTakeNone() {
+    try (MasterWorld world = new MasterWorld(8, 3, KEPT)) {
+      for (int i = 0; i < 20; i++) {
+        world.ask(id -> new MakeFolder(client(), id, "/empty"));
+        delete(world, "/empty");
+      }
+      long handle = hide(world, "/large");
+      world.servers.values().forEach(server -> server.freeBytes = 0);
+
+      world.sim.runUntil(
+          "all are deleted", () -> replicas(world, handle) == 0, Duration.ofSeconds(5));
+    }
+  }
+
+  @Test
+  void aChunkServerThatHasNotMeasuredItsDiskYetCostsNoDeletedFile() {
+    try (MasterWorld world = new MasterWorld(9, 3, KEPT)) {
+      hide(world, "/f");
+      world.servers.get("s1").freeBytes = 0;
+      world.sim.runFor(Duration.ofSeconds(1));
+      world.servers.get("s1").freeBytes = 10L << 30;
+      world.sim.runFor(Duration.ofSeconds(5));
+
+      assertThat(undelete(world, "/f")).isNull();
+    }
+  }
+
+  @Test
+  void aNewMasterKeepsDeletedFilesWhileChunkServersWithRoomMayStillCome() {
+    try (MasterWorld world = new MasterWorld(10, 4, KEPT)) {
+      String full = world.holderOf(hide(world, "/f"));
+      world.servers.get(full).freeBytes = 0;
+      world.servers.keySet().forEach(node -> world.sim.node(node).crash());
+      world.crashAndRestart("master");
+      world.sim.node(full).restart();
+      world.sim.runFor(Duration.ofSeconds(10));
+
+      assertThat(undelete(world, "/f")).isNull();
+    }
+  }
+
   @Test
   void disksLackRoomWhenTooFewHaveSomeForANewChunk() {
     GfsSettings settings = GfsSettings.of(ConfigFactory.load());
