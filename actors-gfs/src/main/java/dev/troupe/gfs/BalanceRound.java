@@ -86,6 +86,7 @@ final class BalanceRound {
         progress.sweep.next(turn.state()).forEach(chunk -> progress.next.add(chunk.handle()));
       } else {
         MasterChunk chunk = turn.state().chunk(progress.next.remove());
+        left -= chunk == null ? 0 : turn.state().references(chunk.handle()) - 1;
         boolean helps = chunk != null && look(turn, chunk, targets);
         progress.inVain = helps ? 0 : progress.inVain + 1;
         if (helps && targets.stream().noneMatch(this::isFree)) {

@@ -13,9 +13,12 @@ final class ChunkSweep {
 
   private final Sweep sweep = new Sweep(PART);
 
-  /** The next part, in the order of the handles; at the end it is shorter. */
+  /**
+   * The next part, in the order of the handles. A chunk counts once for each file that shares it,
+   * since all of those are looked up.
+   */
   List<MasterChunk> next(MasterState state) {
-    return sweep.next(state.chunks());
+    return sweep.next(state.chunks(), ChunkTable::references);
   }
 
   boolean isAtEnd() {

@@ -17,6 +17,9 @@ final class ChunkTable {
    */
   private record Row(MasterChunk chunk, int references, List<String> holders) {}
 
+  /** A file with a path needs its chunks more than a draft, a hidden file and a deleted one. */
+  private static final int LIVE = 3;
+
   private ChunkTable() {}
 
   static NumberedTable<MasterChunk> all(Namespace names) {
@@ -36,14 +39,37 @@ final class ChunkTable {
     int most = -1;
     for (MasterChunk sharer : sharers(names.tables(), chunk)) {
       MasterFile file = names.file(sharer.fileId());
-      int life = file.isDeleted() ? 0 : file.isHidden() ? 1 : file.isDraft() ? 2 : 3;
-      int need = life * (GfsSettings.MOST_REPLICAS + 1) + file.replication();
+      if (need(LIVE, file) <= most) {
+        continue; // Its life would take a walk through the folders above it.
+      }
+      int life = file.isDeleted() ? 0 : file.isHidden() ? 1 : file.isDraft() ? 2 : LIVE;
+      int need = need(life, file);
       if (need > most) {
         neediest = sharer;
         most = need;
       }
     }
     return neediest;
+  }
+
+  private static int need(int life, MasterFile file) {
+    return life * (GfsSettings.MOST_REPLICAS + 1) + file.replication();
+  }
+
+  /** Null if there is no such chunk. Looks up no sharer, so its file and index mean nothing. */
+  static MasterChunk versions(MasterTables tables, long handle) {
+    byte[] row = tables.get(Table.CHUNKS, handle);
+    if (row == null) {
+      return null;
+    }
+    Unpacker in = new Unpacker(row);
+    in.count();
+    return unpack(handle, in);
+  }
+
+  /** How many files have the chunk of this row. */
+  static int references(PackedTable.Row row) {
+    return new Unpacker(row.value()).count();
   }
 
   private static Iterable<MasterChunk> sharers(MasterTables tables, MasterChunk chunk) {

@@ -247,7 +247,12 @@ final class MasterChunks {
 
   /** Others are cut to the shortest replica, so one that has lost bytes must not be among them. */
   private static long leastLength(MasterTurn turn, NewVersion next) {
-    return turn.state().names().file(next.chunk.fileId()).leastLength(next.chunk.index());
+    return file(turn, next).leastLength(next.chunk.index());
+  }
+
+  /** Not the one with which the version began: a chunk that was shared may have outlived that. */
+  private static MasterFile file(MasterTurn turn, NewVersion next) {
+    return turn.state().names().file(turn.state().chunk(next.handle()).fileId());
   }
 
   private void goOn(MasterTurn turn, NewVersion next, Open last) {
@@ -347,8 +352,7 @@ final class MasterChunks {
     next.step = Step.WAIT;
     next.release();
     next.waitUntilNanos = turn.nanos();
-    MasterFile file = turn.state().names().file(next.chunk.fileId());
-    if (file.kind() == FileKind.RECORDS) {
+    if (file(turn, next).kind() == FileKind.RECORDS) {
       for (MasterServer server : servers.withGood(next.chunk)) {
         long end = server.heardNanos + settings.serverLease().toNanos();
         if (!next.members.containsKey(server.node()) && end - next.waitUntilNanos > 0) {
@@ -377,7 +381,7 @@ final class MasterChunks {
       return;
     }
     next.step = Step.GRANT;
-    long chunkSize = turn.state().names().file(next.chunk.fileId()).chunkSize();
+    long chunkSize = file(turn, next).chunkSize();
     List<Address> replicas = next.addresses();
     Address primary = replicas.get(random.nextInt(replicas.size()));
     ask(

@@ -22,7 +22,7 @@ final class MasterGarbage {
 
   /** Has those replicas of a chunk deleted that nobody needs. */
   void look(MasterState state, long handle) {
-    MasterChunk chunk = state.chunk(handle);
+    MasterChunk chunk = ChunkTable.versions(state.names().tables(), handle);
     List<MasterServer> holders = servers.holders(handle);
     if (chunk == null) {
       if (state.hasGiven(handle)) {
@@ -34,7 +34,7 @@ final class MasterGarbage {
     if (good == holders.size() || chunks.moving(handle) != null) {
       return;
     }
-    int replication = state.names().file(chunk.fileId()).replication();
+    int replication = state.names().file(state.chunk(handle).fileId()).replication();
     for (MasterServer server : holders) {
       if (GarbageRules.isSuperfluous(server.hasGood(chunk), good, replication)) {
         server.discard(handle);

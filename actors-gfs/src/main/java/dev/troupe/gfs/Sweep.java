@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.function.ToIntFunction;
 
 /** Goes through a large table a part at a time, again and again. */
 final class Sweep {
@@ -34,11 +35,20 @@ final class Sweep {
 
   /** The same, of one of the master's packed tables. */
   <V> List<V> next(NumberedTable<V> table) {
+    return next(table, row -> 1);
+  }
+
+  /**
+   * @param weight for how many entries a row counts
+   */
+  <V> List<V> next(NumberedTable<V> table, ToIntFunction<PackedTable.Row> weight) {
     List<V> part = new ArrayList<>();
+    long taken = 0;
     for (PackedTable.Row row : table.rowsAfter(last == null ? 0 : last)) {
-      if (part.size() == most) {
+      if (taken >= most) {
         return part;
       }
+      taken += weight.applyAsInt(row);
       part.add(table.read(row));
       last = row.number();
     }
