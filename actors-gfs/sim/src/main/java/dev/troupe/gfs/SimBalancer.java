@@ -47,10 +47,23 @@ final class SimBalancer {
       double off = Math.abs(server.usedBytes() - share) - SLACK;
       // Racks may keep the others uneven, and then the master says so.
       if ((end.bytesToMove() == 0 && off > share * PERCENT / 100)
-          || (server.node().equals(added) && server.usedBytes() + SLACK < share / 4)) {
+          || (server.node().equals(added)
+              && canGain(server, all, mean)
+              && server.usedBytes() + SLACK < share / 4)) {
         throw world.sim.failure(Rule.BALANCED, end + " with " + all);
       }
     }
+  }
+
+  /**
+   * A move must not cost a chunk a rack. So a server that shares its rack is sure of replicas only
+   * from its neighbours there, and they give none unless they have more than their share.
+   */
+  private static boolean canGain(ChunkServerUsage added, List<ChunkServerUsage> all, double mean) {
+    List<ChunkServerUsage> neighbours =
+        all.stream().filter(one -> !one.equals(added) && one.rack().equals(added.rack())).toList();
+    return neighbours.isEmpty()
+        || neighbours.stream().anyMatch(one -> one.usedBytes() - SLACK > mean * room(one));
   }
 
   private static long room(ChunkServerUsage server) {

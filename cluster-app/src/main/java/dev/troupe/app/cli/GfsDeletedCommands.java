@@ -100,14 +100,11 @@ final class GfsDeletedCommands {
             .put("deleted", deleted.toString())
             .put("until", until.toString());
       }
+      String deletedAt = NameCommands.MINUTE.format(deleted);
+      String keptUntil = NameCommands.MINUTE.format(until);
       say(
           "%-19d %-7s %,15d  %s  %s  %s",
-          one.id(),
-          kind,
-          one.content().length(),
-          NameCommands.MINUTE.format(deleted),
-          NameCommands.MINUTE.format(until),
-          one.file().path());
+          one.id(), kind, one.content().length(), deletedAt, keptUntil, one.file().path());
     }
   }
 
