@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,8 @@ class PackedTableTest {
     assertThat(Arrays.equals(table.get(key.number(), Packer.encode(key.name())), bytes)).isTrue();
   }
 
-  private static void assertHolds(PackedTable table, TreeMap<Key, String> model, Random random) {
+  private static void assertHolds(
+      PackedTable table, NavigableMap<Key, String> model, Random random) {
     assertThat(table.size()).isEqualTo(model.size());
     assertThat(table.lastNumber()).isEqualTo(model.lastKey().number());
     for (Key from : List.of(new Key(0, ""), key(random))) {
