@@ -29,6 +29,8 @@ public record PlainAppend(GfsConnection connection, String path) {
   }
 
   /**
+   * Appends the bytes of these local files.
+   *
    * @param files names, or {@link Upload#STANDARD}
    */
   public FileStatus run(List<String> files, Progress progress) {
