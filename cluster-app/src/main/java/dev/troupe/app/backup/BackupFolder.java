@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A folder with the latest backup of each service: {@code store.bak}, {@code gfs} and {@code
- * frangipani}. Its file {@code troupe-backup} is its lock, and has the name of its snapshots, so
- * that a backup finds the one that a killed one has left.
+ * A folder with the latest backup of each service: {@code store.bak}, {@code craq.gz}, {@code gfs}
+ * and {@code frangipani}. Its file {@code troupe-backup} is its lock, and has the name of its
+ * snapshots, so that a backup finds the one that a killed one has left.
  */
 @InternalApi
 public final class BackupFolder implements Closeable {
@@ -42,7 +42,8 @@ public final class BackupFolder implements Closeable {
   public enum Service {
     GFS,
     FRANGIPANI,
-    STORE;
+    STORE,
+    CRAQ;
 
     /** The role of its nodes. */
     @Override
@@ -52,7 +53,7 @@ public final class BackupFolder implements Closeable {
   }
 
   /**
-   * Of one file system.
+   * Of one file system, or of the chains, whose items count as files.
    *
    * @param taken when its snapshot was
    * @param bytes of all files
@@ -125,11 +126,17 @@ public final class BackupFolder implements Closeable {
   }
 
   public boolean has(Service service) {
+    if (service == Service.CRAQ) {
+      return Files.exists(itemsFile());
+    }
     return service == Service.STORE ? Files.exists(storeFile()) : files(service).exists();
   }
 
   /** Brings the backup of a file system up to date. */
   public Report save(Service service, KnownCluster cluster) throws IOException {
+    if (service == Service.CRAQ) {
+      return new ItemBackup(itemsFile(), screen).save(cluster);
+    }
     String snapshot = snapshotName();
     FileService live = connect(service, cluster);
     Closeable taken = () -> live.deleteSnapshot(snapshot);
@@ -158,11 +165,17 @@ public final class BackupFolder implements Closeable {
    * @throws CommandFailure if it is damaged
    */
   public Report check(Service service) {
-    return files(service).check();
+    return service == Service.CRAQ
+        ? new ItemBackup(itemsFile(), screen).check()
+        : files(service).check();
   }
 
   /** Throws a {@link CommandFailure} if a restore would meet files that are there. */
   public void requireFree(Service service, KnownCluster cluster) throws IOException {
+    if (service == Service.CRAQ) {
+      ItemBackup.requireFree(cluster);
+      return;
+    }
     try (FileService live = connect(service, cluster)) {
       files(service).requireFree(live, service.toString());
     }
@@ -170,9 +183,16 @@ public final class BackupFolder implements Closeable {
 
   /** Writes the backup of a file system; with {@code resume}, files that are there stay. */
   public Report restore(Service service, KnownCluster cluster, boolean resume) throws IOException {
+    if (service == Service.CRAQ) {
+      return new ItemBackup(itemsFile(), screen).restore(cluster);
+    }
     try (FileService live = connect(service, cluster)) {
       return files(service).restore(live, resume);
     }
+  }
+
+  private Path itemsFile() {
+    return folder.resolve("craq.gz");
   }
 
   private FileBackup files(Service service) {

@@ -131,17 +131,19 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
   }
 
   private void report(Service service, Report report, String what) {
+    String things = service == Service.CRAQ ? "items" : "files";
     command
         .result
         .putObject(service.toString())
         .put("taken", report.taken().toString())
-        .put("files", report.files())
+        .put(things, report.files())
         .put("bytes", report.bytes())
         .put("copiedBytes", report.copied());
     command.say(
-        "%s: %,d files with %,d bytes as of %s, %s",
-        command.file.resolve(service.toString()),
+        "%s: %,d %s with %,d bytes as of %s, %s",
+        command.file.resolve(service == Service.CRAQ ? "craq.gz" : service.toString()),
         report.files(),
+        things,
         report.bytes(),
         report.taken(),
         what);

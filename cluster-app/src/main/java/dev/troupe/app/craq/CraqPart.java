@@ -6,6 +6,7 @@ import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.memcached.MemcachedPort;
+import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -47,7 +48,12 @@ record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port)
 
   @Override
   public Map<String, NodeService.Route> routes() {
-    return Map.of("/chains", new ChainsRoute(system, craq.admin()));
+    boolean open = MemcachedSettings.of(system.settings().config()).tls().isEmpty();
+    return Map.of(
+        "/chains",
+        new ChainsRoute(system, craq.admin()),
+        "/items",
+        new ItemsRoute(system, craq, open));
   }
 
   @Override

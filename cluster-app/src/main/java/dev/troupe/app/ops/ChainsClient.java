@@ -16,6 +16,12 @@ public final class ChainsClient {
 
   /** All chains, after the change that a path below {@code /chains} names; "" names none. */
   public static JsonNode ask(List<Place> cluster, String change) {
+    return new MembersClient()
+        .post(node(cluster), "/chains" + change, Json.MAPPER.createObjectNode(), LIMIT);
+  }
+
+  /** A node that has the role; a ready one, if there is one. */
+  public static Place node(List<Place> cluster) {
     List<NodeView> nodes = new StatusClient().ask(cluster);
     List<NodeView> playing = nodes.stream().filter(it -> it.services().has("craq")).toList();
     if (playing.isEmpty()) {
@@ -29,7 +35,6 @@ public final class ChainsClient {
             .filter(it -> it.services().at("/craq/ready").asBoolean())
             .findFirst()
             .orElse(playing.get(0));
-    return new MembersClient()
-        .post(asked.place(), "/chains" + change, Json.MAPPER.createObjectNode(), LIMIT);
+    return asked.place();
   }
 }

@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,9 +92,36 @@ class CraqServiceTest {
 
       assertThat(send(stays, gets + "\r\n").lines().filter("v"::equals)).hasSize(50);
       assertThat(troupe(ExitCode.OK, "chains")).contains("w1: 8 chains");
+      backUpAndRestore(stays);
     } finally {
       nodes.stop();
     }
+  }
+
+  /** With more items than a page of a chain has, and with the largest one. */
+  private void backUpAndRestore(Place node) throws IOException {
+    String large = "x".repeat(1 << 20) + "\r\n";
+    StringBuilder sets = new StringBuilder("set large 7 3600 1048576\r\n" + large);
+    for (int key = 0; key < 9_000; key++) {
+      sets.append("set n").append(key).append(" 0 0 1 noreply\r\nv\r\n");
+    }
+    assertThat(send(node, sets.toString())).isEqualTo("STORED\r\n");
+    Path backup = folder.resolve("backup");
+
+    assertThat(troupe(ExitCode.OK, "backup", "--only", "craq", "" + backup))
+        .contains("9,051 items");
+    assertThat(troupe(ExitCode.FAILED, "restore", "" + backup)).contains("craq has items");
+    send(node, "flush_all\r\nset k1 0 0 3\r\nnew\r\n");
+    troupe(ExitCode.OK, "restore", "--resume", "" + backup);
+
+    assertThat(send(node, "get k1 n8999\r\n")).contains("\r\nnew\r\n", "VALUE n8999 0 1");
+    assertThat(send(node, "get large\r\n")).startsWith("VALUE large 7 1048576\r\n" + large);
+    assertThat(troupe(ExitCode.OK, "backup", "--only", "craq", "" + backup))
+        .contains("9,051 items");
+    byte[] bytes = Files.readAllBytes(backup.resolve("craq.gz"));
+    bytes[bytes.length - 6]++;
+    Files.write(backup.resolve("craq.gz"), bytes);
+    assertThat(troupe(ExitCode.FAILED, "restore", "--check", "" + backup)).contains("is damaged");
   }
 
   private static NodeSettings settings(ClusterFile cluster, Place place) {
