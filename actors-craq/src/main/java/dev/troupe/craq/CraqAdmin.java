@@ -3,10 +3,12 @@ package dev.troupe.craq;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What an operator does with the chains. A stage fails with {@link CraqException}. */
 public interface CraqAdmin {
   /** A key with its item. */
+  @InternalApi
   record Entry(Key key, Item item) {}
 
   /**
@@ -15,6 +17,7 @@ public interface CraqAdmin {
    * @param entries may be empty although more follows
    * @param next where the next page begins; empty at the chain's end
    */
+  @InternalApi
   record Page(List<Entry> entries, Optional<Key> next) {}
 
   /** Asks the manager for all chains and nodes. */
@@ -43,5 +46,6 @@ public interface CraqAdmin {
    * @param chain from 0 to below the number of {@link CraqStatus#chains}
    * @param after empty for the first page, then the previous page's {@code next}
    */
+  @InternalApi
   CompletionStage<Page> scan(int chain, Optional<Key> after);
 }

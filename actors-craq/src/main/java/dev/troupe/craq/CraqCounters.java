@@ -1,5 +1,7 @@
 package dev.troupe.craq;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * What one node has done since its start, and what it holds.
  *
@@ -18,6 +20,7 @@ package dev.troupe.craq;
  * @param items in those chains
  * @param bytes of their keys and values
  */
+@InternalApi
 public record CraqCounters(
     long cleanReads,
     long dirtyReads,

@@ -92,6 +92,7 @@ public final class CraqNode implements Extension {
   }
 
   /** What this node has done, without a message. */
+  @InternalApi
   public CraqCounters counters() {
     return host.meters().read(host.lease().get());
   }

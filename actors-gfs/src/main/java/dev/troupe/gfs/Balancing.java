@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How far the chunkservers are from being equally full (§4.3).
@@ -12,6 +13,7 @@ import dev.troupe.kryo.KryoMessage;
  * @param movedBytes of those chunks
  * @param remark what the master waits for, or why it is done though bytes are left; else empty
  */
+@InternalApi
 @Growing
 public record Balancing(
     boolean done, long bytesToMove, long movedChunks, long movedBytes, String remark)

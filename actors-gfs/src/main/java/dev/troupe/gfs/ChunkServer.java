@@ -21,6 +21,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Holds replicas of chunks (§2.3): is {@link ChunkServerRegistering registering} until the master
@@ -91,6 +92,7 @@ public final class ChunkServer {
    * @param folders one on each disk, by the names under which its status and log show them
    * @throws IllegalArgumentException if there is none
    */
+  @InternalApi
   public static Behavior<Command> withDisks(
       ChunkServerSettings settings,
       Network network,

@@ -8,6 +8,7 @@ import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * {@code troupe.gfs.chunkserver}, and what of {@code troupe.gfs} concerns a chunkserver, read once
@@ -35,7 +36,11 @@ public record ChunkServerSettings(
     Duration dataKept,
     Duration repeatAfter,
     Duration secondaryTimeout,
-    Storage storage) {
+    @InternalApi Storage storage) {
+
+  /** Programs get their settings from {@link #of}, so this list may grow. */
+  @InternalApi
+  public ChunkServerSettings {}
 
   /**
    * What concerns the disks.
@@ -48,6 +53,7 @@ public record ChunkServerSettings(
    * @param scrubBytesPerSecond how fast each disk is scrubbed; 0 for never
    * @param scrubInterval the least time from the start of one pass to that of the next
    */
+  @InternalApi
   public record Storage(
       List<String> folders,
       Duration diskTimeout,

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.kryo.Defaults;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What the master knows of a file or folder.
@@ -31,26 +32,13 @@ public record FileStatus(
     int replication,
     long modifiedMillis,
     FileAttributes attributes,
-    long originId)
+    @InternalApi long originId)
     implements KryoMessage {
 
   /** An {@code originId} of 0 stands for the {@code fileId}. */
+  @InternalApi
   public FileStatus {
     originId = originId == 0 ? fileId : originId;
-  }
-
-  /** Of a file or folder that is not the snapshot of a file of records. */
-  public FileStatus(
-      String path,
-      long fileId,
-      FileKind kind,
-      long length,
-      int chunks,
-      long chunkSize,
-      int replication,
-      long modifiedMillis,
-      FileAttributes attributes) {
-    this(path, fileId, kind, length, chunks, chunkSize, replication, modifiedMillis, attributes, 0);
   }
 
   /** Of a file or folder whose attributes were never set. */
@@ -72,7 +60,8 @@ public record FileStatus(
         chunkSize,
         replication,
         modifiedMillis,
-        FileAttributes.NONE);
+        FileAttributes.NONE,
+        0);
   }
 
   @Defaults

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -324,6 +325,7 @@ public interface Gfs extends AutoCloseable {
    *
    * @param percent of its share that a chunkserver may hold more or less, 1 to 100
    */
+  @InternalApi
   default CompletionStage<Balancing> balance(int percent) {
     return unsupported("balance");
   }

@@ -41,6 +41,7 @@ public sealed interface GfsMessage extends KryoMessage {
   }
 
   /** One that the master refuses while nodes of fd3f04f6 are left. */
+  @InternalApi
   sealed interface NewRequest extends MasterRequest {}
 
   /** Makes a folder, and those above it that are missing. Answer: {@link Done}. */
@@ -205,10 +206,12 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param afterPath with {@code afterId} the one behind which to begin; empty for the first page
    */
+  @InternalApi
   record ListDeleted(Address replyTo, long id, String path, String afterPath, long afterId)
       implements MasterRequest {}
 
   /** One page; {@code more} if there is another one. */
+  @InternalApi
   record DeletedListing(long id, List<DeletedFile> files, boolean more) implements Answer {}
 
   /**
@@ -216,26 +219,33 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param deletion a {@link DeletedFile#id()}; 0 for the last one that took the path
    */
+  @InternalApi
   record Undelete(Address replyTo, long id, String path, long deletion, String to)
       implements NewRequest {}
 
   /** Frees the room of some of what {@link ListDeleted} lists. Answer: {@link Purged}. */
+  @InternalApi
   record Purge(Address replyTo, long id, String path) implements NewRequest {}
 
   /** So many deletions are final; {@code more} if others are left. */
+  @InternalApi
   record Purged(long id, int count, boolean more) implements Answer {}
 
   /** Answer: {@link Summary}. */
+  @InternalApi
   record Summarize(Address replyTo, long id, String path) implements MasterRequest {}
 
   /** Of a path and all below it. */
+  @InternalApi
   record Summary(long id, ContentSummary content) implements Answer {}
 
   /** Of one file. Answer: {@link Done}, before any replica is made or deleted. */
+  @InternalApi
   record SetReplication(Address replyTo, long id, String path, int replication)
       implements NewRequest {}
 
   /** Null, or -1 for a time, leaves that part as it is. Answer: {@link Done}. */
+  @InternalApi
   record SetAttributes(
       Address replyTo,
       long id,
@@ -250,6 +260,7 @@ public sealed interface GfsMessage extends KryoMessage {
   // ---- Operators and the master: replicas and disks ----
 
   /** A request that leaves nothing in the operation log, and is answered anew each time. */
+  @InternalApi
   sealed interface OperatorRequest extends MasterRequest {}
 
   /**
@@ -258,10 +269,12 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param after the path of the last file that is checked; empty for the first step
    * @param begun what the last step has found of a file that it has not finished; else null
    */
+  @InternalApi
   record Check(Address replyTo, long id, String path, String after, FileHealth begun)
       implements OperatorRequest {}
 
   /** One step; if there are {@code more}, the next request has this {@code after} and file. */
+  @InternalApi
   record Checked(long id, CheckedFiles step, boolean more, String after, FileHealth begun)
       implements Answer {}
 
@@ -270,15 +283,19 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param after the name behind which to begin; empty for the first page
    */
+  @InternalApi
   record AskUsage(Address replyTo, long id, String after) implements OperatorRequest {}
 
   /** One page; {@code more} if there may be another one. */
+  @InternalApi
   record Usage(long id, List<ChunkServerUsage> servers, boolean more) implements Answer {}
 
   /** The master is to balance at full speed for the next seconds. Answer: {@link Balanced}. */
+  @InternalApi
   record Balance(Address replyTo, long id, int percent) implements OperatorRequest {}
 
   /** How far it is. */
+  @InternalApi
   record Balanced(long id, Balancing progress) implements Answer {}
 
   // ---- Operators and the master: chunkservers that leave for good ----
@@ -286,15 +303,19 @@ public sealed interface GfsMessage extends KryoMessage {
   /**
    * The chunkserver of this node is to hand over its chunks, and get no more. Answer: {@link Done}.
    */
+  @InternalApi
   record Retire(Address replyTo, long id, String node) implements MasterRequest {}
 
   /** How far that is. Answer: {@link Retiring}. */
+  @InternalApi
   record AskRetirement(Address replyTo, long id, String node) implements MasterRequest {}
 
   /** A chunkserver of this name is one like the others again. Answer: {@link Done}. */
+  @InternalApi
   record EndRetirement(Address replyTo, long id, String node) implements MasterRequest {}
 
   /** The retirement as it stands now. */
+  @InternalApi
   record Retiring(long id, Retirement progress) implements Answer {}
 
   // ---- Clients and chunkservers: data (§3.2, §3.3) ----
@@ -408,6 +429,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param after the handle behind which the part begins
    * @param most replicas in it; 0 if the chunkserver is only to wait
    */
+  @InternalApi
   record ReportWanted(Address master, long life, int round, long after, int most)
       implements ToChunkServer {}
 
@@ -415,6 +437,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * All replicas whose handles are above {@code after}, and at most {@code upTo}. Answer: {@link
    * Registered} if that is {@code Long.MAX_VALUE}.
    */
+  @InternalApi
   record Report(
       String server, long life, int round, long after, long upTo, List<ReplicaReport> replicas)
       implements ToMaster {}

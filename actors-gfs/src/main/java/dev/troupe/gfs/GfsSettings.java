@@ -6,6 +6,7 @@ import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * {@code troupe.gfs}, read once and checked; {@code reference.conf} tells what each key means.
@@ -24,10 +25,14 @@ public record GfsSettings(
     Duration heartbeat,
     Duration serverLease,
     Master master,
-    Names names,
+    @InternalApi Names names,
     int balanceThreshold) {
 
-  /** With {@link Names#RELEASED}, and a master that balances only when it is asked to. */
+  /** Programs get their settings from {@link #of}, so this list may grow. */
+  @InternalApi
+  public GfsSettings {}
+
+  /** Of a master that keeps no deleted files, and balances only when it is asked to. */
   public GfsSettings(
       long chunkSize,
       int replication,
@@ -44,6 +49,7 @@ public record GfsSettings(
    * @param filesFollowHeap whether {@code files} is {@code auto}
    * @param upgraded empty for {@code auto}
    */
+  @InternalApi
   public record Names(
       Duration keepDeleted,
       int checkpointPiece,

@@ -198,7 +198,7 @@ final class Namespace {
     }
     FolderRow row = folder(entry.folderId());
     return new FileStatus(
-        path.toString(), 0, FileKind.FOLDER, 0, 0, 0, 0, row.modifiedMillis(), row.attributes());
+        path.toString(), 0, FileKind.FOLDER, 0, 0, 0, 0, row.modifiedMillis(), row.attributes(), 0);
   }
 
   /**

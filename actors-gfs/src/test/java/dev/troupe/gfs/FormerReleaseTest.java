@@ -136,7 +136,7 @@ class FormerReleaseTest {
   void aStatusGoesBothWaysWithoutItsAttributes() {
     Status former = new Status("/a", 7, FileKind.PLAIN, 9, 1, 1024, 3, 5);
     FileAttributes set = new FileAttributes("ann", "staff", 0640, 6);
-    FileStatus newer = new FileStatus("/a", 7, FileKind.PLAIN, 9, 1, 1024, 3, 5, set);
+    FileStatus newer = new FileStatus("/a", 7, FileKind.PLAIN, 9, 1, 1024, 3, 5, set, 0);
 
     assertThat(FORMER.fromBytes(CODEC.toBytes(newer))).isEqualTo(former);
     assertThat(CODEC.fromBytes(FORMER.toBytes(former)))

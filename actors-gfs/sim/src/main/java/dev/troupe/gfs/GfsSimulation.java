@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Plays whole runs of the file system, each decided by a seed: the real master, chunkservers and
@@ -65,6 +66,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
    *
    * @throws IllegalArgumentException unless it is 5 to 200
    */
+  @InternalApi
   public GfsSimulation withNodes(int nodes) {
     if (nodes < SERVERS || nodes > MOST_SERVERS) {
       throw new IllegalArgumentException("must be " + SERVERS + " to " + MOST_SERVERS);
