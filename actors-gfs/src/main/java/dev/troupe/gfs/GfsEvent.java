@@ -90,9 +90,11 @@ public sealed interface GfsEvent extends KryoMessage {
   }
 
   /** The chunkserver of this node hands over its chunks, and gets no more. */
+  @InternalApi
   record RetirementBegun(String node) implements GfsEvent {}
 
   /** A chunkserver of this name is one like the others again. */
+  @InternalApi
   record RetirementEnded(String node) implements GfsEvent {}
 
   /** What a client was told, to be told again when it repeats its request. */
@@ -100,6 +102,7 @@ public sealed interface GfsEvent extends KryoMessage {
       implements GfsEvent {}
 
   /** No node of fd3f04f6 is left. Those cannot read this event, nor the ones below. */
+  @InternalApi
   record Upgraded() implements GfsEvent {}
 
   /**
@@ -107,6 +110,7 @@ public sealed interface GfsEvent extends KryoMessage {
    *
    * @param id counted with the ids of files
    */
+  @InternalApi
   record Hidden(long id, String path) implements GfsEvent {}
 
   /**
@@ -114,6 +118,7 @@ public sealed interface GfsEvent extends KryoMessage {
    *
    * @param below empty for all of it; else the path, within a hidden folder, of a part
    */
+  @InternalApi
   record Undeleted(long id, String below, String to) implements GfsEvent {}
 
   /**
@@ -121,9 +126,11 @@ public sealed interface GfsEvent extends KryoMessage {
    *
    * @param atOnce whether its chunks go without the time that its readers would get
    */
+  @InternalApi
   record Expired(List<Long> ids, boolean atOnce) implements GfsEvent {}
 
   /** The first so many names in folders that have expired are gone, and their files are garbage. */
+  @InternalApi
   record Collected(int most) implements GfsEvent {}
 
   /** Files come to share chunks, or cease to (§3.4). */
@@ -151,9 +158,11 @@ public sealed interface GfsEvent extends KryoMessage {
   record Appended(long draftId, long length) implements Sharing {}
 
   /** A file's chunks are to have so many replicas. */
+  @InternalApi
   record ReplicationSet(long fileId, int replication) implements GfsEvent {}
 
   /** A file or folder has these attributes, and this time. */
+  @InternalApi
   record AttributesSet(String path, FileAttributes attributes, long modifiedMillis)
       implements GfsEvent {}
 }
