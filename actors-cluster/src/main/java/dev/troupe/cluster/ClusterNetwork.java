@@ -6,7 +6,9 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
 import dev.troupe.net.DataLane;
+import dev.troupe.net.FileBytes;
 import dev.troupe.net.Network;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -53,7 +55,7 @@ final class ClusterNetwork implements Network {
    */
   @Override
   public void send(Address to, KryoMessage message) {
-    Directory.Node member = to.node().equals(self) ? null : directory.nodes().get(to.node());
+    Directory.Node member = otherMember(to);
     if (member == null) {
       lane.send(to, message);
     } else if (laneOnly || Bulk.is(message) || !member.roles().contains(Directory.CLUSTER_NODE)) {
@@ -61,5 +63,15 @@ final class ClusterNetwork implements Network {
     } else {
       remoting.send(member, to.actor(), message);
     }
+  }
+
+  @Override
+  public void sendFromFile(Address to, Function<byte[], KryoMessage> message, FileBytes bytes) {
+    Directory.Node member = otherMember(to);
+    lane.sendFromFile(member == null ? to : member.address(to.actor()), message, bytes);
+  }
+
+  private Directory.Node otherMember(Address to) {
+    return to.node().equals(self) ? null : directory.nodes().get(to.node());
   }
 }

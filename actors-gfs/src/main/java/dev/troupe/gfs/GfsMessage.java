@@ -351,13 +351,32 @@ public sealed interface GfsMessage extends KryoMessage {
   record Written(long id, long offset) implements Answer {}
 
   /**
-   * Reads of one chunk. Answer: {@link Bytes}.
+   * Reads of one chunk. Answer: {@link Bytes}, or {@link BytesToVerify}.
    *
    * @param version that the master has named; a replica of a lower one refuses
    * @param most bytes at most; no more than {@link GfsLimits#PIECE}. 0 to learn the length alone
+   * @param verifies whether the reader takes {@link BytesToVerify}, which fd3f04f6 does not know
    */
-  record Read(Address replyTo, long id, long handle, long version, long offset, int most)
-      implements ToChunkServer {}
+  @Growing
+  record Read(
+      Address replyTo, long id, long handle, long version, long offset, int most, boolean verifies)
+      implements ToChunkServer {
+
+    /** One that the chunkserver verifies. */
+    public Read(Address replyTo, long id, long handle, long version, long offset, int most) {
+      this(replyTo, id, handle, version, offset, most, false);
+    }
+  }
+
+  /**
+   * As {@link Bytes}, with the stored checksums, so that the chunkserver need not touch the bytes.
+   *
+   * @param sums one for each block of the replica that the bytes touch, of their part in it
+   * @param bytes must stay the last component, see {@link dev.troupe.net.Network#sendFromFile}
+   */
+  @InternalApi
+  record BytesToVerify(long id, long length, boolean torn, int[] sums, byte[] bytes)
+      implements Answer, Bulk {}
 
   /**
    * What stands there, its checksums verified.

@@ -2,7 +2,9 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Bytes;
+import dev.troupe.gfs.GfsMessage.BytesToVerify;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.disk.Unverified;
 import dev.troupe.net.Address;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -171,13 +173,41 @@ final class ReadPieces {
         startOver();
         return;
       }
+      ask(server, true);
+    }
+
+    private void ask(Address server, boolean verifies) {
       calls.ask(
           server,
           (self, id) ->
               new GfsMessage.Read(
-                  self, id, place.handle(), place.version(), piece.offset(), piece.most()),
+                  self,
+                  id,
+                  place.handle(),
+                  place.version(),
+                  piece.offset(),
+                  piece.most(),
+                  verifies),
           1,
-          answer -> ended(server, answer));
+          answer -> {
+            if (answer.orElse(null) instanceof BytesToVerify got) {
+              verify(server, got);
+            } else {
+              ended(server, answer);
+            }
+          });
+    }
+
+    /**
+     * Wrong bytes may be damage, or the replica was cut while they left. The chunkserver tells
+     * which by verifying them itself, and so it learns of the damage (§5.2).
+     */
+    private void verify(Address server, BytesToVerify got) {
+      if (Unverified.fit(piece.offset(), got.bytes(), got.sums())) {
+        ended(server, Optional.of(new Bytes(got.id(), got.bytes(), got.length(), got.torn())));
+      } else {
+        ask(server, false);
+      }
     }
 
     private void ended(Address server, Optional<Answer> answer) {

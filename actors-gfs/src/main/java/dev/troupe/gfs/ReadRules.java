@@ -17,21 +17,6 @@ final class ReadRules {
     }
   }
 
-  /**
-   * A large piece of a plain file, widened to whole blocks. The chunkserver reads those anyway, and
-   * would copy the piece out of them.
-   */
-  static Piece inWholeBlocks(FileStatus file, Piece piece) {
-    if (piece.most() < 4 * GfsLimits.BLOCK) {
-      return piece;
-    }
-    long begin = piece.offset() / GfsLimits.BLOCK * GfsLimits.BLOCK;
-    long blocks = (piece.offset() + piece.most() + GfsLimits.BLOCK - 1) / GfsLimits.BLOCK;
-    long length = Math.min(file.chunkSize(), file.length() - piece.chunk() * file.chunkSize());
-    return new Piece(
-        piece.chunk(), begin, (int) (Math.min(blocks * GfsLimits.BLOCK, length) - begin));
-  }
-
   /** The pieces of a part of a plain file, which may end sooner. */
   static Iterator<Piece> pieces(FileStatus file, long offset, long length) {
     long begin = Math.min(offset, file.length());
@@ -58,6 +43,9 @@ final class ReadRules {
         }
         long offset = at % chunkSize;
         long next = Math.min((offset / GfsLimits.PIECE + 1) * (long) GfsLimits.PIECE, chunkSize);
+        if (end - at <= GfsLimits.PIECE) {
+          next = chunkSize; // One message holds the rest.
+        }
         int most = (int) Math.min(next - offset, end - at);
         Piece piece = new Piece((int) (at / chunkSize), offset, most);
         at += most;

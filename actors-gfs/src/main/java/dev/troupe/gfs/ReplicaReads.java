@@ -1,11 +1,25 @@
 package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Bytes;
+import dev.troupe.gfs.GfsMessage.BytesToVerify;
 import dev.troupe.gfs.GfsMessage.Read;
 import dev.troupe.gfs.disk.StoredReplica;
+import dev.troupe.gfs.disk.StoredReplica.Found;
+import dev.troupe.gfs.disk.Unverified;
+import dev.troupe.kryo.KryoMessage;
+import java.util.function.Function;
 
 /** Answers those who read a replica: clients, and chunkservers that copy it. */
 final class ReplicaReads {
+
+  /** What the disk has given; one of the two is null. */
+  private record Result(Unverified unverified, Found verified) {
+    void discard() {
+      if (unverified != null && unverified.inFile() != null) {
+        unverified.inFile().close();
+      }
+    }
+  }
 
   private final ChunkServerWorld world;
 
@@ -37,20 +51,48 @@ final class ReplicaReads {
       return;
     }
     boolean torn = stored.isTorn();
+    // A reader on this node gets the array that is verified here.
+    boolean byReader =
+        read.verifies() && most > 0 && !read.replyTo().node().equals(world.self.node());
     disk.run(
-        () -> stored.read(read.offset(), most),
-        (found, failure) -> {
+        () -> {
+          Unverified part = byReader ? stored.readUnverified(read.offset(), most) : null;
+          return new Result(part, part == null ? stored.read(read.offset(), most) : null);
+        },
+        (result, failure) -> {
           world.budget.give(bytes);
           if (failure != null) {
             refuse(read, ChunkServerWorld.refusal(failure), failure.getMessage());
           } else if (!world.mayServe()) {
+            result.discard();
             refuse(read, Refusal.NOT_YET, "the master has not been heard of");
+          } else if (result.verified() != null) {
+            answer(read, result.verified(), torn);
           } else {
-            world.counters.reads++;
-            world.counters.readBytes += found.bytes().length;
-            world.send(read.replyTo(), new Bytes(read.id(), found.bytes(), found.length(), torn));
+            answer(read, result.unverified(), torn);
           }
         });
+  }
+
+  private void answer(Read read, Found found, boolean torn) {
+    count(found.bytes().length);
+    world.send(read.replyTo(), new Bytes(read.id(), found.bytes(), found.length(), torn));
+  }
+
+  private void answer(Read read, Unverified part, boolean torn) {
+    count(part.count());
+    Function<byte[], KryoMessage> answer =
+        bytes -> new BytesToVerify(read.id(), part.length(), torn, part.sums(), bytes);
+    if (part.inFile() == null) {
+      world.send(read.replyTo(), answer.apply(part.bytes()));
+    } else {
+      world.network.sendFromFile(read.replyTo(), answer, part.inFile());
+    }
+  }
+
+  private void count(int bytes) {
+    world.counters.reads++;
+    world.counters.readBytes += bytes;
   }
 
   private void refuse(Read read, Refusal why, String text) {

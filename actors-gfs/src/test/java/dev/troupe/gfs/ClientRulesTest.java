@@ -81,6 +81,9 @@ class ClientRulesTest {
             new ReadRules.Piece(0, 2L * GfsLimits.PIECE, 10),
             new ReadRules.Piece(1, 0, 7));
     assertThat(ReadRules.pieces(chunk, 5, 5)).isExhausted();
+    assertThat(ReadRules.pieces(chunk, 5, 5 + GfsLimits.PIECE))
+        .toIterable()
+        .containsExactly(new ReadRules.Piece(0, 5, GfsLimits.PIECE));
   }
 
   @Test

@@ -161,6 +161,21 @@ class EmbeddedGfsTest {
     assertRefused(gfs.list("/at/below"), Refusal.NOT_A_FOLDER);
   }
 
+  @Test
+  void aReaderThatGetsABadBlockHasTheChunkserverFindIt_5_2() throws IOException {
+    byte[] bytes = new byte[GfsLimits.PIECE];
+    var source = Source.single(ByteString.fromArray(bytes));
+    FileStatus file = await(source.runWith(gfs.write("/rotten", ALONE), system));
+    String handle = await(gfs.locations("/rotten")).get(0).handle();
+    bytes[GfsLimits.PIECE - 1] = 1;
+    Files.write(folder.resolve("chunks").resolve(handle + ".chunk"), bytes);
+
+    assertThatThrownBy(() -> await(gfs.readAt(file, 0, GfsLimits.PIECE)))
+        .hasMessageContaining("block 15 is not what was written");
+    int good = GfsLimits.PIECE - GfsLimits.BLOCK;
+    assertThat(await(gfs.readAt(file, 0, good)).toArray()).isEqualTo(new byte[good]);
+  }
+
   /** The master answers with at most 500 at a time. */
   @Test
   void aFolderAndAFileAreListedInParts() {

@@ -86,6 +86,7 @@ class ProtocolsOnPekkoTest {
   /** This test's own list: what carries bytes of chunks, of the shuffle, or of Petal's blocks. */
   private static boolean isBulk(Object message) {
     return message instanceof GfsMessage.Push
+        || message instanceof GfsMessage.BytesToVerify
         || (message instanceof GfsMessage.Bytes read && read.bytes().length > 0)
         || message instanceof MapReduceMessage.OutputPiece
         || (message instanceof MapReduceMessage.OutputBatch batch && batch.bytes().length > 0)

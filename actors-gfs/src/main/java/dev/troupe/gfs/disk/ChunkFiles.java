@@ -1,7 +1,10 @@
 package dev.troupe.gfs.disk;
 
+import dev.troupe.net.FileBytes;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A folder of files, as a chunkserver needs it. Bytes are durable after {@link #sync}, names after
@@ -35,6 +38,16 @@ public interface ChunkFiles extends AutoCloseable {
 
   /** Reads so many bytes; fewer only where the file ends. */
   byte[] read(String name, long offset, int count) throws IOException;
+
+  /**
+   * Brings bytes into the page cache, and keeps their file open until they are closed.
+   *
+   * @return empty if that fails or does not pay; {@link #read} has them then, or says why not
+   */
+  @InternalApi
+  default Optional<FileBytes> cache(String name, long offset, int count) {
+    return Optional.empty();
+  }
 
   /** Cuts off what lies beyond a length. */
   void truncate(String name, long length) throws IOException;

@@ -1,5 +1,6 @@
 package dev.troupe.gfs.disk;
 
+import dev.troupe.net.FileBytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +21,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
@@ -55,6 +59,9 @@ public final class FolderFiles implements ChunkFiles {
   private final Path folder;
   private final int mostOpen;
   private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Given back by sockets' threads, which must not wait for the lock or for a file to close. */
+  private final Queue<Open> sent = new ConcurrentLinkedQueue<>();
 
   /** How often the folder was to be synced; one sync serves all who asked before it began. */
   private final AtomicLong namesAsked = new AtomicLong();
@@ -130,6 +137,7 @@ public final class FolderFiles implements ChunkFiles {
 
   @Override
   public void checkFolder() throws IOException {
+    giveBackSent();
     lockOnce();
     names(1);
   }
@@ -207,6 +215,28 @@ public final class FolderFiles implements ChunkFiles {
   }
 
   @Override
+  @InternalApi
+  public Optional<FileBytes> cache(String name, long offset, int count) {
+    if (!CachedBytes.pays(count)) {
+      return Optional.empty();
+    }
+    CachedBytes bytes = null;
+    try {
+      Open file = take(name);
+      bytes = new CachedBytes(file.channel, offset, count, () -> sent.add(file));
+      if (use(CachedBytes.NOWHERE, bytes::load)) {
+        return Optional.of(bytes);
+      }
+    } catch (IOException failed) {
+      LOGGER.debug("{} is read the usual way", name, failed);
+    }
+    if (bytes != null) {
+      bytes.close();
+    }
+    return Optional.empty();
+  }
+
+  @Override
   public void truncate(String name, long length) throws IOException {
     use(name, channel -> channel.truncate(length));
   }
@@ -261,6 +291,7 @@ public final class FolderFiles implements ChunkFiles {
 
   @Override
   public void close() {
+    giveBackSent();
     synchronized (open) {
       List.copyOf(open.keySet()).forEach(this::forget);
       unlock();
@@ -287,7 +318,18 @@ public final class FolderFiles implements ChunkFiles {
     }
   }
 
+  private void giveBackSent() {
+    for (Open file = sent.poll(); file != null; file = sent.poll()) {
+      try {
+        giveBack(file);
+      } catch (IOException failed) {
+        LOGGER.debug("A replaced or deleted file of {} may not be closed", folder, failed);
+      }
+    }
+  }
+
   private Open take(String name) throws IOException {
+    giveBackSent();
     synchronized (open) {
       Open file = open.get(name);
       if (file == null || !file.channel.isOpen()) {

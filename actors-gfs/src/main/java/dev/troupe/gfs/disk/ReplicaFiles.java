@@ -2,6 +2,7 @@ package dev.troupe.gfs.disk;
 
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.disk.StoredReplica.Found;
+import dev.troupe.net.FileBytes;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -119,6 +120,44 @@ final class ReplicaFiles {
     return new Found(
         all ? bytes : Arrays.copyOfRange(bytes, (int) (offset - from), (int) (end - from)),
         now.length());
+  }
+
+  /**
+   * Leaves the check to the reader, except for blocks of which it gets only a part.
+   *
+   * @return null if the range has no whole block
+   */
+  Unverified readUnverified(long offset, int most) throws IOException {
+    if (offset >= length) {
+      return null;
+    }
+    Extent now = extent();
+    long end = Math.min(now.length(), offset + most);
+    int whole = (int) ((offset + GfsLimits.BLOCK - 1) / GfsLimits.BLOCK);
+    if (whole >= now.blocks() || (long) whole * GfsLimits.BLOCK + now.filled(whole) > end) {
+      return null;
+    }
+    int first = (int) (offset / GfsLimits.BLOCK);
+    int[] sums = new int[(int) ((end - 1) / GfsLimits.BLOCK) - first + 1];
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] = sumOfPart(now, first + i, offset, end);
+    }
+    int count = (int) (end - offset);
+    FileBytes inFile = store.files.cache(data(), offset, count).orElse(null);
+    byte[] bytes = inFile == null ? bytesOf(data(), offset, count) : null;
+    return new Unverified(bytes, inFile, sums, now.length());
+  }
+
+  private int sumOfPart(Extent now, int block, long offset, long end) throws IOException {
+    long begin = (long) block * GfsLimits.BLOCK;
+    int from = (int) Math.max(0, offset - begin);
+    int to = (int) Math.min(now.filled(block), end - begin);
+    if (to - from == now.filled(block)) {
+      return now.sum(block);
+    }
+    byte[] bytes = bytesOf(data(), begin, now.filled(block));
+    verify(now, block, bytes, 0);
+    return Checksums.of(bytes, from, to - from);
   }
 
   private static void verify(Extent now, int block, byte[] bytes, int from)

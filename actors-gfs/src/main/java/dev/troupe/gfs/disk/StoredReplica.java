@@ -109,6 +109,18 @@ public final class StoredReplica {
     return noting(() -> files.read(offset, most));
   }
 
+  /**
+   * Gives bytes with their checksums, for a reader that verifies them. The caller closes those that
+   * are in their file.
+   *
+   * @return null if {@link #read} must serve it: the replica is damaged, or no block is asked for
+   *     whole
+   */
+  @InternalApi
+  public Unverified readUnverified(long offset, int most) throws IOException {
+    return damage() == null ? noting(() -> files.readUnverified(offset, most)) : null;
+  }
+
   /** Whether these bytes stand there. */
   public boolean holds(long offset, byte[] bytes) throws IOException {
     return Arrays.equals(read(offset, bytes.length).bytes(), bytes);

@@ -6,16 +6,20 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.kryo.LinkConditions;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.util.ReferenceCounted;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Scheduler;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContext;
@@ -111,20 +115,38 @@ public final class DataLane implements Network, AutoCloseable {
       deliverOrCount(to.actor(), message);
       return;
     }
-    LaneLink link = link(LanePeer.of(to));
-    if (link == null || link.isFull() || meter.waitingBytes() >= maxWaitingBytes) {
-      meter.dropped();
-      return;
-    }
-    try {
-      send(link, messages.encode(to.actor(), message));
-    } catch (KryoFormatException e) {
-      meter.dropped();
-      LOG.error("{} does not send a message to {}: {}", name(), to, e.getMessage());
+    sendFrame(to, () -> messages.encode(to.actor(), message));
+  }
+
+  @Override
+  @InternalApi
+  public void sendFromFile(Address to, Function<byte[], KryoMessage> message, FileBytes bytes) {
+    if (tls.isPresent() || to.node().equals(self.node())) {
+      Network.super.sendFromFile(to, message, bytes);
+    } else if (!sendFrame(
+        to, () -> messages.encode(to.actor(), message.apply(new byte[0]), bytes))) {
+      bytes.close();
     }
   }
 
-  private void send(LaneLink first, ByteBuf frame) {
+  /** False if the message is dropped before it has a frame. */
+  private boolean sendFrame(Address to, Supplier<ReferenceCounted> frame) {
+    LaneLink link = link(LanePeer.of(to));
+    if (link == null || link.isFull() || meter.waitingBytes() >= maxWaitingBytes) {
+      meter.dropped();
+      return false;
+    }
+    try {
+      send(link, frame.get());
+      return true;
+    } catch (KryoFormatException e) {
+      meter.dropped();
+      LOG.error("{} does not send a message to {}: {}", name(), to, e.getMessage());
+      return false;
+    }
+  }
+
+  private void send(LaneLink first, ReferenceCounted frame) {
     LaneLink link = first;
     while (link != null && !link.send(frame)) {
       link = successor(link);

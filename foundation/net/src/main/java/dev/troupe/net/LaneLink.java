@@ -2,6 +2,7 @@ package dev.troupe.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.util.ReferenceCounted;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,7 +30,7 @@ final class LaneLink {
 
   // Guarded by this.
   private final Deque<Channel> channels = new ArrayDeque<>();
-  private final Deque<ByteBuf> waiting = new ArrayDeque<>();
+  private final Deque<ReferenceCounted> waiting = new ArrayDeque<>();
   private long waitingSince = System.nanoTime(); // the first of those, or of the last ones
   private long upSince;
   private long run;
@@ -56,11 +57,11 @@ final class LaneLink {
   }
 
   /** False if the link has ended, and another one takes its place. */
-  synchronized boolean send(ByteBuf frame) {
+  synchronized boolean send(ReferenceCounted frame) {
     if (ended) {
       return false;
     }
-    int bytes = frame.readableBytes();
+    int bytes = size(frame);
     waitingBytes.addAndGet(bytes);
     lane.meter().waits(bytes);
     if (!channels.isEmpty()) {
@@ -169,8 +170,8 @@ final class LaneLink {
     return System.nanoTime() - since > limit.toNanos();
   }
 
-  private void write(Channel channel, ByteBuf frame) {
-    int bytes = frame.readableBytes();
+  private void write(Channel channel, ReferenceCounted frame) {
+    int bytes = size(frame);
     channel
         .writeAndFlush(frame)
         .addListener(
@@ -179,10 +180,14 @@ final class LaneLink {
             });
   }
 
-  private void drop(ByteBuf frame) {
-    int bytes = frame.readableBytes();
+  private void drop(ReferenceCounted frame) {
+    int bytes = size(frame);
     frame.release();
     waitsNoMore(bytes, false);
+  }
+
+  private static int size(ReferenceCounted frame) {
+    return frame instanceof FileFrame file ? (int) file.count() : ((ByteBuf) frame).readableBytes();
   }
 
   private void waitsNoMore(int bytes, boolean sent) {

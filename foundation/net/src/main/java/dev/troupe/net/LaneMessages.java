@@ -4,11 +4,16 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoFormatException;
 import dev.troupe.kryo.KryoMessage;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 
 /** Messages as frames: the length, the name of the receiver, and what Kryo makes of the message. */
 record LaneMessages(KryoCodec codec, FrameBuffers buffers, int mostBytes) {
+
+  /** Bytes of a frame's length, the longest name, and an array's length. */
+  private static final int MOST_AROUND = Integer.BYTES + 256 + 5;
 
   /**
    * A frame, with its length before it.
@@ -48,14 +53,42 @@ record LaneMessages(KryoCodec codec, FrameBuffers buffers, int mostBytes) {
         message,
         (body, bodyLength) -> {
           int length = 1 + name.length + bodyLength;
-          if (length > mostBytes) {
-            throw new KryoFormatException(
-                "%s takes %s bytes, more than %s.max-message-bytes"
-                    .formatted(message.getClass().getName(), length, LaneLimits.PATH));
-          }
+          checkLength(message, length);
           return begin(buffers.take(Integer.BYTES + length), name, length)
               .writeBytes(body, 0, bodyLength);
         });
+  }
+
+  /**
+   * A frame that ends with bytes of a file. Kryo ends a message whose last component is an empty
+   * array with the varint 1, which is replaced by that of the real length plus 1.
+   *
+   * @throws KryoFormatException if the message cannot be written, or is too large
+   */
+  FileFrame encode(String actor, KryoMessage withEmptyArray, FileBytes tail) {
+    byte[] body = codec.toBytes(withEmptyArray);
+    ByteBuf head =
+        begin(
+            Unpooled.wrappedBuffer(new byte[body.length + MOST_AROUND]).clear(),
+            LaneText.bytes(actor),
+            0);
+    head.writeBytes(body, 0, body.length - 1);
+    int rest = tail.count() + 1;
+    for (; rest >= 0x80; rest >>>= 7) {
+      head.writeByte(rest | 0x80);
+    }
+    head.writeByte(rest);
+    int length = head.readableBytes() - Integer.BYTES + tail.count();
+    checkLength(withEmptyArray, length);
+    return new FileFrame(ByteBuffer.wrap(ByteBufUtil.getBytes(head.setInt(0, length))), tail);
+  }
+
+  private void checkLength(KryoMessage message, int length) {
+    if (length > mostBytes) {
+      throw new KryoFormatException(
+          "%s takes %s bytes, more than %s.max-message-bytes"
+              .formatted(message.getClass().getName(), length, LaneLimits.PATH));
+    }
   }
 
   private static ByteBuf begin(ByteBuf frame, byte[] name, int length) {

@@ -1,7 +1,9 @@
 package dev.troupe.net;
 
 import dev.troupe.kryo.KryoMessage;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Carries messages between processes. As in any network a message may be lost, late or doubled, and
@@ -30,4 +32,17 @@ public interface Network {
 
   /** Sends a message; to an actor of this very process too. */
   void send(Address to, KryoMessage message);
+
+  /**
+   * Sends a {@link Bulk} message whose bytes are still in a file, and closes them. A data
+   * connection without TLS has the operating system send them from its cache.
+   *
+   * @param message makes a record that is not {@code Growing}, with the array as its last component
+   */
+  @InternalApi
+  default void sendFromFile(Address to, Function<byte[], KryoMessage> message, FileBytes bytes) {
+    try (bytes) {
+      send(to, message.apply(bytes.read()));
+    }
+  }
 }

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 final class Lanes implements AutoCloseable {
 
   static final byte[] NOTHING = {};
-  private static final Duration SOON = Duration.ofSeconds(10);
+  static final Duration SOON = Duration.ofSeconds(10);
 
   private final ActorTestKit kit;
   private final List<DataLane> open = new ArrayList<>();
@@ -40,6 +40,10 @@ final class Lanes implements AutoCloseable {
   /** The inbox as an actor of this lane. */
   Address inboxOf(DataLane lane) {
     return lane.register("inbox", Parcel.class, inbox.ref());
+  }
+
+  <M> TestProbe<M> probe(Class<M> type) {
+    return kit.createTestProbe(type);
   }
 
   static Parcel parcel(int number) {

@@ -29,6 +29,7 @@ record Parcel(int number, byte[] content, Address replyTo) implements KryoMessag
     @Override
     public void register(KryoTable table) {
       table.add(9000, Parcel.class);
+      table.add(9001, SendFromFileTest.Tail.class);
     }
   }
 }

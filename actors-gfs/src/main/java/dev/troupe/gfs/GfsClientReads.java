@@ -1,0 +1,153 @@
+package dev.troupe.gfs;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/** The calls of {@link Gfs} that read files, in pieces of which a few are under way. */
+final class GfsClientReads {
+  private final GfsClientAsks client;
+  private final Function<String, CompletionStage<FileStatus>> stat;
+
+  GfsClientReads(GfsClientAsks client, Function<String, CompletionStage<FileStatus>> stat) {
+    this.client = client;
+    this.stat = stat;
+  }
+
+  /** How many bytes a chunk has; the master does not know it of one that records go into. */
+  CompletionStage<Long> end(String path, FileStatus file, int chunk) {
+    long known = Math.min(file.chunkSize(), file.length() - chunk * file.chunkSize());
+    if (file.kind() == FileKind.PLAIN || known == file.chunkSize()) {
+      return CompletableFuture.completedFuture(known);
+    }
+    return readPiece(path, file, new ReadRules.Piece(chunk, 0, 0), false)
+        .thenApply(GfsMessage.Bytes::length);
+  }
+
+  private CompletionStage<GfsMessage.Bytes> readPiece(
+      String path, FileStatus file, ReadRules.Piece piece, boolean whole) {
+    return client.ask(
+        replyTo ->
+            new GfsClient.ReadPiece(
+                path, file.fileId(), piece.chunk(), piece.offset(), piece.most(), whole, replyTo));
+  }
+
+  Source<ByteString, NotUsed> read(String path, long offset, long length) {
+    return read(path, opened(path, FileKind.PLAIN), offset, length);
+  }
+
+  Source<ByteString, NotUsed> read(FileStatus file, long offset, long length) {
+    return file.kind() == FileKind.PLAIN
+        ? read(file.path(), Source.single(file), offset, length)
+        : Source.failed(GfsClientRules.notOfKind(file.path(), file.kind()));
+  }
+
+  private Source<ByteString, NotUsed> read(
+      String path, Source<FileStatus, NotUsed> opened, long offset, long length) {
+    ReadRules.check(offset, length);
+    return opened
+        .mapConcat(file -> piecesOf(file, offset, length))
+        .mapAsync(
+            client.settings.readAhead(), piece -> readPiece(path, piece.first(), piece.second()));
+  }
+
+  private static Iterable<Pair<FileStatus, ReadRules.Piece>> piecesOf(
+      FileStatus file, long offset, long length) {
+    return () ->
+        new Iterator<>() {
+          private final Iterator<ReadRules.Piece> pieces = ReadRules.pieces(file, offset, length);
+
+          @Override
+          public boolean hasNext() {
+            return pieces.hasNext();
+          }
+
+          @Override
+          public Pair<FileStatus, ReadRules.Piece> next() {
+            return Pair.create(file, pieces.next());
+          }
+        };
+  }
+
+  private CompletionStage<ByteString> readPiece(
+      String path, FileStatus file, ReadRules.Piece piece) {
+    return readPiece(path, file, piece, true)
+        .thenApply(read -> ByteString.fromArrayUnsafe(read.bytes()));
+  }
+
+  CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
+    if (file.kind() != FileKind.PLAIN) {
+      return CompletableFuture.failedFuture(GfsClientRules.notOfKind(file.path(), file.kind()));
+    }
+    ReadRules.check(offset, length);
+    List<ReadRules.Piece> pieces = new ArrayList<>();
+    for (var all = ReadRules.pieces(file, offset, length); all.hasNext(); ) {
+      if (pieces.size() == client.settings.readAhead()) {
+        return whole(read(file, offset, length)); // Only the stream bounds what is under way.
+      }
+      pieces.add(all.next());
+    }
+    CompletionStage<ByteString> read =
+        CompletableFuture.completedFuture(ByteString.emptyByteString());
+    for (ReadRules.Piece piece : pieces) {
+      read = read.thenCombine(readPiece(file.path(), file, piece), ByteString::concat);
+    }
+    return read;
+  }
+
+  private Source<FileStatus, NotUsed> opened(String path, FileKind kind) {
+    return Source.completionStage(stat.apply(path))
+        .map(
+            file -> {
+              if (file.kind() != kind) {
+                throw GfsClientRules.notOfKind(path, file.kind());
+              }
+              return file;
+            });
+  }
+
+  private Source<byte[], NotUsed> pieces(
+      String path, FileStatus file, long begin, long end, boolean whole) {
+    return Source.fromIterator(() -> ReadRules.pieces(file.chunkSize(), begin, end))
+        .mapAsync(client.settings.readAhead(), piece -> readPiece(path, file, piece, whole))
+        .map(GfsMessage.Bytes::bytes);
+  }
+
+  CompletionStage<ByteString> whole(Source<ByteString, NotUsed> bytes) {
+    return client.plain(
+        bytes.runFold(ByteString.emptyByteString(), ByteString::concat, client.system));
+  }
+
+  Source<ByteString, NotUsed> records(String path) {
+    return opened(path, FileKind.RECORDS)
+        .flatMapConcat(
+            file ->
+                Source.range(0, file.chunks() - 1)
+                    .flatMapConcat(chunk -> records(path, file, chunk)));
+  }
+
+  Source<ByteString, NotUsed> records(String path, int chunk) {
+    return opened(path, FileKind.RECORDS).flatMapConcat(file -> records(path, file, chunk));
+  }
+
+  private Source<ByteString, NotUsed> records(String path, FileStatus file, int chunk) {
+    long begin = chunk * file.chunkSize();
+    return Source.completionStage(end(path, file, chunk))
+        // A full chunk is so on all of its replicas: a shorter one is of a time before that.
+        .flatMapConcat(
+            length -> pieces(path, file, begin, begin + length, length == file.chunkSize()))
+        .statefulMap(
+            () -> new RecordScanner(file.originId()),
+            (scanner, bytes) -> Pair.create(scanner, scanner.add(bytes)),
+            scanner -> Optional.of(scanner.end()))
+        .mapConcat(records -> records);
+  }
+}

@@ -1,0 +1,36 @@
+package dev.troupe.gfs.disk;
+
+import dev.troupe.gfs.GfsLimits;
+import dev.troupe.net.FileBytes;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Bytes of a replica that their reader verifies.
+ *
+ * @param bytes null if they are still in their file
+ * @param inFile null if they have been read
+ * @param sums one for each block of the replica that the bytes touch, of their part in it
+ * @param length of the replica at that moment
+ */
+@InternalApi
+public record Unverified(byte[] bytes, FileBytes inFile, int[] sums, long length) {
+
+  /** How many bytes there are. */
+  public int count() {
+    return inFile == null ? bytes.length : inFile.count();
+  }
+
+  /** Whether bytes that stand at this offset of a replica fit such sums, and none is missing. */
+  public static boolean fit(long offset, byte[] bytes, int[] sums) {
+    int from = 0;
+    for (int sum : sums) {
+      int room = GfsLimits.BLOCK - (int) ((offset + from) % GfsLimits.BLOCK);
+      int count = Math.min(room, bytes.length - from);
+      if (count == 0 || Checksums.of(bytes, from, count) != sum) {
+        return false;
+      }
+      from += count;
+    }
+    return from == bytes.length;
+  }
+}
