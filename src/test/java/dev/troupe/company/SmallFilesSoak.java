@@ -34,11 +34,10 @@ class SmallFilesSoak {
     Path input = folder.resolve("small");
     List<String> expected = write(input);
     Path data = Files.createDirectories(folder.resolve("cluster"));
-    Files.writeString(data.resolve("troupe.conf"), "troupe.gfs.master.files = " + 2 * FILES + "\n");
     try (TestCluster cluster = new TestCluster(data, 1)) {
       cluster.run("up", "--detach", "--nodes", "1").expect(0);
       long began = System.nanoTime();
-      cluster.execute("gfs", "put", "-r", input.toString(), "/small").expect(0);
+      cluster.execute("gfs", "put", "-r", "--parallel", "16", input.toString(), "/small").expect(0);
       long stored = System.nanoTime();
       JsonNode job =
           TestCluster.json(cluster.execute("mr", "wordcount", "--json", "/small", "/n").expect(0));

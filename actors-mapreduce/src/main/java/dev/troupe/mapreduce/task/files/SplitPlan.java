@@ -22,11 +22,8 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class SplitPlan {
 
-  /** Less is not worth a task of its own just to fill a slot. */
+  /** A task's own cost, in bytes of input. Less is not worth a task just to fill a slot. */
   private static final long LEAST_SPLIT = 4 << 20;
-
-  /** The share of the slots' time that the map tasks should fill. */
-  private static final double WELL_FILLED = 0.85;
 
   /** A rest of this share of a split goes with the last one, so it needs no further round. */
   private static final double SMALL_REST = 0.05;
@@ -70,16 +67,23 @@ public final class SplitPlan {
             : 1;
   }
 
-  /** A chunk, or a half, a quarter and so on of it, so that no split lies in two chunks. */
+  /**
+   * A chunk, or a half, a quarter and so on of it, so that no split lies in two chunks. Of these it
+   * takes the size with which the busiest slot ends first.
+   */
   private static long fillingSlots(List<Entry> files, int slots) {
     double perSlot = files.stream().mapToDouble(Entry::length).sum() / slots;
-    long size = files.stream().mapToLong(Entry::chunkBytes).max().orElse(1);
-    while (slots > 1
-        && size / 2 >= LEAST_SPLIT
-        && perSlot < WELL_FILLED * size * Math.max(1, Math.ceil(perSlot / size - SMALL_REST))) {
-      size /= 2;
+    long best = files.stream().mapToLong(Entry::chunkBytes).max().orElse(1);
+    for (long size = best / 2; slots > 1 && size >= LEAST_SPLIT; size /= 2) {
+      if (busiestSlot(perSlot, size) < busiestSlot(perSlot, best)) {
+        best = size;
+      }
     }
-    return size;
+    return best;
+  }
+
+  private static double busiestSlot(double perSlot, long size) {
+    return Math.max(1, Math.ceil(perSlot / size - SMALL_REST)) * (size + LEAST_SPLIT);
   }
 
   private boolean isSmall(Entry file) {
