@@ -8,7 +8,6 @@ import dev.troupe.replicated.Activation;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -26,7 +25,6 @@ final class FencedRun implements Masters.Run, Network {
   private final ActorRef<Object> gate;
   private final List<Runnable> atEnd = new CopyOnWriteArrayList<>();
   private volatile ActorRef<Object> participant;
-  private volatile Predicate<Object> logged = request -> false;
 
   private FencedRun(Network network, String name, Activation activation, ActorRef<Object> gate) {
     this.network = network;
@@ -54,11 +52,7 @@ final class FencedRun implements Masters.Run, Network {
   }
 
   private Behavior<Object> onRequest(Object request) {
-    if (logged.test(request)) {
-      participant.tell(request);
-    } else {
-      activation.whenConfirmed(() -> participant.tell(request));
-    }
+    activation.whenConfirmed(() -> participant.tell(request));
     return Behaviors.same();
   }
 
@@ -70,12 +64,6 @@ final class FencedRun implements Masters.Run, Network {
 
   @Override
   public Network network() {
-    return this;
-  }
-
-  @Override
-  public Network network(Predicate<Object> logged) {
-    this.logged = logged;
     return this;
   }
 

@@ -6,7 +6,6 @@ import dev.troupe.replicated.ReplicatedGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -18,16 +17,6 @@ public interface Masters {
   interface Run {
     /** Fences what the participant sends, and confirms the run before each request. */
     Network network();
-
-    /**
-     * The same, but some requests arrive without waiting for the confirmation.
-     *
-     * @param logged whether the participant answers a request only from what it persists. The
-     *     journal refuses the writes of a replaced run, which is as good as a confirmation
-     */
-    default Network network(Predicate<Object> logged) {
-      return network();
-    }
 
     /**
      * Runs the action if no later run had begun at this call. For a participant on the node's plain

@@ -54,31 +54,13 @@ class FencedRunTest {
   private static Behavior<Address> echoOnce(Masters.Run run) {
     return Behaviors.setup(
         context -> {
-          run.network(numbered(3)::equals).register("echo", Address.class, context.getSelf());
+          run.network().register("echo", Address.class, context.getSelf());
           return Behaviors.receiveMessage(
               request -> {
                 run.network().send(request, request);
                 return Behaviors.stopped();
               });
         });
-  }
-
-  @Test
-  @org.junit.jupiter.api.Timeout(120)
-  void aLoggedRequestNeedsNoConfirmation() throws InterruptedException {
-    World world = new World();
-    ActorSystem<Object> system =
-        ActorSystem.create(FencedRun.create(world, "echo", world, FencedRunTest::echoOnce), "run");
-    try {
-      ActorRef<Object> registered = ((ActorRef<?>) onLane.take()).unsafeUpcast();
-      registered.tell(numbered(1));
-      registered.tell(numbered(3));
-
-      assertThat(onLane.take()).isEqualTo(new Fenced("echo", 42, numbered(3)));
-      assertThat(unconfirmed).hasSize(1);
-    } finally {
-      system.terminate();
-    }
   }
 
   @Test

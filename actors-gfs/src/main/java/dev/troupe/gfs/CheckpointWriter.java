@@ -73,6 +73,9 @@ final class CheckpointWriter {
     if (!at.state().isUpgraded()) {
       return waitingForStandbys(at.sequence());
     }
+    if (at.state().snapshot() != null) {
+      return Behaviors.same();
+    }
     log.load(OperationLog.CHECKPOINTS, 0, Long.MAX_VALUE);
     return busy()
         .onMessage(

@@ -98,8 +98,13 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   /** Something has come over the network. */
   record Heard(GfsMessage.ToClient message) implements Command {}
 
-  /** The wait for an answer is over. */
-  record WaitOver(long id) implements Command {}
+  /** What the client tells itself. */
+  enum Own implements Command {
+    /** The wait for some answers is over. */
+    WAIT_OVER,
+    /** All that was in the mailbox is handled, so the requests for the master leave together. */
+    SEND
+  }
 
   private final GfsClientWorld world;
   private final GfsClientCalls calls;
@@ -114,7 +119,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
     super(context);
     this.world = world;
     this.calls = new GfsClientCalls(world, context, timers);
-    this.master = new GfsClientMaster(world, calls);
+    this.master = new GfsClientMaster(world, calls, context.getSelf());
     this.reader = new ReadPieces(world, calls, master);
     this.data = new WriteData(world, calls);
   }
@@ -129,7 +134,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Heard.class, this::onHeard)
-        .onMessage(WaitOver.class, this::onWaitOver)
+        .onMessage(Own.class, this::onOwn)
         .onMessage(ReadPiece.class, this::onReadPiece)
         .onMessage(WritePiece.class, this::onWritePiece)
         .onMessage(Append.class, this::onAppend)
@@ -147,6 +152,9 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   private Behavior<Command> onHeard(Heard heard) {
     if (heard.message() instanceof Answer answer) {
       calls.hear(answer);
+    } else if (heard.message() instanceof GfsMessage.Answers bundle) {
+      master.takesBundles();
+      bundle.all().forEach(calls::hear);
     } else if (heard.message() instanceof GfsMessage.Pushed pushed) {
       data.pushed(pushed);
     } else if (heard.message() instanceof GfsMessage.MasterAt at) {
@@ -155,8 +163,11 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onWaitOver(WaitOver over) {
-    calls.waitOver(over);
+  private Behavior<Command> onOwn(Own own) {
+    switch (own) {
+      case WAIT_OVER -> calls.waitOver();
+      case SEND -> master.sendWaiting();
+    }
     return this;
   }
 

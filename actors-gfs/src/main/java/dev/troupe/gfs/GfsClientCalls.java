@@ -4,9 +4,11 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -27,10 +29,25 @@ final class GfsClientCalls {
     void onWaitOver();
   }
 
+  private record Wait(long untilNanos, long id, Call call) implements Comparable<Wait> {
+    @Override
+    public int compareTo(Wait other) {
+      long later = untilNanos - other.untilNanos;
+      return later != 0 ? Long.signum(later) : Long.compare(id, other.id);
+    }
+  }
+
   private final GfsClientWorld world;
   private final TimerScheduler<GfsClient.Command> timers;
   private final Address self;
-  private final Map<Long, Call> calls = new LinkedHashMap<>();
+  private final Map<Long, Wait> waits = new HashMap<>();
+
+  /** One timer serves all waits, since most end with an answer long before their time. */
+  private final TreeSet<Wait> soonestFirst = new TreeSet<>();
+
+  /** The wait that the timer runs for, which may have ended; null if it does not run. */
+  private Wait timed;
+
   private long lastId;
 
   /** Registers the actor under a name that no other has, or will have. */
@@ -41,7 +58,8 @@ final class GfsClientCalls {
     this.world = world;
     this.timers = timers;
     String name =
-        "gfs-client-%016x%016x".formatted(world.random().nextLong(), world.random().nextLong());
+        Bundles.CLIENT
+            + "%016x%016x".formatted(world.random().nextLong(), world.random().nextLong());
     this.self =
         world
             .network()
@@ -63,8 +81,18 @@ final class GfsClientCalls {
 
   /** Waits for the answer to a request. */
   void await(long id, Duration wait, Call call) {
-    calls.put(id, call);
-    timers.startSingleTimer(id, new GfsClient.WaitOver(id), wait);
+    forget(id);
+    Wait added = new Wait(world.clock().monotonicNanos() + wait.toNanos(), id, call);
+    waits.put(id, added);
+    soonestFirst.add(added);
+    if (timed == null || added.untilNanos() - timed.untilNanos() < 0) {
+      time(added, wait);
+    }
+  }
+
+  private void time(Wait next, Duration left) {
+    timed = next;
+    timers.startSingleTimer(GfsClient.Own.WAIT_OVER, left);
   }
 
   /**
@@ -129,24 +157,35 @@ final class GfsClientCalls {
 
   /** What was waited for has come in another way than as an answer. */
   void forget(long id) {
-    calls.remove(id);
-    timers.cancel(id);
+    Wait wait = waits.remove(id);
+    if (wait != null) {
+      soonestFirst.remove(wait);
+    }
   }
 
   /** An answer has come; one that nobody waits for is late, and dropped. */
   void hear(Answer answer) {
-    Call call = calls.remove(answer.id());
-    if (call != null) {
-      timers.cancel(answer.id());
-      call.onAnswer(answer);
+    Wait wait = waits.remove(answer.id());
+    if (wait != null) {
+      soonestFirst.remove(wait);
+      wait.call().onAnswer(answer);
     }
   }
 
-  /** A wait has ended. */
-  void waitOver(GfsClient.WaitOver over) {
-    Call call = calls.remove(over.id());
-    if (call != null) {
-      call.onWaitOver();
+  /** Ends the waits that the timer has run for, and all others that are due. */
+  void waitOver() {
+    long now = world.clock().monotonicNanos();
+    long until = now - timed.untilNanos() > 0 ? now : timed.untilNanos();
+    for (Wait over : List.copyOf(soonestFirst.headSet(new Wait(until, Long.MAX_VALUE, null)))) {
+      if (waits.remove(over.id(), over)) {
+        soonestFirst.remove(over);
+        over.call().onWaitOver();
+      }
+    }
+    timed = null;
+    if (!soonestFirst.isEmpty()) {
+      Wait next = soonestFirst.first();
+      time(next, Duration.ofNanos(Math.max(0, next.untilNanos() - now)));
     }
   }
 

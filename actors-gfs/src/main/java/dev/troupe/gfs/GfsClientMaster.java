@@ -7,23 +7,31 @@ import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** The master as one actor of a client sees it: finds it, and asks it until it has answered. */
 final class GfsClientMaster {
 
   private final GfsClientWorld world;
   private final GfsClientCalls calls;
+  private final ActorRef<GfsClient.Command> client;
   private final Map<Long, Question> open = new LinkedHashMap<>();
+  private final List<MasterRequest> waiting = new ArrayList<>();
 
   /** Null as long as nobody has said where the master is. */
   private Address address;
 
   private int nextNode;
 
-  GfsClientMaster(GfsClientWorld world, GfsClientCalls calls) {
+  /** Whether the master has sent one of the {@link Bundles}, and has not been silent since. */
+  private boolean bundles;
+
+  GfsClientMaster(GfsClientWorld world, GfsClientCalls calls, ActorRef<GfsClient.Command> client) {
+    this.client = client;
     this.world = world;
     this.calls = calls;
     this.address = among(world);
@@ -53,7 +61,25 @@ final class GfsClientMaster {
     Question question =
         new Question(id, path, request.apply(calls.self(), id), onAnswer, onFailure);
     open.put(id, question);
-    question.send();
+    if (!bundles || address == null) {
+      question.send();
+      return;
+    }
+    if (waiting.isEmpty()) {
+      client.tell(GfsClient.Own.SEND);
+    }
+    waiting.add(question.request);
+    question.await();
+  }
+
+  void takesBundles() {
+    bundles = true;
+  }
+
+  /** A request that is repeated goes alone, so one that cannot be sent holds up no other twice. */
+  void sendWaiting() {
+    Bundles.ofRequests(waiting, message -> world.network().send(address, message));
+    waiting.clear();
   }
 
   /** Somebody has said where the master is: it is asked at once what nobody has answered. */
@@ -76,7 +102,7 @@ final class GfsClientMaster {
     private final MasterRequest request;
     private final Consumer<Answer> onAnswer;
     private final Consumer<GfsException> onFailure;
-    private final long beganNanos = world.clock().monotonicNanos();
+    private long beganNanos = world.clock().monotonicNanos();
     private Refused refusal;
     private boolean heard;
 
@@ -99,12 +125,20 @@ final class GfsClientMaster {
       } else {
         world.network().send(address, request);
       }
+      await();
+    }
+
+    void await() {
       calls.await(id, world.settings().masterWait(), this);
     }
 
     @Override
     public void onAnswer(Answer answer) {
-      if (!(answer instanceof Refused refused)) {
+      if (answer instanceof GfsMessage.Working) {
+        beganNanos = world.clock().monotonicNanos();
+        heard = true;
+        calls.await(id, world.settings().pause(), this);
+      } else if (!(answer instanceof Refused refused)) {
         open.remove(id);
         onAnswer.accept(answer);
       } else if (GfsClientRules.passes(refused.why())) {
@@ -127,6 +161,7 @@ final class GfsClientMaster {
       }
       if (address != null && !heard) {
         // It may be on another node now.
+        bundles = false;
         find();
       }
       heard = false;

@@ -141,6 +141,23 @@ public sealed interface GfsEvent extends KryoMessage {
   @InternalApi
   record SnapshotTaken(String from, String to) implements Sharing {}
 
+  /**
+   * The copy of a large tree begins. It will show the tree as it is at this event.
+   *
+   * @param node with {@code actor} and {@code id} the request, as in {@link Answered}
+   */
+  @InternalApi
+  record SnapshotBegun(String from, String to, String node, String actor, long id)
+      implements Sharing {}
+
+  /** About so many more of its names and chunks are copied. */
+  @InternalApi
+  record SnapshotAdvanced(int most) implements Sharing {}
+
+  /** The copy gets its path, and the folders above that, or else becomes garbage. */
+  @InternalApi
+  record SnapshotEnded(boolean placed) implements Sharing {}
+
   /** A file of records has exactly so many bytes, and no chunk with any of them grows any more. */
   @InternalApi
   record Sealed(long fileId, long length) implements Sharing {}

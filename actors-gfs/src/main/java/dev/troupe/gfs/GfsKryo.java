@@ -116,6 +116,12 @@ public final class GfsKryo implements KryoModule {
     table.add(70_017, GfsMessage.SetReplication.class);
     table.add(70_018, GfsMessage.SetAttributes.class);
 
+    table.add(70_019, GfsMessage.Requests.class);
+    table.add(70_020, GfsMessage.Answers.class);
+    table.add(70_021, GfsMessage.Working.class);
+    table.add(70_022, GfsEvent.SnapshotBegun.class);
+    table.add(70_023, GfsEvent.SnapshotAdvanced.class);
+    table.add(70_024, GfsEvent.SnapshotEnded.class);
     table.add(70_040, FileAttributes.class);
     table.add(70_041, ContentSummary.class);
     table.add(70_042, DeletedFile.class);

@@ -44,6 +44,19 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   sealed interface NewRequest extends MasterRequest {}
 
+  /** Several requests of one client, each of which is done and answered by itself. */
+  @InternalApi
+  record Requests(List<MasterRequest> all) implements ToMaster {
+    /** Refuses nulls, so that such a message is dropped when it is read. */
+    public Requests {
+      all = List.copyOf(all);
+    }
+  }
+
+  /** Several answers of the master to one client. */
+  @InternalApi
+  record Answers(List<Answer> all) implements ToClient {}
+
   /** Makes a folder, and those above it that are missing. Answer: {@link Done}. */
   record MakeFolder(Address replyTo, long id, String path) implements MasterRequest {}
 
@@ -95,6 +108,10 @@ public sealed interface GfsMessage extends KryoMessage {
   /** Copies a file or tree without its bytes (§3.4). Answer: {@link Done}. */
   @InternalApi
   record Snapshot(Address replyTo, long id, String from, String to) implements NewRequest {}
+
+  /** The master is at work on a long request: the client asks again, and its time begins anew. */
+  @InternalApi
+  record Working(long id) implements Answer {}
 
   /** Answer: {@link Status}. */
   record Stat(Address replyTo, long id, String path) implements MasterRequest {}

@@ -53,12 +53,13 @@ public record GfsSettings(
   public record Names(
       Duration keepDeleted,
       int checkpointPiece,
+      int snapshotStep,
       boolean filesFollowHeap,
       Optional<Boolean> upgraded) {
 
     /** For programs that make their settings by hand: nothing can be undeleted. */
     public static final Names RELEASED =
-        new Names(Duration.ZERO, 256 << 10, false, Optional.empty());
+        new Names(Duration.ZERO, 256 << 10, 1_000, false, Optional.empty());
   }
 
   /** {@code troupe.gfs.master}. */
@@ -137,6 +138,7 @@ public record GfsSettings(
             ? Duration.ZERO
             : config.duration(keep),
         (int) config.bytes("master.checkpoint-piece", 256, 16 << 20),
+        config.count("master.snapshot-step", 1, 1_000_000),
         config.text(FILES).equals(AUTO),
         upgraded.equals(AUTO)
             ? Optional.empty()

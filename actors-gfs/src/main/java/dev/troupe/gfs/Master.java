@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * MastersJournal}. It begins with the state that the {@link Standby} has read, and then it is
  * active: {@link MasterDesk}. The {@link CheckpointWriter} saves that state beside it.
  *
- * <p>It takes a batch at a time from {@link MasterQueue}, which stands before it: so one sync
- * serves all that came while the last one was under way. It lives once; where its journal fails,
- * the queue starts a new one.
+ * <p>It takes a batch at a time from {@link MasterQueue}, which stands before it: so one sync, or
+ * one confirmation of its lead, serves all that came while the last one was under way. It lives
+ * once; where its journal fails, the queue starts a new one.
  */
 public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Batch, MasterState> {
 
@@ -183,11 +183,20 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     if (batch.tick()) {
       desk.tick(turn);
     }
-    if (turn.changesNothing()) {
-      return Effect().none().thenRun(now -> finish(turn, batch.tick()));
+    desk.goOn(turn);
+    MasterStatus status = batch.tick() ? desk.status(turn) : null;
+    if (!turn.changesNothing()) {
+      // The journal refuses the writes of a replaced master, which is as good as a confirmation.
+      decided = turn.state();
+      return Effect().persist(turn.batches()).thenRun(now -> finish(turn, status, position));
     }
-    decided = turn.state();
-    return Effect().persist(turn.batches()).thenRun(now -> finish(turn, batch.tick()));
+    LogPosition unchanged = position;
+    if (turn.sendsNothing()) {
+      finish(turn, status, unchanged);
+    } else {
+      setup.peers().whenConfirmed(() -> finish(turn, status, unchanged));
+    }
+    return Effect().none();
   }
 
   /** The cluster's hints come only now and then, and a new master's first lease may be sooner. */
@@ -200,9 +209,13 @@ public final class Master extends EventSourcedBehavior<Master.Batch, GfsEvent.Ba
     }
   }
 
-  private void finish(MasterTurn turn, boolean tick) {
-    turn.sendAll(setup.network());
-    queue.tell(new MasterQueue.Ready(tick ? desk.status(turn) : null, position));
+  /** May run on the thread that confirms, so it touches nothing that changes. */
+  private void finish(MasterTurn turn, MasterStatus status, LogPosition reached) {
+    try {
+      turn.sendAll(setup.network());
+    } finally {
+      queue.tell(new MasterQueue.Ready(status, reached));
+    }
   }
 
   @Override

@@ -2,10 +2,11 @@ package dev.troupe.gfs;
 
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
+import org.pcollections.AmortizedPQueue;
+import org.pcollections.PQueue;
 import org.pcollections.TreePMap;
 
 /**
@@ -26,13 +27,10 @@ final class MasterAnswers {
   /** So many are kept however old they seem, as the master's time of day may jump. */
   static final int LEAST = 10_000;
 
-  static final MasterAnswers EMPTY = new MasterAnswers(TreePMap.empty(), TreePMap.empty(), 0);
+  static final MasterAnswers EMPTY = new MasterAnswers(TreePMap.empty(), AmortizedPQueue.empty());
 
   /** Names a request for ever. */
   record Key(String node, String actor, long id) implements Comparable<Key>, KryoMessage {
-
-    private static final Comparator<Key> ORDER =
-        Comparator.comparing(Key::node).thenComparing(Key::actor).thenComparingLong(Key::id);
 
     static Key of(GfsMessage.MasterRequest ask) {
       return new Key(ask.replyTo().node(), ask.replyTo().actor(), ask.id());
@@ -40,7 +38,11 @@ final class MasterAnswers {
 
     @Override
     public int compareTo(Key other) {
-      return ORDER.compare(this, other);
+      if (id != other.id) {
+        return Long.compare(id, other.id);
+      }
+      int byActor = actor.compareTo(other.actor);
+      return byActor != 0 ? byActor : node.compareTo(other.node);
     }
   }
 
@@ -48,25 +50,18 @@ final class MasterAnswers {
   record Given(Key key, long millis, GfsMessage.Answer answer) implements KryoMessage {}
 
   private final TreePMap<Key, GfsMessage.Answer> answers;
-  private final TreePMap<Long, Given> oldestFirst;
-  private final long last;
+  private final PQueue<Given> oldestFirst;
 
-  private MasterAnswers(
-      TreePMap<Key, GfsMessage.Answer> answers, TreePMap<Long, Given> oldestFirst, long last) {
+  private MasterAnswers(TreePMap<Key, GfsMessage.Answer> answers, PQueue<Given> oldestFirst) {
     this.answers = answers;
     this.oldestFirst = oldestFirst;
-    this.last = last;
   }
 
   static MasterAnswers of(List<Given> given) {
     TreeMap<Key, GfsMessage.Answer> answers = new TreeMap<>();
-    TreeMap<Long, Given> oldestFirst = new TreeMap<>();
-    for (Given one : given) {
-      answers.put(one.key(), one.answer());
-      oldestFirst.put(oldestFirst.size() + 1L, one);
-    }
+    given.forEach(one -> answers.put(one.key(), one.answer()));
     return new MasterAnswers(
-        TreePMap.fromSortedMap(answers), TreePMap.fromSortedMap(oldestFirst), given.size());
+        TreePMap.fromSortedMap(answers), AmortizedPQueue.<Given>empty().plusAll(given));
   }
 
   /** Null if the request was not answered yet. */
@@ -76,26 +71,25 @@ final class MasterAnswers {
 
   MasterAnswers with(Given given) {
     MasterAnswers more =
-        new MasterAnswers(
-            answers.plus(given.key(), given.answer()), oldestFirst.plus(last + 1, given), last + 1);
+        new MasterAnswers(answers.plus(given.key(), given.answer()), oldestFirst.plus(given));
     // Two go for one that comes, so that a full table gets smaller as time goes by.
     return more.withoutOld(given.millis()).withoutOld(given.millis());
   }
 
   private MasterAnswers withoutOld(long millis) {
-    Given oldest = oldestFirst.firstEntry().getValue();
+    Given oldest = oldestFirst.peek();
     return oldestFirst.size() > MOST
             || (oldestFirst.size() > LEAST && millis - oldest.millis() > KEPT_MILLIS)
-        ? new MasterAnswers(answers.minus(oldest.key()), oldestFirst.minusFirstEntry(), last)
+        ? new MasterAnswers(answers.minus(oldest.key()), oldestFirst.minus())
         : this;
   }
 
   Iterator<Given> oldestFirst() {
-    return oldestFirst.values().iterator();
+    return oldestFirst.iterator();
   }
 
   /** All, the oldest first. */
   List<Given> all() {
-    return new ArrayList<>(oldestFirst.values());
+    return new ArrayList<>(oldestFirst);
   }
 }

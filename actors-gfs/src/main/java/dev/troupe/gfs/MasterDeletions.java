@@ -133,6 +133,7 @@ final class MasterDeletions {
           turn.record(new GfsEvent.DraftDropped(file.id()));
         }
       } else if (handles.size() < 10 * PART
+          && turn.state().snapshot() == null // It may have yet to copy the file.
           && GarbageRules.isForgotten(file.deletedMillis(), settings, turn.millis())) {
         old.add(file.id());
         handles.addAll(file.chunks());

@@ -59,6 +59,7 @@ final class MasterDesk {
   private final MasterDeletions deletions;
   private final MasterWriters writers;
   private final MasterCopyOnWrite copyOnWrite;
+  private final MasterSnapshots snapshots;
 
   /**
    * @param self where chunkservers answer
@@ -80,6 +81,7 @@ final class MasterDesk {
     this.garbage = new MasterGarbage(servers, chunks);
     this.revocations =
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
+    this.snapshots = new MasterSnapshots(settings);
     this.room = new MasterRoom(settings);
     this.deletions = new MasterDeletions(settings, servers, locations, garbage, room, sinceNanos);
     this.writers = new MasterWriters(settings, sinceNanos);
@@ -131,12 +133,18 @@ final class MasterDesk {
     GfsMessage.Answer answer = turn.state().answers().to(key);
     if (answer == null) {
       MasterDecision decision = decideSafely(turn, request);
+      if (snapshots.holdsBack(turn, request, decision)) {
+        return;
+      }
       Optional<Refused> notNow =
           room.refusal(turn.state(), request.id(), decision.events())
               .or(() -> stopWriters(turn, request.id(), decision.events()));
       if (notNow.isPresent()) {
         // Not in the operation log: the client asks again, and it may be possible then.
         turn.send(request.replyTo(), notNow.get());
+        return;
+      }
+      if (snapshots.begin(turn, request, decision)) {
         return;
       }
       if (!revocations.allow(turn, decision.events())) {
@@ -382,6 +390,11 @@ final class MasterDesk {
         server.replicas(),
         server.usedBytes,
         server.freeBytes);
+  }
+
+  /** Goes on with a snapshot that is under way. */
+  void goOn(MasterTurn turn) {
+    snapshots.goOn(turn);
   }
 
   void tick(MasterTurn turn) {

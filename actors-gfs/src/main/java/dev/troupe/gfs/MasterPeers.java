@@ -22,4 +22,12 @@ public interface MasterPeers {
   default List<String> expected() {
     return List.of();
   }
+
+  /**
+   * Runs the action, on any thread, if no later master had begun at this call. Otherwise this
+   * master is stopped.
+   */
+  default void whenConfirmed(Runnable action) {
+    action.run();
+  }
 }

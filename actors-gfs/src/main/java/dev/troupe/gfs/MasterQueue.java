@@ -69,6 +69,9 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   private boolean ready;
   private boolean tick;
 
+  /** Whether the master has work without being asked. */
+  private boolean copying;
+
   private MasterQueue(
       ActorContext<MasterCommand> context,
       TimerScheduler<MasterCommand> timers,
@@ -122,23 +125,28 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   }
 
   private Behavior<MasterCommand> onHeard(Heard heard) {
-    int most = settings.master().queuedRequests();
-    if (heard.message() instanceof MasterRequest request) {
-      if (!isAnswerable(request.replyTo())) {
-        return this;
-      }
-      if (requests.size() < most) {
-        requests.add(request);
-      } else {
-        network.send(
-            request.replyTo(),
-            new Refused(request.id(), Refusal.BUSY, "too many requests wait for the master"));
-      }
-    } else if (news.size() < most) {
+    if (heard.message() instanceof GfsMessage.Requests bundle) {
+      bundle.all().forEach(this::add);
+    } else if (heard.message() instanceof MasterRequest request) {
+      add(request);
+    } else if (news.size() < settings.master().queuedRequests()) {
       news.add(heard.message());
     }
     pass();
     return this;
+  }
+
+  private void add(MasterRequest request) {
+    if (!isAnswerable(request.replyTo())) {
+      return;
+    }
+    if (requests.size() < settings.master().queuedRequests()) {
+      requests.add(request);
+    } else {
+      network.send(
+          request.replyTo(),
+          new Refused(request.id(), Refusal.BUSY, "too many requests wait for the master"));
+    }
   }
 
   private static boolean isAnswerable(Address client) {
@@ -147,6 +155,7 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
 
   private Behavior<MasterCommand> onReady(Ready done) {
     ready = true;
+    copying = done.position().state().snapshot() != null;
     if (done.status() != null) {
       standby.tell(new Standby.Written(done.position()));
       status = done.status().waiting(requests.size());
@@ -163,7 +172,7 @@ final class MasterQueue extends AbstractBehavior<MasterCommand> {
   }
 
   private void pass() {
-    boolean idle = news.isEmpty() && requests.isEmpty() && !tick;
+    boolean idle = news.isEmpty() && requests.isEmpty() && !tick && !copying;
     if (!ready || idle) {
       return;
     }

@@ -34,10 +34,15 @@ final class MasterReads {
 
   static GfsMessage.Answer stat(Namespace names, Stat ask) {
     String text = NamespacePathRules.normal(ask.path());
-    Optional<Refused> refused = cannotFind(names, ask.id(), text);
-    return refused.isPresent()
-        ? refused.get()
-        : new Status(ask.id(), names.status(NamespacePath.of(text)));
+    Namespace.Entry entry = find(names, text);
+    return entry == null
+        ? cannotFind(names, ask.id(), text).orElseThrow()
+        : new Status(ask.id(), names.status(NamespacePath.of(text), entry));
+  }
+
+  /** Null where {@link #cannotFind} has a reason. */
+  private static Namespace.Entry find(Namespace names, String path) {
+    return NamespacePathRules.problem(path).isEmpty() ? names.entry(NamespacePath.of(path)) : null;
   }
 
   /** Each folder keeps its totals, so this takes no time for the files. */
@@ -53,28 +58,23 @@ final class MasterReads {
 
   static GfsMessage.Answer list(Namespace names, ListFolder ask) {
     String text = NamespacePathRules.normal(ask.path());
-    Optional<Refused> refused = cannotFind(names, ask.id(), text);
-    if (refused.isPresent()) {
-      return refused.get();
+    Namespace.Entry entry = find(names, text);
+    if (entry == null) {
+      return cannotFind(names, ask.id(), text).orElseThrow();
     }
     NamespacePath path = NamespacePath.of(text);
-    Namespace.Entry entry = names.entry(path);
     if (!entry.isFolder()) {
-      return new Listing(ask.id(), List.of(names.status(path)), false);
+      return new Listing(ask.id(), List.of(names.status(path, entry)), false);
     }
     int most = Math.max(1, Math.min(MOST_AT_ONCE, ask.most()));
-    List<FileStatus> page = new ArrayList<>();
-    int characters = 0;
-    for (Namespace.Child next : names.children(entry.folderId(), ask.after().concat("\0"))) {
-      if (page.size() == most || characters > MOST_TEXT) {
-        return new Listing(ask.id(), page, true);
-      }
-      FileStatus status =
-          names.status(new NamespacePath(path.asFolder(), next.name()), next.entry());
-      characters += status.path().length();
-      page.add(status);
+    var rest = names.children(entry.folderId(), ask.after().concat("\0")).iterator();
+    List<Namespace.Child> page = new ArrayList<>();
+    for (int characters = 0; rest.hasNext() && page.size() < most && characters <= MOST_TEXT; ) {
+      Namespace.Child next = rest.next();
+      characters += text.length() + 1 + next.name().length();
+      page.add(next);
     }
-    return new Listing(ask.id(), page, false);
+    return new Listing(ask.id(), names.statuses(path, page), rest.hasNext());
   }
 
   /** Why there is nothing at a normal path; empty if there is. */

@@ -23,6 +23,7 @@ final class MasterState {
   private final long lastFileId;
   private final long lastHandle;
   private final boolean upgraded;
+  private final SnapshotUnderWay snapshot;
 
   MasterState(
       Namespace names,
@@ -31,6 +32,18 @@ final class MasterState {
       long lastFileId,
       long lastHandle,
       boolean upgraded) {
+    this(names, answers, retiring, lastFileId, lastHandle, upgraded, null);
+  }
+
+  private MasterState(
+      Namespace names,
+      MasterAnswers answers,
+      TreePSet<String> retiring,
+      long lastFileId,
+      long lastHandle,
+      boolean upgraded,
+      SnapshotUnderWay snapshot) {
+    this.snapshot = snapshot;
     this.names = names;
     this.answers = answers;
     this.retiring = retiring;
@@ -85,6 +98,11 @@ final class MasterState {
     return upgraded;
   }
 
+  /** Null unless the names of a large tree are being copied. */
+  SnapshotUnderWay snapshot() {
+    return snapshot;
+  }
+
   /** An id that no file has had. */
   long nextFileId() {
     return lastFileId + 1;
@@ -116,9 +134,9 @@ final class MasterState {
       MasterAnswers.Key key =
           new MasterAnswers.Key(answered.node(), answered.actor(), answered.id());
       MasterAnswers more = answers.with(new MasterAnswers.Given(key, millis, answered.answer()));
-      return new MasterState(names, more, retiring, lastFileId, lastHandle, upgraded);
+      return new MasterState(names, more, retiring, lastFileId, lastHandle, upgraded, snapshot);
     } else if (event instanceof GfsEvent.Upgraded) {
-      return new MasterState(names, answers, retiring, lastFileId, lastHandle, true);
+      return new MasterState(names, answers, retiring, lastFileId, lastHandle, true, snapshot);
     } else if (event instanceof GfsEvent.Sharing sharing) {
       return SharingEvents.after(this, sharing, millis);
     } else if (event instanceof GfsEvent.RetirementBegun begun) {
@@ -162,7 +180,9 @@ final class MasterState {
     } else if (event instanceof GfsEvent.Deleted deleted) {
       return edited(edit -> edit.delete(entry(deleted.path()), millis));
     } else if (event instanceof GfsEvent.Renamed moved) {
-      return edited(edit -> edit.move(entry(moved.from()), NamespacePath.of(moved.to()), millis));
+      return edited(
+          edit ->
+              edit.rename(NamespacePath.of(moved.from()), NamespacePath.of(moved.to()), millis));
     } else if (event instanceof GfsEvent.AttributesSet set) {
       return edited(
           edit -> edit.describe(entry(set.path()), set.attributes(), set.modifiedMillis()));
@@ -196,8 +216,18 @@ final class MasterState {
 
   /** With a copy of a file or tree that shares its chunks; takes time for each file and chunk. */
   MasterState copied(NamespacePath from, NamespacePath to, long millis) {
-    NamespaceCopy copy = new NamespaceCopy(names, lastFileId);
-    return with(copy.of(from, to, millis)).counted(copy.lastFileId(), lastHandle);
+    NamespaceCopy copy = new NamespaceCopy(names, names, lastFileId);
+    copy.atOnce(from, to, millis);
+    return with(copy.names()).counted(copy.lastFileId(), lastHandle);
+  }
+
+  /**
+   * After a step of a large snapshot.
+   *
+   * @param rest null after the last
+   */
+  MasterState withSnapshot(Namespace newNames, long newLastFileId, SnapshotUnderWay rest) {
+    return new MasterState(newNames, answers, retiring, newLastFileId, lastHandle, upgraded, rest);
   }
 
   /** With a draft that begins with so many bytes of a file, whose chunks it shares. */
@@ -241,14 +271,14 @@ final class MasterState {
   }
 
   private MasterState with(Namespace newNames) {
-    return new MasterState(newNames, answers, retiring, lastFileId, lastHandle, upgraded);
+    return new MasterState(newNames, answers, retiring, lastFileId, lastHandle, upgraded, snapshot);
   }
 
   private MasterState counted(long fileId, long handle) {
-    return new MasterState(names, answers, retiring, fileId, handle, upgraded);
+    return new MasterState(names, answers, retiring, fileId, handle, upgraded, snapshot);
   }
 
   private MasterState withRetiring(TreePSet<String> nodes) {
-    return new MasterState(names, answers, nodes, lastFileId, lastHandle, upgraded);
+    return new MasterState(names, answers, nodes, lastFileId, lastHandle, upgraded, snapshot);
   }
 }

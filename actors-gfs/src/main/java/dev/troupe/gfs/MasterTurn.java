@@ -1,10 +1,13 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the master does with all that it takes at once: each message sees what those before it have
@@ -70,9 +73,22 @@ final class MasterTurn {
     return batches;
   }
 
+  boolean sendsNothing() {
+    return letters.isEmpty();
+  }
+
+  /** Once no older node can become the master, a client gets its answers in bundles. */
   void sendAll(Network network) {
+    Map<Address, List<Answer>> bundled = new LinkedHashMap<>();
     for (Letter letter : letters) {
-      network.send(letter.to(), letter.message());
+      if (state.isUpgraded() && Bundles.takes(letter.to(), letter.message())) {
+        bundled
+            .computeIfAbsent(letter.to(), to -> new ArrayList<>())
+            .add((Answer) letter.message());
+      } else {
+        network.send(letter.to(), letter.message());
+      }
     }
+    bundled.forEach((to, all) -> Bundles.ofAnswers(all, message -> network.send(to, message)));
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.MasterTables.Table;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -74,11 +75,15 @@ final class Namespace {
    * @param below empty, or names with a slash before each
    */
   Entry entry(Entry top, String below) {
+    return entry(Table.ENTRIES, top, below);
+  }
+
+  private Entry entry(Table table, Entry top, String below) {
     Entry at = top;
     for (int from = 0; at != null && from < below.length(); ) {
       int slash = below.indexOf('/', from + 1);
       int to = slash < 0 ? below.length() : slash;
-      at = at.isFolder() ? child(at.folderId(), below.substring(from + 1, to)) : null;
+      at = at.isFolder() ? child(table, at.folderId(), below.substring(from + 1, to)) : null;
       from = to;
     }
     return at;
@@ -86,7 +91,11 @@ final class Namespace {
 
   /** Null if the folder has no such name. */
   Entry child(long folderId, String name) {
-    byte[] entry = tables.of(Table.ENTRIES).get(folderId, Packer.encode(name));
+    return child(Table.ENTRIES, folderId, name);
+  }
+
+  private Entry child(Table table, long folderId, String name) {
+    byte[] entry = tables.of(table).get(folderId, Packer.encode(name));
     return entry == null ? null : Entry.unpack(entry);
   }
 
@@ -201,6 +210,24 @@ final class Namespace {
         path.toString(), 0, FileKind.FOLDER, 0, 0, 0, 0, row.modifiedMillis(), row.attributes(), 0);
   }
 
+  /** Of some children of a folder, in their order. It reads each page of files once. */
+  List<FileStatus> statuses(NamespacePath folder, List<Child> children) {
+    long[] ids = children.stream().mapToLong(child -> child.entry().fileId()).sorted().toArray();
+    byte[][] rows = tables.of(Table.FILES).getAll(ids);
+    String above = folder.asFolder();
+    List<FileStatus> all = new ArrayList<>(children.size());
+    for (Child child : children) {
+      NamespacePath path = new NamespacePath(above, child.name());
+      long id = child.entry().fileId();
+      all.add(
+          child.entry().isFolder()
+              ? status(path, child.entry())
+              : new MasterFile(FileRow.unpack(id, rows[Arrays.binarySearch(ids, id)]), this, path)
+                  .status());
+    }
+    return all;
+  }
+
   /**
    * The files at a path and below it, depth first and sorted by name.
    *
@@ -213,8 +240,8 @@ final class Namespace {
   /** The files of records at a path and below it. Other files cost nothing. */
   List<MasterFile> recordsAt(NamespacePath path) {
     List<MasterFile> found = new ArrayList<>();
-    Entry top = entry(path);
-    if (top != null && totals(top).records() > 0) {
+    Entry top = path.isRoot() ? Entry.ROOT : entry(Table.RECORDS, Entry.ROOT, path.asFolder());
+    if (top != null) {
       addRecords(top, found);
     }
     return found;

@@ -89,6 +89,22 @@ final class NamespaceEditor {
     attach(entry, folder, path.name());
   }
 
+  /** A free name in the same folder changes no totals, and so no folder above. */
+  void rename(NamespacePath from, NamespacePath to, long millis) {
+    long folder = names.entry(from.parent()).folderId();
+    Entry entry = names.child(folder, from.name());
+    if (!from.folder().equals(to.folder()) || names.child(folder, to.name()) != null) {
+      move(entry, to, millis);
+      return;
+    }
+    setEntry(folder, from.name(), null);
+    link(entry, folder, to.name());
+    int longest = longest(entry, to.name());
+    if (longest > names.folder(folder).longest()) {
+      count(folder, Totals.NONE, longest);
+    }
+  }
+
   void move(Entry entry, NamespacePath to, long millis) {
     detach(entry);
     place(entry, to, millis);
@@ -137,11 +153,20 @@ final class NamespaceEditor {
     Entry entry = names.child(FolderRow.HIDDEN, name.name());
     set(Table.HIDDEN, id, null);
     if (entry.isFolder()) {
-      detach(entry);
-      link(entry, FolderRow.GARBAGE, name.asGarbage(deletedMillis));
+      discard(entry, name.asGarbage(deletedMillis));
     } else {
       delete(entry, deletedMillis);
     }
+  }
+
+  /**
+   * Leaves a folder to {@link #collect}.
+   *
+   * @param name as {@link HiddenName#asGarbage}
+   */
+  void discard(Entry folder, String name) {
+    detach(folder);
+    link(folder, FolderRow.GARBAGE, name);
   }
 
   /** Takes about so many files and folders out of the folders that are garbage. */
@@ -198,23 +223,32 @@ final class NamespaceEditor {
   }
 
   private void attach(Entry entry, long folder, String name) {
-    int longest = entry.isFolder() ? names.folder(entry.folderId()).longest() : 0;
-    count(folder, link(entry, folder, name), longest + 1 + NamespacePathRules.utf8Length(name));
+    count(folder, link(entry, folder, name), longest(entry, name));
+  }
+
+  private int longest(Entry entry, String name) {
+    int below = entry.isFolder() ? names.folder(entry.folderId()).longest() : 0;
+    return below + 1 + NamespacePathRules.utf8Length(name);
   }
 
   /** Puts an entry into a folder, and tells what that and those above it have yet to count. */
   Totals link(Entry entry, long folder, String name) {
-    setEntry(folder, name, entry);
-    Totals totals;
-    if (entry.isFolder()) {
-      FolderRow row = names.folder(entry.folderId()).placed(entry.folderId(), folder, name);
-      put(row);
-      totals = row.totals();
-    } else {
-      FileRow row = row(entry).placed(entry.fileId(), folder, name, 0);
-      put(row);
-      totals = row.totals();
+    if (!entry.isFolder()) {
+      return link(row(entry), folder, name);
     }
+    FolderRow row = names.folder(entry.folderId()).placed(entry.folderId(), folder, name);
+    put(row);
+    return name(entry, folder, name, row.totals());
+  }
+
+  /** The same for a file whose row need not be stored yet. */
+  Totals link(FileRow file, long folder, String name) {
+    put(file.placed(file.id(), folder, name, 0));
+    return name(new Entry(file.id(), 0), folder, name, file.totals());
+  }
+
+  private Totals name(Entry entry, long folder, String name, Totals totals) {
+    setEntry(folder, name, entry);
     if (totals.records() > 0) {
       set(Table.RECORDS, folder, name, entry);
     }
@@ -234,7 +268,7 @@ final class NamespaceEditor {
   }
 
   /** Adds to the totals of a folder and of all above it. */
-  private void count(long folder, Totals more, int pathBytes) {
+  void count(long folder, Totals more, int pathBytes) {
     int bytes = pathBytes;
     for (long at = folder; at != 0; ) {
       FolderRow row = names.folder(at);
@@ -262,7 +296,7 @@ final class NamespaceEditor {
 
   private void setEntry(long folder, String name, Entry entry) {
     set(Table.ENTRIES, folder, name, entry);
-    if (entry == null) {
+    if (entry == null && names.tables().of(Table.RECORDS).size() > 0) {
       set(Table.RECORDS, folder, name, null);
     }
   }

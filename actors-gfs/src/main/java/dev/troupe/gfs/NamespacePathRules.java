@@ -50,8 +50,10 @@ final class NamespacePathRules {
     if (part.equals(".") || part.equals("..")) {
       return Optional.of("the path has the part " + part);
     }
-    if (part.codePoints().anyMatch(Character::isISOControl)) {
-      return Optional.of("the path has a control character");
+    for (int at = 0; at < part.length(); at++) {
+      if (Character.isISOControl(part.charAt(at))) {
+        return Optional.of("the path has a control character");
+      }
     }
     int bytes = utf8Length(part);
     return bytes > MOST_NAME_BYTES

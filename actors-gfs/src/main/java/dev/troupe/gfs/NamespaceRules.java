@@ -72,16 +72,15 @@ final class NamespaceRules {
     if (from.equals(to)) {
       return MasterDecision.done(ask.id());
     }
-    Namespace.Entry replaced = names.entry(to);
+    Namespace.Entry folder = names.entry(to.parent());
+    if (folder == null || !folder.isFolder()) {
+      return fileAbove(names, to)
+          .map(file -> notAFolder(ask.id(), file))
+          .orElseGet(() -> notFound(ask.id(), to.parent()));
+    }
+    Namespace.Entry replaced = to.isRoot() ? folder : names.child(folder.folderId(), to.name());
     if (replaced != null && (replaced.isFolder() || moving.isFolder() || !ask.overwrite())) {
       return MasterDecision.refused(ask.id(), Refusal.ALREADY_EXISTS, to + " is there already");
-    }
-    Optional<NamespacePath> file = fileAbove(names, to);
-    if (file.isPresent()) {
-      return notAFolder(ask.id(), file.get());
-    }
-    if (names.entry(to.parent()) == null) {
-      return notFound(ask.id(), to.parent());
     }
     return names.isTooLongAt(moving, toText)
         ? tooLong(ask.id())

@@ -19,6 +19,11 @@ final class PackedTable {
 
   private static final int CHILDREN = 64;
 
+  /** The keys of a branch that holds the root during a change. */
+  private static final long[] ROOT_NUMBERS = {0};
+
+  private static final byte[][] ROOT_NAMES = {NONE};
+
   /** The header of a page, and its place in a branch. */
   private static final int PAGE_OVERHEAD = 44;
 
@@ -110,12 +115,36 @@ final class PackedTable {
 
   /** Null if there is no such row. */
   byte[] get(long number, byte[] name) {
+    PackedPage page = new PackedPage(pageOf(number, name));
+    return page.seek(number, name) ? page.value() : null;
+  }
+
+  /**
+   * The values of rows without a name; null where there is none.
+   *
+   * @param numbers sorted; those that have a row are distinct
+   */
+  byte[][] getAll(long[] numbers) {
+    byte[][] values = new byte[numbers.length][];
+    byte[] bytes = null;
+    PackedPage page = null;
+    for (int i = 0; i < numbers.length; i++) {
+      byte[] next = pageOf(numbers[i], NONE);
+      if (next != bytes || values[i - 1] == null) {
+        bytes = next;
+        page = new PackedPage(next);
+      }
+      values[i] = page.seek(numbers[i], NONE) ? page.value() : null;
+    }
+    return values;
+  }
+
+  private byte[] pageOf(long number, byte[] name) {
     Object node = root;
     while (node instanceof Branch branch) {
       node = branch.nodes[branch.find(number, name)];
     }
-    PackedPage page = new PackedPage((byte[]) node);
-    return page.seek(number, name) ? page.value() : null;
+    return (byte[]) node;
   }
 
   /** That of the last row; 0 if there is none. */
@@ -133,8 +162,7 @@ final class PackedTable {
    */
   PackedTable with(long number, byte[] name, byte[] value) {
     Change change = new Change(new Row(number, name, value), size, heapBytes);
-    Child holder = Branch.of(List.of(new Child(0, NONE, root)));
-    Object top = change.of((Branch) holder.node());
+    Object top = change.of(new Branch(ROOT_NUMBERS, ROOT_NAMES, new Object[] {root}));
     while (top instanceof Branch branch && branch.nodes.length < 2) {
       top = branch.nodes.length == 0 ? NONE : branch.nodes[0];
     }

@@ -30,16 +30,20 @@ final class SnapshotRules {
     if (source == null) {
       return NamespaceRules.notFound(ask.id(), from);
     }
-    if (names.entry(to) != null) {
-      return MasterDecision.refused(ask.id(), Refusal.ALREADY_EXISTS, to + " is there already");
-    }
-    Optional<NamespacePath> file = NamespaceRules.fileAbove(names, to);
-    if (file.isPresent()) {
-      return NamespaceRules.notAFolder(ask.id(), file.get());
+    Optional<MasterDecision> refused = refusalOfTarget(names, ask.id(), to);
+    if (refused.isPresent()) {
+      return refused.get();
     }
     return names.isTooLongAt(source, toText)
         ? NamespaceRules.tooLong(ask.id())
         : MasterDecision.done(ask.id(), new GfsEvent.SnapshotTaken(fromText, toText));
+  }
+
+  /** Why a copy cannot get this path; empty if it can. */
+  static Optional<MasterDecision> refusalOfTarget(Namespace names, long id, NamespacePath to) {
+    return names.entry(to) != null
+        ? Optional.of(MasterDecision.refused(id, Refusal.ALREADY_EXISTS, to + " is there already"))
+        : NamespaceRules.fileAbove(names, to).map(file -> NamespaceRules.notAFolder(id, file));
   }
 
   /** Whether all chunks of a file are sealed, so that no lease lets it grow. */

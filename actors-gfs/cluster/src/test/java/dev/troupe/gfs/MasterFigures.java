@@ -22,16 +22,16 @@ import org.apache.pekko.persistence.SnapshotProtocol.LoadSnapshotResult;
 import org.pcollections.TreePSet;
 
 /**
- * Prints what a large namespace costs the master: heap, pauses during a checkpoint, a start and a
- * takeover. Its argument is the number of files, ten million by default, which need {@code -Xmx6g}.
- * Each has one chunk on three of a hundred chunkservers, and is one of a thousand in its folder.
- * The voters share this JVM, and no chunkserver reports those chunks to them.
+ * Prints what a large namespace costs the master: heap, pauses during a checkpoint, a start, a
+ * takeover and a snapshot. Its argument is the number of files, ten million by default, which need
+ * {@code -Xmx6g}. Each has one chunk on three of a hundred chunkservers, and is one of a thousand
+ * in its folder. The voters share this JVM, and no chunkserver reports those chunks to them.
  */
 final class MasterFigures {
   private static final int SERVERS = 100;
   private static final int IN_A_FOLDER = 1_000;
   private static final int CALLS_BEFORE = 1_000;
-  private static final int TAKEOVERS = 3;
+  private static final int TAKEOVERS = 5;
 
   private static final String SETTINGS =
       """
@@ -59,6 +59,7 @@ final class MasterFigures {
     try (TroupeCluster three = figures.cluster(3).start()) {
       figures.checkpoint("replicated journal", three);
       figures.takeovers(three);
+      figures.snapshot(three);
     }
   }
 
@@ -215,6 +216,19 @@ final class MasterFigures {
       say("from the master's crash to the next change: %,.0f ms", millis(began));
       cluster.restart(victim);
     }
+  }
+
+  private void snapshot(TroupeCluster cluster) {
+    Gfs gfs = client(cluster, cluster.mastersNode());
+    long began = System.nanoTime();
+    CompletableFuture<?> copied = gfs.snapshot("/data", "/copy").toCompletableFuture();
+    List<Double> during = new ArrayList<>();
+    while (!copied.isDone()) {
+      during.addAll(change(gfs, 1));
+    }
+    await(copied);
+    say("a snapshot of all files takes %,.0f ms", millis(began));
+    say("  changes during it: %s", spread(during));
   }
 
   private static Gfs client(TroupeCluster cluster, String node) {

@@ -5,7 +5,6 @@ import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.Once;
 import dev.troupe.gfs.GfsActors;
-import dev.troupe.gfs.GfsMessage;
 import dev.troupe.gfs.GfsMessage.NodeReachable;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Master;
@@ -69,23 +68,9 @@ final class MasterHost implements MasterPeers {
 
   private Behavior<?> begin(Masters.Run run) {
     run.atEnd(() -> onStatus(MasterStatus.RECOVERING));
+    MasterRun own = new MasterRun(run, node.network(), this);
     return Master.create(
-        settings,
-        run.network(MasterHost::isLogged),
-        NodeClock.system(),
-        new SecureRandom(),
-        this::onStatus,
-        this,
-        standby.get());
-  }
-
-  /** The master logs its answers to these, refusals too, unless it says to ask again. */
-  private static boolean isLogged(Object request) {
-    return request instanceof GfsMessage.OpenDraft
-        || request instanceof GfsMessage.Publish
-        || request instanceof GfsMessage.MakeFolder
-        || request instanceof GfsMessage.Rename
-        || request instanceof GfsMessage.Delete;
+        settings, own, NodeClock.system(), new SecureRandom(), this::onStatus, own, standby.get());
   }
 
   private void onStatus(MasterStatus now) {
