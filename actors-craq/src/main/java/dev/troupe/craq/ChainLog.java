@@ -9,6 +9,7 @@ import dev.troupe.craq.Store.Row;
 import dev.troupe.craq.Write.Totals;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoMessage;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -17,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -269,12 +273,33 @@ final class ChainLog {
     complete(epoch);
   }
 
-  /** Deletes the copy, or the part of one that a crash has left. */
-  void drop() {
-    if (since != 0 || !page(Optional.empty(), 1).entries().isEmpty()) {
+  /** Gives the copy up, and leaves its items in the store. */
+  void release() {
+    if (since != 0) {
       store.write(List.of(new Row(Rows.saved(chain), null)), Durability.SYNCED);
-      store.clear(Rows.prefix(chain), Rows.prefix(chain + 1), Durability.LOGGED);
     }
     restore(Saved.empty(0, 0));
+  }
+
+  /** Deletes the copy, or what is left of one. */
+  void drop() {
+    boolean hasItems = since != 0 || mayHaveItems();
+    release();
+    if (hasItems) {
+      store.clear(Rows.prefix(chain), Rows.prefix(chain + 1), Durability.LOGGED);
+    }
+  }
+
+  private boolean mayHaveItems() {
+    try {
+      return !page(Optional.empty(), 1).entries().isEmpty();
+    } catch (UncheckedIOException damaged) {
+      return true;
+    }
+  }
+
+  /** Flushes the whole store on a thread that may wait. */
+  CompletionStage<Void> flush(Executor blocking) {
+    return CompletableFuture.runAsync(store::flush, blocking);
   }
 }

@@ -70,7 +70,7 @@ final class Committer {
 
   /** It is held only right after an answer; a repeat is answered, as a sign of life. */
   private void onFetch(Fetch fetch) {
-    boolean idle = fetch.complete() && fetch.committed() == log.committed();
+    boolean idle = fetch.known().isEmpty() && fetch.committed() == log.committed();
     if (idle && held == null && fetch.id() == answeredId + 1) {
       held = fetch;
     } else {
@@ -88,9 +88,10 @@ final class Committer {
     long room = writes == null ? 0 : batch - Write.size(writes);
     // With room left the writes reach the last commit, which is the state that a page shows.
     Optional<Page> page =
-        room > 0 && !fetch.complete()
-            ? Optional.of(log.page(fetch.after(), room))
-            : Optional.empty();
+        fetch
+            .known()
+            .filter(known -> room > 0)
+            .map(known -> CopyRules.differences(log.page(fetch.after(), room), known));
     Optional<ChainLog.Saved> start = first ? Optional.of(log.start()) : Optional.empty();
     member.send(
         member.chain.joiner().orElseThrow().node(),

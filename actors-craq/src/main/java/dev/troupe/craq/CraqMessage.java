@@ -16,6 +16,11 @@ interface CraqMessage extends KryoMessage {
   /** A member drops a message of an older epoch, and keeps one of a newer epoch for later. */
   sealed interface ToMember extends CraqMessage, Member.Input {
     long epoch();
+
+    /** About what it takes of the heap. */
+    default long size() {
+      return Write.OVERHEAD;
+    }
   }
 
   sealed interface ToManager extends CraqMessage, Manager.Input {}
@@ -35,8 +40,13 @@ interface CraqMessage extends KryoMessage {
   /** To the head. */
   record Request(long epoch, Caller caller, Command command) implements ToMember, Bulk {
     @Override
+    public long size() {
+      return command.size();
+    }
+
+    @Override
     public boolean carriesData() {
-      return command.size() > BULK_BYTES;
+      return size() > BULK_BYTES;
     }
   }
 
@@ -47,7 +57,12 @@ interface CraqMessage extends KryoMessage {
   record Scan(long epoch, Caller caller, Optional<Key> after) implements ToMember {}
 
   /** To the successor: writes that are on the sender's disk, in their order. */
-  record Forward(long epoch, List<Write> writes, boolean carriesData) implements ToMember, Bulk {}
+  record Forward(long epoch, List<Write> writes, boolean carriesData) implements ToMember, Bulk {
+    @Override
+    public long size() {
+      return Write.size(writes);
+    }
+  }
 
   /** To the successor, on the path of the writes before it: has it all up to {@code sent}? */
   record Poll(long epoch, long serial, long sent, boolean carriesData) implements ToMember, Bulk {}
@@ -71,17 +86,27 @@ interface CraqMessage extends KryoMessage {
    *
    * @param committed the last write that it has; -1 at its start
    * @param after the last key that it has copied
-   * @param complete whether it has copied all keys
+   * @param known the page that it has behind that key, without values; empty when all are copied
    */
-  record Fetch(long epoch, long id, long committed, Optional<Key> after, boolean complete)
-      implements ToMember {}
+  record Fetch(long epoch, long id, long committed, Optional<Key> after, Optional<Page> known)
+      implements ToMember, Bulk {
+    @Override
+    public long size() {
+      return Write.OVERHEAD * (1L + known.map(page -> page.entries().size()).orElse(0));
+    }
+
+    @Override
+    public boolean carriesData() {
+      return size() > BULK_BYTES;
+    }
+  }
 
   /**
    * To the joiner.
    *
    * @param start the state to begin with, in the first answer
    * @param writes those behind the joiner's; null if the tail has not kept them
-   * @param page as it is after those writes
+   * @param page how the next one differs from the joiner's, after those writes
    * @param committed the tail's number
    */
   record Fetched(
@@ -148,6 +173,7 @@ interface CraqMessage extends KryoMessage {
    * @param leased whether it has a lease, which shows that it hears the manager
    * @param urgent whether a report has changed that the manager may wait for
    * @param reports by chain
+   * @param newestVersion of a configuration that its store has ever seen
    */
   record Heartbeat(
       String node,
@@ -160,7 +186,8 @@ interface CraqMessage extends KryoMessage {
       boolean holdsChains,
       boolean full,
       boolean urgent,
-      List<Report> reports)
+      List<Report> reports,
+      long newestVersion)
       implements ToManager {}
 
   /**

@@ -47,13 +47,17 @@ public record CraqSettings(
     if (lease.toMillis() < 120) {
       throw config.bad("lease", "must be at least 120 ms");
     }
+    Duration maxStall = config.duration("max-stall");
+    if (maxStall.compareTo(LONGEST_TICK.multipliedBy(3)) < 0) { // each member would seem stuck
+      throw config.bad("max-stall", "must be at least 300 ms");
+    }
     return new CraqSettings(
         config.count("chains", 1, Rows.MOST_CHAINS),
         config.count("copies", 1, 9),
         whole.getBoolean("troupe.craq.hold-chains"),
         reads.equals("tail"),
         lease,
-        config.duration("max-stall"),
+        maxStall,
         config.duration("replace-after"),
         config.count("copies-at-once", 1, 64),
         config.duration("call-timeout"),
@@ -61,7 +65,7 @@ public record CraqSettings(
         config.duration("sweep-every"),
         config.bytes("batch-bytes", 256, MIB / 2),
         config.bytes("max-waiting-bytes", 2 * MIB, Long.MAX_VALUE),
-        config.bytes("max-pending-bytes", 2 * MIB, Long.MAX_VALUE),
+        config.bytes("max-pending-bytes", 2 * MIB, 48 * MIB),
         config.bytes("cache-bytes", MIB, Long.MAX_VALUE),
         config.bytes("write-buffer-bytes", 4096, 1024 * MIB),
         config.bytes("kept-free", 0, Long.MAX_VALUE),

@@ -3,28 +3,33 @@ package dev.troupe.craq;
 import dev.troupe.craq.CraqMessage.AskVersion;
 import dev.troupe.craq.CraqMessage.Read;
 import dev.troupe.craq.CraqMessage.Version;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayDeque;
+import java.util.function.Predicate;
 
 /**
  * Reads at a member that is not the tail (CRAQ §2.3). A clean key is answered at once. A dirty one
  * is answered when the tail has told its number, or when all that was dirty is committed.
+ *
+ * <p>Beyond the paper: one number tells the version of every key, so the reads that arrive while a
+ * query is under way share the next one.
  */
 final class DirtyReads {
   private static final int MOST_WAITING = 4096;
 
-  private record Waiting(Read read, long last) {}
+  /** The query is the first that leaves after the read has come; an earlier one may be stale. */
+  private record Waiting(Read read, long last, long query) {}
 
   private final Member member;
-  private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
+  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** Drawn, so that an answer to an earlier life meets no read. */
-  private long nextId;
+  /** The last query. Its start is drawn, so that an answer to an earlier life meets no read. */
+  private long asked;
+
+  private boolean underWay;
 
   DirtyReads(Member member) {
     this.member = member;
-    this.nextId = member.host.random().nextLong();
+    this.asked = member.host.random().nextLong(Long.MAX_VALUE / 2);
   }
 
   void onRead(Read read) {
@@ -33,28 +38,37 @@ final class DirtyReads {
       member.answer(read);
     } else if (waiting.size() < MOST_WAITING) {
       member.host.meters().dirtyReads.increment();
-      waiting.put(++nextId, new Waiting(read, member.log.last()));
+      waiting.add(new Waiting(read, member.log.last(), asked + 1));
+      if (!underWay) {
+        ask();
+      }
+    }
+  }
+
+  /** Sends a query if a read waits. */
+  void ask() {
+    underWay = !waiting.isEmpty();
+    if (underWay) {
       member.send(
-          member.chain.tail().node(), new AskVersion(member.epoch(), member.host.node(), nextId));
+          member.chain.tail().node(), new AskVersion(member.epoch(), member.host.node(), ++asked));
     }
   }
 
   /** The member has committed up to this version. */
   void onVersion(Version version) {
-    Waiting asked = waiting.remove(version.id());
-    if (asked != null) {
-      member.answer(asked.read());
+    answerWhile(next -> next.query() <= version.id() && version.id() <= asked);
+    if (version.id() == asked) {
+      ask();
     }
   }
 
   void onCommitted() {
-    for (Iterator<Waiting> oldest = waiting.values().iterator(); oldest.hasNext(); ) {
-      Waiting next = oldest.next();
-      if (next.last() > member.log.committed()) {
-        return;
-      }
-      oldest.remove();
-      member.answer(next.read());
+    answerWhile(next -> next.last() <= member.log.committed());
+  }
+
+  private void answerWhile(Predicate<Waiting> isDue) {
+    while (!waiting.isEmpty() && isDue.test(waiting.peek())) {
+      member.answer(waiting.remove().read());
     }
   }
 }

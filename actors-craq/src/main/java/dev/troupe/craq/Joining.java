@@ -5,12 +5,14 @@ import dev.troupe.craq.CraqMessage.Fetch;
 import dev.troupe.craq.CraqMessage.Fetched;
 import dev.troupe.craq.CraqMessage.Sign;
 import dev.troupe.craq.Store.Durability;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
 /**
  * A node that copies the chain from its tail while writes go on (CR §3.1). Each answer brings the
- * writes since the last one and the next page, so all keys copied so far are at one number.
+ * writes since the last one and the next page, so all keys copied so far are at one number. A page
+ * leaves out the items that this node still has from an earlier copy.
  */
 final class Joining extends Member {
   private long id = host.random().nextLong();
@@ -26,17 +28,17 @@ final class Joining extends Member {
 
   @Override
   ReceiveBuilder<Input> receives(ReceiveBuilder<Input> builder) {
-    return builder.onMessage(Fetched.class, got -> got.id() == id, stay(this::onFetched));
+    return builder.onMessage(
+        Fetched.class, got -> got.id() == id && sign != Sign.COPY_FAILED, stay(this::onFetched));
   }
 
   /** A whole copy is never begun again, because the manager may have made it a member by now. */
   @Override
   void onEntry() {
-
     if (isComplete()) {
       committed = log.committed();
     } else {
-      log.drop();
+      release();
     }
     fetch();
   }
@@ -47,7 +49,21 @@ final class Joining extends Member {
 
   private void fetch() {
     askedAt = host.now();
-    send(chain.tail().node(), new Fetch(epoch(), id, committed, after, isComplete()));
+    if (replica.flushes > 0 || sign == Sign.COPY_FAILED) {
+      return;
+    }
+    try {
+      Optional<Page> known = isComplete() ? Optional.empty() : Optional.of(nextKnown());
+      send(chain.tail().node(), new Fetch(epoch(), id, committed, after, known));
+    } catch (UncheckedIOException damaged) { // else each further join would fail at the same place
+      getContext().getLog().warn("Deleting the old items of {}", replica.name, damaged);
+      log.drop();
+      sign = Sign.COPY_FAILED;
+    }
+  }
+
+  private Page nextKnown() {
+    return CopyRules.withoutValues(log.page(after, host.settings().batchBytes()));
   }
 
   private void onFetched(Fetched got) {
@@ -82,7 +98,9 @@ final class Joining extends Member {
   private void copy(Page page) {
     log.copy(page);
     after = page.next();
-    page.entries().forEach(entry -> host.meters().copiedBytes.add(entry.item().value().length));
+    page.entries().stream()
+        .filter(entry -> entry.item() != null)
+        .forEach(entry -> host.meters().copiedBytes.add(entry.item().value().length));
   }
 
   @Override

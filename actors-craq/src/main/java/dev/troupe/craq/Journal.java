@@ -6,6 +6,7 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,11 +45,12 @@ abstract class Journal extends AbstractPersistentActor {
   record Appended(int chain, long since, long epoch, long committed, List<Write> writes) {}
 
   /**
-   * What a store is.
+   * What a store is. The server sends it to have it stored.
    *
    * @param cluster 0 until it has learnt of chains
+   * @param version of the newest configuration with chains that it has seen
    */
-  record Identity(long storage, long cluster) implements KryoMessage {}
+  record Identity(long storage, long cluster, long version) implements KryoMessage {}
 
   record Append(Appended writes, ActorRef<Member.Input> member) {}
 
@@ -146,7 +148,7 @@ abstract class Journal extends AbstractPersistentActor {
   /** A new store gets its identity behind an event, so that the loss of the journal shows. */
   private void onRecovered() {
     if (identity == null) {
-      identity = new Identity(host.random().nextLong(1, Long.MAX_VALUE), 0);
+      identity = new Identity(host.random().nextLong(1, Long.MAX_VALUE), 0, 0);
       persist(new Written(identity.storage(), List.of()), first -> orStop(this::begin));
     } else if (lastSequenceNr() == 0) {
       throw new IllegalStateException(
@@ -157,9 +159,12 @@ abstract class Journal extends AbstractPersistentActor {
   }
 
   private void begin() {
-    store.write(List.of(new Row(Rows.IDENTITY, codec.toBytes(identity))), Durability.SYNCED);
-
+    store(identity);
     server.tell(new Server.Recovered(store, identity, Map.of()));
+  }
+
+  private void store(Identity now) {
+    store.write(List.of(new Row(Rows.IDENTITY, codec.toBytes(now))), Durability.SYNCED);
   }
 
   @Override
@@ -168,6 +173,7 @@ abstract class Journal extends AbstractPersistentActor {
         .match(Append.class, this::onAppend)
         .matchEquals(Self.PERSIST, now -> persistWaiting())
         .match(Checkpointed.class, this::onCheckpointed)
+        .match(Identity.class, now -> orStop(() -> store(now)))
         .match(
             DeleteMessagesFailure.class,
             failed -> LOG.warn("CRAQ keeps old events for now: {}", failed.cause().toString()))
@@ -200,11 +206,14 @@ abstract class Journal extends AbstractPersistentActor {
 
   private void onPersisted(List<Append> batch) {
     host.meters().syncs.increment();
+    // One message for each member, which then forwards all its writes of this sync in one.
+    Map<ActorRef<Member.Input>, Member.Durable> newest = new LinkedHashMap<>();
     for (Append append : batch) {
       List<Write> writes = append.writes().writes();
       long last = writes.get(writes.size() - 1).number();
-      append.member().tell(new Member.Durable(append.writes().since(), last));
+      newest.put(append.member(), new Member.Durable(append.writes().since(), last));
     }
+    newest.forEach(ActorRef::tell);
     if (!checkpointing && bytesSinceCheckpoint >= host.settings().writeBufferBytes()) {
       checkpointing = true;
       bytesSinceCheckpoint = 0;
@@ -233,7 +242,7 @@ abstract class Journal extends AbstractPersistentActor {
     try {
       work.run();
     } catch (RuntimeException e) {
-      LOG.error("CRAQ cannot recover this node's chains", e);
+      LOG.error("CRAQ cannot use this node's store", e);
       getContext().stop(getSelf());
     }
   }

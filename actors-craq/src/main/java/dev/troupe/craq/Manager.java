@@ -175,10 +175,12 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   }
 
   private Effect<Event, Configuration> onHeartbeat(Configuration configuration, Heartbeat beat) {
-    if (beat.cluster() != 0 && beat.cluster() != configuration.cluster()) {
+    // An older state of the manager would bring back members that lack writes, or found them anew.
+    if ((beat.cluster() != 0 && beat.cluster() != configuration.cluster())
+        || beat.newestVersion() > configuration.version()) {
       if (strangers.add(beat.node())) {
         LOG.error(
-            "{} has chains that this manager has not founded, and gets no lease. Put the masters' journal back, or delete that node's folder craq.",
+            "{} has seen chains that this manager does not know, and gets no lease. Put the masters' newest journal back, or delete that node's folder craq.",
             beat.node());
       }
       return Effect().none();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -25,9 +26,9 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
  * configuration and the node's lease alone: no member acts on its own suspicion.
  */
 abstract sealed class Member extends AbstractBehavior<Member.Input>
-    permits Joining, Head, Middle, Tail, Alone, WithoutLease, Removed {
+    permits Joining, Forwarding, Tail, Alone, WithoutLease, Removed {
 
-  private static final int MOST_EARLY = 1024;
+  private static final int MOST_EARLY_BYTES = 1 << 20;
 
   interface Input {}
 
@@ -41,6 +42,8 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
 
   /** The journal has the writes of this copy up to a number. */
   record Durable(long since, long number) implements Input {}
+
+  private record Flushed(Throwable failure) implements Input {}
 
   /** What a state is made of. The copy is null for one that is not in the chain. */
   record Place(ActorContext<Input> context, Replica replica, Chain chain, Copy copy, State state) {}
@@ -126,6 +129,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
     member.report();
     replica.early.forEach(place.context().getSelf()::tell);
     replica.early.clear();
+    replica.earlyBytes = 0;
     return member;
   }
 
@@ -154,6 +158,7 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
         .onMessageEquals(Signal.LOOK, this::next)
         .onMessageEquals(Signal.TICK, this::tick)
         .onMessageEquals(Signal.SAVE, this::save)
+        .onMessage(Flushed.class, this::flushed)
         .onAnyMessage(other -> this)
         .build();
   }
@@ -176,8 +181,9 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   }
 
   private Behavior<Input> otherEpoch(ToMember message) {
-    if (message.epoch() > chain.epoch() && replica.early.size() < MOST_EARLY) {
+    if (message.epoch() > chain.epoch() && replica.earlyBytes < MOST_EARLY_BYTES) {
       replica.early.add(message);
+      replica.earlyBytes += message.size();
     }
     return this;
   }
@@ -203,6 +209,27 @@ abstract sealed class Member extends AbstractBehavior<Member.Input>
   private Behavior<Input> save() {
     log.save(Durability.UNLOGGED);
     replica.server.tell(Server.Signal.SAVED);
+    return this;
+  }
+
+  /**
+   * Gives the copy up and keeps its items. The journal no longer covers them, so a later copy may
+   * count on them only after a flush.
+   */
+  final void release() {
+    if (log.since() != 0) {
+      replica.flushes++;
+      var blocking = getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+      getContext().pipeToSelf(log.flush(blocking), (none, failure) -> new Flushed(failure));
+    }
+    log.release();
+  }
+
+  private Behavior<Input> flushed(Flushed flushed) {
+    if (flushed.failure() != null) {
+      throw new IllegalStateException("the store could not be flushed", flushed.failure());
+    }
+    replica.flushes--;
     return this;
   }
 

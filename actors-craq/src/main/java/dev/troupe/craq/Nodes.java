@@ -180,8 +180,9 @@ final class Nodes {
     return newest;
   }
 
+  /** A disk that has been replaced does not count. */
   List<String> full() {
-    return nodes.values().stream().filter(Node::isFull).map(node -> node.name).toList();
+    return byName().values().stream().filter(Node::isFull).map(node -> node.name).toList();
   }
 
   /** Without an accuser the fault is surely this node's, so those that it has accused are free. */

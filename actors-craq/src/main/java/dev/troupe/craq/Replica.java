@@ -29,6 +29,11 @@ final class Replica {
   /** Messages from those that have learnt of an epoch sooner. */
   final List<ToMember> early = new ArrayList<>();
 
+  long earlyBytes;
+
+  /** Those that are under way for the items of a former copy. */
+  int flushes;
+
   /** Null while it may not read. */
   volatile Reader reader;
 

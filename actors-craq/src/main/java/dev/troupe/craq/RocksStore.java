@@ -23,6 +23,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -59,6 +60,8 @@ final class RocksStore implements Store {
         new Options()
             .setCreateIfMissing(true)
             .setAvoidFlushDuringShutdown(true)
+            // By default RocksDB silently drops all that follows a damaged place in its log.
+            .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
             .setWriteBufferSize(settings.writeBufferBytes())
             .setMaxWriteBufferNumber(3)
             .setMemtablePrefixBloomSizeRatio(0.02)
@@ -66,6 +69,7 @@ final class RocksStore implements Store {
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setBytesPerSync(1 << 20) // else a sync of the journal waits for a whole table
             .setWalBytesPerSync(1 << 20)
+            .setMaxCompactionBytes(Math.max(keptFree / 2, 64 << 20)) // it needs as much room
             .setMaxOpenFiles(512)
             .setAllowFAllocate(false)
             .setMaxBgErrorResumeCount(0)
@@ -155,6 +159,14 @@ final class RocksStore implements Store {
     }
   }
 
+  /** A compaction that ran out of room would stop the store, and with it the reads. */
+  @Override
+  public void compact() {
+    if (folder.toFile().getUsableSpace() >= keptFree / 2) {
+      run(database::compactRange);
+    }
+  }
+
   @Override
   public boolean hasRoom() {
     return folder.toFile().getUsableSpace() >= keptFree;
@@ -162,14 +174,15 @@ final class RocksStore implements Store {
 
   @Override
   public void close() {
+    if (closed) {
+      return;
+    }
+    database.cancelAllBackgroundWork(false); // ends a flush or a compaction that holds the lock
     long stamp = closing.writeLock();
     try {
-      if (!closed) {
-        closed = true;
-        database.cancelAllBackgroundWork(false);
-        database.close();
-        closeOptions();
-      }
+      closed = true;
+      database.close();
+      closeOptions();
     } finally {
       closing.unlockWrite(stamp);
     }

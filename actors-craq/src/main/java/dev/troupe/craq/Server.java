@@ -60,6 +60,8 @@ final class Server extends AbstractBehavior<Server.Input> {
   private final org.apache.pekko.actor.ActorRef journal;
   private final Recovered disk;
   private final long life;
+  private final Executor blocking;
+  private final Reclaimer reclaimer;
   private final List<ActorRef<Member.Input>> members = new ArrayList<>();
   private Journal.Identity identity;
 
@@ -84,6 +86,8 @@ final class Server extends AbstractBehavior<Server.Input> {
     this.disk = disk;
     this.identity = disk.identity();
     this.life = host.random().nextLong();
+    this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    this.reclaimer = new Reclaimer(host, disk.store(), blocking);
     host.network().register(NAME, ToServer.class, context.getSelf());
     heartbeat(false);
   }
@@ -162,6 +166,8 @@ final class Server extends AbstractBehavior<Server.Input> {
     if (hasStuckMember()) {
       return this;
     }
+    boolean full = !disk.store().hasRoom();
+    reclaimer.onHeartbeat(full);
     host.sendToManager(
         new Heartbeat(
             host.node(),
@@ -172,9 +178,10 @@ final class Server extends AbstractBehavior<Server.Input> {
             lease == null ? -1 : lease.configuration().version(),
             isLeased(),
             host.settings().holdChains(),
-            !disk.store().hasRoom(),
+            full,
             urgent,
-            lease == null ? List.of() : lease.replicas().stream().map(one -> one.report).toList()));
+            lease == null ? List.of() : lease.replicas().stream().map(one -> one.report).toList(),
+            identity.version()));
     return this;
   }
 
@@ -214,17 +221,26 @@ final class Server extends AbstractBehavior<Server.Input> {
     if (first) {
       lease.replicas().forEach(this::spawn);
     }
+    if (identity.cluster() != 0 && configuration.version() > identity.version()) {
+      identity = identityIn(configuration);
+      tellJournal(identity); // a wait for the disk here would hold up the heartbeats
+    }
     if (newer.isPresent()) {
       tellMembers(Member.Signal.LOOK);
       router.tell(new Router.Configure(configuration.chains()));
     }
   }
 
+  private Journal.Identity identityIn(Configuration configuration) {
+    return new Journal.Identity(
+        identity.storage(), configuration.cluster(), configuration.version());
+  }
+
   private List<Replica> replicas(Configuration configuration) {
     KryoCodec codec = KryoCodec.of(getContext().getSystem());
     Store store = disk.store();
     if (identity.cluster() == 0) {
-      identity = new Journal.Identity(identity.storage(), configuration.cluster());
+      identity = identityIn(configuration);
       store.write(List.of(new Row(Rows.IDENTITY, codec.toBytes(identity))), Durability.SYNCED);
     }
     List<Replica> all = new ArrayList<>();
@@ -262,8 +278,6 @@ final class Server extends AbstractBehavior<Server.Input> {
 
   private Behavior<Input> onSaved() {
     if (--unsaved == 0) {
-      Executor blocking =
-          getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking());
       getContext()
           .pipeToSelf(
               CompletableFuture.runAsync(disk.store()::flush, blocking),

@@ -35,6 +35,9 @@ interface Store {
   /** Makes all earlier writes durable, which may take seconds. */
   void flush();
 
+  /** Gives the room of deleted and overwritten rows back, which may take hours. */
+  void compact();
+
   boolean hasRoom();
 
   void close();

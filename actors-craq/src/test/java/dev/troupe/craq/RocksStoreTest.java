@@ -6,16 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.craq.Store.Durability;
 import dev.troupe.craq.Store.Row;
+import java.io.File;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The promises of {@link Store}, on which the simulation's store is modelled. */
 class RocksStoreTest {
-  private static final CraqSettings SETTINGS = CraqSettings.of(ConfigFactory.load());
+  private static final CraqSettings SETTINGS =
+      CraqSettings.of(
+          ConfigFactory.parseString("troupe.craq.kept-free = 16 MiB")
+              .withFallback(ConfigFactory.load()));
 
   @TempDir Path folder;
 
@@ -45,6 +54,52 @@ class RocksStoreTest {
     store.close();
 
     assertThatThrownBy(() -> store.get(new byte[1])).hasMessageContaining("closed");
+  }
+
+  @Test
+  void aDamagedLogIsRefusedAndATornOneLosesOnlyItsLastWrite() throws IOException {
+    Store store = RocksStore.open(folder, SETTINGS);
+    for (int key = 1; key <= 3; key++) {
+      store.write(List.of(row(key)), Durability.SYNCED);
+    }
+    store.close();
+    Path log;
+    try (Stream<Path> files = Files.list(folder)) {
+      log = files.filter(file -> file.toString().endsWith(".log")).findAny().orElseThrow();
+    }
+    byte[] whole = Files.readAllBytes(log);
+    byte[] damaged = whole.clone();
+    damaged[whole.length / 2] ^= 1;
+
+    Files.write(log, damaged);
+    assertThatThrownBy(() -> RocksStore.open(folder, SETTINGS)).hasMessageContaining("checksum");
+
+    Files.write(log, Arrays.copyOf(whole, whole.length - 1));
+    Store again = RocksStore.open(folder, SETTINGS);
+    assertThat(keys(again)).containsExactly(1, 2);
+    again.close();
+  }
+
+  @Test
+  void deletedRowsKeepTheirRoomUntilACompaction() {
+    Store store = RocksStore.open(folder, SETTINGS);
+    byte[] value = new byte[4 << 20];
+    new Random(1).nextBytes(value);
+    store.write(List.of(row(1), new Row(new byte[] {2}, value), row(3)), Durability.UNLOGGED);
+    store.flush();
+    store.write(List.of(new Row(new byte[] {2}, null)), Durability.UNLOGGED);
+    assertThat(bytesOfTables()).isGreaterThan(value.length);
+
+    store.compact();
+
+    assertThat(keys(store)).containsExactly(1, 3);
+    store.close();
+    assertThat(bytesOfTables()).isLessThan(value.length / 10);
+  }
+
+  private long bytesOfTables() {
+    File[] tables = folder.toFile().listFiles((parent, name) -> name.endsWith(".sst"));
+    return Arrays.stream(tables).mapToLong(File::length).sum();
   }
 
   private static Row row(int key) {

@@ -105,6 +105,15 @@ public record CraqSimulation(String replay, Optional<Consumer<String>> trace)
         "all members have the same items",
         () -> IntStream.range(0, 4).allMatch(chain -> hasEqualCopies(world, chain)),
         Duration.ofSeconds(3));
+    sim.runUntil(
+        "only members keep items",
+        () -> IntStream.range(0, 4).allMatch(chain -> hasNoOtherCopy(world, chain)),
+        Duration.ofSeconds(3));
+  }
+
+  private static boolean hasNoOtherCopy(CraqWorld world, int chain) {
+    return world.servers.stream()
+        .allMatch(node -> world.chain(chain).has(node) || world.store(node).items(chain).isEmpty());
   }
 
   private static boolean hasEqualCopies(CraqWorld world, int chain) {

@@ -3,13 +3,15 @@ package dev.troupe.craq;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.craq.Chain.Copy;
+import dev.troupe.craq.CraqMessage.Fetch;
 import dev.troupe.craq.CraqMessage.Grant;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.craq.CraqStatus.NodeStatus;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
-import dev.troupe.net.Network;
+import dev.troupe.net.sim.FilteredNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
+import dev.troupe.net.sim.WatchedNetwork;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
@@ -30,7 +32,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.Cancellable;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -116,7 +117,9 @@ final class CraqWorld implements AutoCloseable {
         new Host(
             name,
             CraqSettings.of(own.withFallback(config)),
-            new Watched(network),
+            new WatchedNetwork(
+                new FilteredNetwork(network, leftToCarry -> false),
+                (to, message) -> carry(network, to, message)),
             network,
             node.random(),
             any -> true,
@@ -127,18 +130,24 @@ final class CraqWorld implements AutoCloseable {
     }
     Supplier<Store> store = () -> stores.get(name).open(node, () -> onServerFailed(name));
     clients.put(name, CraqClient.start(host, store, root::spawn));
+    root.getChildren().forEach(root::watch); // else the next crash would hide an actor's end
   }
 
   /** A server starts again after any exception, which would hide a bug. */
   private void onServerFailed(String node) {
     count("servers that a disk has stopped");
-    Duration since = sim.now().minusSeconds(2);
+    Duration since = sim.now().minusMillis(3_200); // the longest fault, a pause, and a slow sync
     require(
         sim.happened().stream()
             .filter(event -> event.at().compareTo(since) > 0)
             .anyMatch(event -> event.what().contains(" DISK " + node)),
         "a server fails only with its disk",
         node);
+  }
+
+  /** Of the node's present life. */
+  Replica replica(String node, int chain) {
+    return clients.get(node).host().lease().get().replicas().get(chain);
   }
 
   SimStore store(String node) {
@@ -242,38 +251,23 @@ final class CraqWorld implements AutoCloseable {
     sim.close();
   }
 
-  private final class Watched implements Network {
-    private final SimulatedNetwork network;
-
-    Watched(SimulatedNetwork network) {
-      this.network = network;
+  private void carry(SimulatedNetwork network, Address to, KryoMessage message) {
+    if (message instanceof Grant grant) {
+      grant.configuration().ifPresent(this::see);
+    } else if (message instanceof Reconfigured told) {
+      see(told.configuration());
+    } else if (message instanceof Fetch fetch
+        && fetch.committed() < 0
+        && !fetch.known().orElseThrow().entries().isEmpty()) {
+      count("copies begun on old items");
     }
-
-    @Override
-    public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
-      return network.register(actor, type, receiver);
-    }
-
-    @Override
-    public void unregister(String actor) {
-      network.unregister(actor);
-    }
-
-    @Override
-    public void send(Address to, KryoMessage message) {
-      if (message instanceof Grant grant) {
-        grant.configuration().ifPresent(CraqWorld.this::see);
-      } else if (message instanceof Reconfigured told) {
-        see(told.configuration());
-      }
-      Sent sent = new Sent(network.world().nodeName(), to.node(), (CraqMessage) message);
-      if (carries.test(sent)) {
-        Duration wait = waits.apply(sent);
-        if (wait.isZero()) {
-          network.send(to, message);
-        } else {
-          sim.schedule(wait, () -> network.send(to, message));
-        }
+    Sent sent = new Sent(network.world().nodeName(), to.node(), (CraqMessage) message);
+    if (carries.test(sent)) {
+      Duration wait = waits.apply(sent);
+      if (wait.isZero()) {
+        network.send(to, message);
+      } else {
+        sim.schedule(wait, () -> network.send(to, message));
       }
     }
   }

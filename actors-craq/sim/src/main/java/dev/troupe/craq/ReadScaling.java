@@ -1,6 +1,9 @@
 package dev.troupe.craq;
 
+import dev.troupe.craq.CraqMessage.AskVersion;
+import dev.troupe.craq.CraqMessage.Read;
 import dev.troupe.craq.CraqMessage.ToMember;
+import dev.troupe.craq.CraqMessage.Version;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,43 +17,54 @@ import org.apache.pekko.annotation.InternalApi;
  * and each member takes 1 ms for each message that it receives.
  *
  * @param readsPerSecond of virtual time
- * @param queriesPerRead the version queries, each of which is two more messages
+ * @param messagesPerRead the request, the answer, and a share of the version queries and theirs
  */
 @InternalApi
-public record ReadScaling(double readsPerSecond, double queriesPerRead) {
+public record ReadScaling(double readsPerSecond, double messagesPerRead) {
   private static final Duration SERVICE = Duration.ofMillis(1);
-  private static final Duration MEASURED = Duration.ofSeconds(1);
+  private static final Duration MEASURED = Duration.ofSeconds(2);
   private static final int CALLERS = 64;
-  private static final int KEYS = 16;
 
   /**
    * Runs one measurement.
    *
    * @param tailOnly whether it is plain chain replication
    * @param writeShare of all calls, from 0 to below 1
+   * @param keys among which each call draws; the fewer they are, the more reads meet a dirty one
    */
-  public static ReadScaling measure(int members, boolean tailOnly, double writeShare) {
+  public static ReadScaling measure(int members, boolean tailOnly, double writeShare, int keys) {
     String settings =
         "troupe.craq { chains = 1, copies = %s, reads = %s, repeat-after = 5s }"
             .formatted(members, tailOnly ? "tail" : "any");
     try (CraqWorld world = new CraqWorld(1, "", members, settings)) {
       world.awaitSettled();
-      for (int key = 0; key < KEYS; key++) {
-        Key name = Key.of("k" + key);
-        world.call(CraqWorld.MANAGER, craq -> craq.set(name, new byte[500]));
-      }
       cap(world);
-      long[] reads = {0};
+      Callers callers = new Callers(world, writeShare, keys);
       for (int caller = 0; caller < CALLERS; caller++) {
-        call(world, writeShare, reads);
+        callers.call();
       }
       world.sim.runFor(MEASURED.dividedBy(5));
-      reads[0] = 0;
-      long queries = world.sum(CraqCounters::dirtyReads);
+      callers.reads = 0;
+      long[] messages = {0};
+      world.carries =
+          sent -> {
+            CraqMessage it = sent.message();
+            messages[0] +=
+                it instanceof Read || it instanceof AskVersion || it instanceof Version ? 1 : 0;
+            return true;
+          };
       world.sim.runFor(MEASURED);
-      queries = world.sum(CraqCounters::dirtyReads) - queries;
-      return new ReadScaling(reads[0] * 1e3 / MEASURED.toMillis(), (double) queries / reads[0]);
+      return new ReadScaling(
+          callers.reads * 1e3 / MEASURED.toMillis(), 1 + (double) messages[0] / callers.reads);
     }
+  }
+
+  /**
+   * The ratio to the tail alone if no read met a dirty key and no write shared a message. A middle
+   * member then receives its share of the reads, and each write and its acknowledgement.
+   */
+  public static double idealRatio(int members, double writeShare) {
+    return 1 / ((1 - writeShare) / members + 2 * writeShare);
   }
 
   private static void cap(CraqWorld world) {
@@ -67,12 +81,28 @@ public record ReadScaling(double readsPerSecond, double queriesPerRead) {
         };
   }
 
-  private static void call(CraqWorld world, double writeShare, long[] reads) {
-    Key key = Key.of("k" + world.sim.random().nextInt(KEYS));
-    CompletableFuture<?> call =
-        world.sim.random().nextDouble() < writeShare
-            ? world.on(CraqWorld.MANAGER, craq -> craq.set(key, new byte[500]))
-            : world.on(CraqWorld.MANAGER, craq -> craq.get(key)).thenRun(() -> reads[0]++);
-    var unused = call.thenRun(() -> call(world, writeShare, reads));
+  private static final class Callers {
+    private final CraqWorld world;
+    private final double writeShare;
+    private final int keys;
+    private long calls;
+    long reads;
+
+    Callers(CraqWorld world, double writeShare, int keys) {
+      this.world = world;
+      this.writeShare = writeShare;
+      this.keys = keys;
+    }
+
+    /** The writes come evenly, so that a short run has their exact share. */
+    void call() {
+      Key key = Key.of("k" + world.sim.random().nextInt(keys));
+      calls++;
+      CompletableFuture<?> call =
+          (long) (calls * writeShare) > (long) ((calls - 1) * writeShare)
+              ? world.on(CraqWorld.MANAGER, craq -> craq.set(key, new byte[500]))
+              : world.on(CraqWorld.MANAGER, craq -> craq.get(key)).thenRun(() -> reads++);
+      var unused = call.thenRun(this::call);
+    }
   }
 }

@@ -16,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
@@ -30,6 +31,10 @@ final class SimStore {
   private TreeMap<byte[], byte[]> flushed = new TreeMap<>(Arrays::compareUnsigned);
   private TreeMap<byte[], byte[]> rows = new TreeMap<>(flushed);
   boolean hasRoom = true;
+  int compactions;
+
+  /** A key that no scan can read until it is cleared, or null. */
+  byte[] damaged;
 
   /** It fails with the node's disk, and calls back when it is closed. */
   Store open(SimNodeContext node, Runnable onClose) {
@@ -50,12 +55,21 @@ final class SimStore {
     return new Opened(node.files(), onClose);
   }
 
+  /** Changes a row on disk, for the next opening. */
+  void tamper(byte[] key, UnaryOperator<byte[]> change) {
+    unflushed.add(new Change(all -> all.put(key, change.apply(all.get(key))), Durability.SYNCED));
+  }
+
   /** A chain's items as text, to compare copies. */
   List<String> items(int chain) {
     return rows.subMap(Rows.prefix(chain), Rows.prefix(chain + 1)).entrySet().stream()
         .map(row -> Rows.entry(row.getKey(), row.getValue()))
-        .map(it -> it.key() + "=" + new String(it.item().value(), UTF_8) + "/" + it.item().token())
+        .map(it -> it.key() + "=" + text(it.item()))
         .toList();
+  }
+
+  private static String text(Item item) {
+    return new String(item.value(), UTF_8) + "/" + item.token() + "/" + item.expiresAtMillis();
   }
 
   private final class Opened implements Store {
@@ -85,6 +99,7 @@ final class SimStore {
     @Override
     public void clear(byte[] from, byte[] to, Durability durability) {
       change(all -> all.subMap(from, to).clear(), durability);
+      damaged = damaged != null && rows.containsKey(damaged) ? damaged : null;
     }
 
     private void change(Consumer<NavigableMap<byte[], byte[]>> apply, Durability durability) {
@@ -100,6 +115,9 @@ final class SimStore {
     public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor) {
       requireOpen();
       for (Map.Entry<byte[], byte[]> row : rows.subMap(from, to).entrySet()) {
+        if (Arrays.equals(row.getKey(), damaged)) {
+          throw new UncheckedIOException(new IOException("a block is damaged"));
+        }
         if (!visitor.test(row.getKey(), row.getValue())) {
           return;
         }
@@ -112,6 +130,11 @@ final class SimStore {
       requireOpen();
       flushed = new TreeMap<>(rows);
       unflushed.clear();
+    }
+
+    @Override
+    public void compact() {
+      compactions++;
     }
 
     @Override

@@ -23,7 +23,13 @@ class CraqSimulationTest {
             .mapToObj(seed -> SIMULATION.run(seed).exercised())
             .reduce(Counts.NONE, Counts::plus);
 
-    assertThat(List.of("heads removed", "middles removed", "tails removed", "joins"))
+    assertThat(
+            List.of(
+                "heads removed",
+                "middles removed",
+                "tails removed",
+                "joins",
+                "copies begun on old items"))
         .allMatch(part -> all.of(part) > 0);
     assertThat(List.of("dirty reads", "repeated calls", "writes sent again", "expired items"))
         .allMatch(part -> all.of(part) > 0);
@@ -39,11 +45,18 @@ class CraqSimulationTest {
   @ValueSource(ints = {3, 5, 7})
   @Tag("slow")
   void readsGrowWithTheChain(int members) {
-    double tail = ReadScaling.measure(members, true, 0).readsPerSecond();
+    double tail = ReadScaling.measure(members, true, 0, 16).readsPerSecond();
 
     assertThat(tail).isBetween(900.0, 1001.0);
-    assertThat(ReadScaling.measure(members, false, 0).readsPerSecond())
+    assertThat(ReadScaling.measure(members, false, 0, 16).readsPerSecond())
         .isGreaterThan(0.9 * members * tail);
+  }
+
+  @Test
+  @Tag("slow")
+  void dirtyReadsOfFewKeysDoNotOverloadTheTail() {
+    assertThat(ReadScaling.measure(7, false, 0.01, 16).readsPerSecond())
+        .isGreaterThan(0.75 * ReadScaling.idealRatio(7, 0.01) * 990);
   }
 
   @Test

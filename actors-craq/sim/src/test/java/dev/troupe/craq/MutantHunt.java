@@ -21,10 +21,13 @@ class MutantHunt {
     assertThat(MISTAKES.hunt(scratch)).isEmpty();
   }
 
-  /** In the JVM of one mutant. The seeds alone have to find it. */
+  /** In the JVM of one mutant. The scripted cases come after the first seeds. */
   public static void main(String[] args) {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim craq", seed, CraqSimulationTest.SIMULATION::run);
+      if (seed == 5) {
+        Probe.tests("dev.troupe.craq", ".*SimulationTest", ".*NamedCasesTest");
+      }
     }
     Probe.survived();
   }

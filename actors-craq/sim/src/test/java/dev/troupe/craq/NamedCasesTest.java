@@ -1,6 +1,5 @@
 package dev.troupe.craq;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +11,6 @@ import dev.troupe.craq.CraqMessage.Forward;
 import dev.troupe.craq.CraqMessage.Reply;
 import dev.troupe.craq.CraqMessage.ToMember;
 import dev.troupe.craq.Result.Status;
-import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,38 +20,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cases that the papers and the course's notes name, on one chain of three. */
-class NamedCasesTest {
-  private static final Key KEY = Key.of("counter");
-  private static final String CLIENT = CraqWorld.MANAGER;
-
-  private CraqWorld world;
-  private Sim sim;
-  private final List<Long> counted = new ArrayList<>();
-  private int begun;
-
-  private void start(String settings) {
-    String own = "troupe.craq { chains = 1, call-timeout = 20s, replace-after = 30s }\n";
-    world = new CraqWorld(1, "", 3, CraqWorld.SMALL + own + settings);
-    sim = world.sim;
-    world.awaitSettled();
-    set(CLIENT, KEY, "0");
-  }
-
-  @AfterEach
-  void close() {
-    world.close();
-  }
-
+class NamedCasesTest extends OneChain {
   @ParameterizedTest
   @CsvSource({"0,0", "1,1", "2,2", "0,1", "1,2", "0,2"})
   void incrementsCountOnceWhileOneOrTwoPositionsDie(int first, int second) {
@@ -361,47 +336,5 @@ class NamedCasesTest {
             call ->
                 call.handle((done, why) -> ((CraqException) why.getCause()).reason()).getNow(null))
         .containsExactly(Reason.UNAVAILABLE, Reason.UNAVAILABLE, Reason.OVERLOADED);
-  }
-
-  private String member(int place) {
-    return world.chain(0).members().get(place).node();
-  }
-
-  private Cancellable count() {
-    return sim.every(
-        Duration.ofMillis(1),
-        () -> {
-          if (begun - counted.size() < 8) {
-            begun++;
-            var unused =
-                world
-                    .on(CLIENT, craq -> craq.increment(KEY, 1))
-                    .thenAccept(it -> counted.add(it.number()));
-          }
-        });
-  }
-
-  private void assertCounted(Cancellable counting) {
-    counting.cancel();
-    sim.runUntil(() -> counted.size() == begun, CraqWorld.LIMIT);
-    assertThat(counted.stream().sorted().toList())
-        .isEqualTo(LongStream.rangeClosed(1, begun).boxed().toList());
-    assertThat(get(CLIENT, KEY)).isEqualTo(Integer.toString(begun));
-  }
-
-  private void set(String node, Key key, String value) {
-    assertThat(world.call(node, craq -> craq.set(key, bytes(value))).isDone()).isTrue();
-  }
-
-  private String get(String node, Key key) {
-    return text(world.call(node, craq -> craq.get(key)));
-  }
-
-  private static String text(Optional<Item> item) {
-    return item.map(it -> new String(it.value(), UTF_8)).orElse(null);
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(UTF_8);
   }
 }

@@ -45,21 +45,28 @@ final class SimCraqCommand implements Callable<Integer> {
   }
 
   private static void printReadScaling(PrintWriter out) {
-    out.println("One chain and 16 keys. A member takes 1 ms for each message that it receives.");
-    out.println("members  writes  reads/s: tail alone  all members  ratio  queries a read");
+    out.println("One chain. A member takes 1 ms for each message that it receives.");
+    out.println("Ratios are to the tail alone; the ideal one has no dirty reads and no batches.");
+    out.println(" ".repeat(40) + "10,000 keys             16 keys");
+    out.println(
+        "members  writes  tail's reads/s  ideal  ratio  messages a read  ratio  messages a read");
     for (int members : new int[] {3, 5, 7}) {
       for (int percent : new int[] {0, 1, 5, 20}) {
-        ReadScaling tail = ReadScaling.measure(members, true, percent / 100.0);
-        ReadScaling all = ReadScaling.measure(members, false, percent / 100.0);
+        double share = percent / 100.0;
+        double tail = ReadScaling.measure(members, true, share, 16).readsPerSecond();
+        ReadScaling many = ReadScaling.measure(members, false, share, 10_000);
+        ReadScaling few = ReadScaling.measure(members, false, share, 16);
         out.printf(
             Locale.ROOT,
-            "%7d  %5d%%  %19.0f  %11.0f  %5.2f  %14.2f%n",
+            "%7d  %5d%%  %14.0f  %5.2f  %5.2f  %15.2f  %5.2f  %15.2f%n",
             members,
             percent,
-            tail.readsPerSecond(),
-            all.readsPerSecond(),
-            all.readsPerSecond() / tail.readsPerSecond(),
-            all.queriesPerRead());
+            tail,
+            ReadScaling.idealRatio(members, share),
+            many.readsPerSecond() / tail,
+            many.messagesPerRead(),
+            few.readsPerSecond() / tail,
+            few.messagesPerRead());
         out.flush();
       }
     }
