@@ -103,7 +103,9 @@ final class ChunkDisk {
     this.name = name;
     this.files = files;
     this.several = several;
-    this.store = new ChunkStore(files, world.settings.sync(), world.settings.storage().journal());
+    ChunkServerSettings.Storage storage = world.settings.storage();
+    this.store =
+        new ChunkStore(files, world.settings.sync(), storage.journal(), storage.directWrites());
   }
 
   /** Like {@link ChunkServerWorld.Disk#run}; fails once the disk is given up. */

@@ -47,6 +47,7 @@ public record ChunkServerSettings(
    *
    * @param folders one on each disk, for a member of a cluster
    * @param diskTimeout when one of several disks is given up
+   * @param directWrites whether large appends pass the page cache by
    * @param journalBytes how large a disk's journal may get; 0 for none
    * @param smallAppend appends up to so many bytes are synced in the journal alone
    * @param checkpointAfter how long changes stay in the journal while it has room
@@ -57,6 +58,7 @@ public record ChunkServerSettings(
   public record Storage(
       List<String> folders,
       Duration diskTimeout,
+      boolean directWrites,
       long journalBytes,
       int smallAppend,
       Duration checkpointAfter,
@@ -74,6 +76,7 @@ public record ChunkServerSettings(
       return new Storage(
           List.copyOf(folders),
           config.duration("disk-timeout"),
+          application.getBoolean("troupe.gfs.chunkserver.direct-writes"),
           config.bytes("journal.size", 0, 1L << 30),
           (int) config.bytes("journal.small-append", 0, GfsLimits.PIECE),
           config.duration("journal.checkpoint-after"),

@@ -155,9 +155,9 @@ final class ReadPieces {
       }
       damaged = 0;
       torn.clear();
-      List<Address> nearest =
-          GfsClientRules.nearestFirst(
-              place.replicas(), calls.self(), world.random().nextInt(1 << 16));
+      int drawn = world.random().nextInt(1 << 16);
+      int first = ReadRules.firstReplica(calls.self(), place.handle(), piece.most(), drawn);
+      List<Address> nearest = GfsClientRules.nearestFirst(place.replicas(), calls.self(), first);
       nearest.stream().filter(server -> !isSilent(server)).forEach(untried::add);
       nearest.stream().filter(ReadPieces.this::isSilent).forEach(untried::add);
       tryNext();

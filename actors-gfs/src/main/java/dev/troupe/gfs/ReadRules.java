@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.net.Address;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
@@ -15,6 +16,16 @@ final class ReadRules {
     if (offset < 0 || length < 0) {
       throw new IllegalArgumentException("offset and length must not be negative");
     }
+  }
+
+  /**
+   * Chooses among equally near replicas. A client's large reads of a chunk stay with one, so that
+   * its disk reads ahead and only one page cache fills. Other clients choose other ones.
+   */
+  static int firstReplica(Address client, long handle, int bytes, int drawn) {
+    return bytes < 4 * GfsLimits.BLOCK
+        ? drawn
+        : Math.floorMod(client.actor().hashCode() + handle, 1 << 16);
   }
 
   /** The pieces of a part of a plain file, which may end sooner. */

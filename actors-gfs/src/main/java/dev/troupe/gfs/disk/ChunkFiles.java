@@ -36,6 +36,15 @@ public interface ChunkFiles extends AutoCloseable {
    */
   void append(String name, long at, byte[] bytes, int count) throws IOException;
 
+  /**
+   * As {@link #append}, for bytes that are about to be synced. They may go to the disk at once,
+   * without staying in the page cache.
+   */
+  @InternalApi
+  default void appendDirectly(String name, long at, byte[] bytes, int count) throws IOException {
+    append(name, at, bytes, count);
+  }
+
   /** Reads so many bytes; fewer only where the file ends. */
   byte[] read(String name, long offset, int count) throws IOException;
 

@@ -21,6 +21,7 @@ public final class ChunkStore implements AutoCloseable {
 
   final ChunkFiles files;
   final boolean sync;
+  final boolean direct;
   final ExtentCache extents = new ExtentCache();
   final TornMarks tornMarks;
   final Queue<Long> newlyDamaged = new ConcurrentLinkedQueue<>();
@@ -43,7 +44,18 @@ public final class ChunkStore implements AutoCloseable {
   /** A store with a journal. Open it first, and call {@link #checkpoint} regularly. */
   @InternalApi
   public ChunkStore(ChunkFiles files, boolean sync, JournalLimits limits) {
+    this(files, sync, limits, false);
+  }
+
+  /**
+   * The same, with a choice.
+   *
+   * @param direct whether large appends that are synced pass the page cache by
+   */
+  @InternalApi
+  public ChunkStore(ChunkFiles files, boolean sync, JournalLimits limits, boolean direct) {
     this.files = files;
+    this.direct = direct;
     this.sync = sync;
     this.tornMarks = new TornMarks(files);
     this.journal = new Journal(files, limits);

@@ -56,6 +56,10 @@ public final class FolderFiles implements ChunkFiles {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(FolderFiles.class);
 
+  /** Follows a file's name in the key of its second channel, which is for direct writes. */
+  private static final String FOR_DIRECT = "/direct";
+
+  private final DirectWrites direct = new DirectWrites();
   private final Path folder;
   private final int mostOpen;
   private final Map<String, Open> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -190,17 +194,45 @@ public final class FolderFiles implements ChunkFiles {
     use(
         name,
         channel -> {
-          // Asked by name: a file that was deleted meanwhile could still be written to.
-          long length = length(name);
-          if (length != at) {
-            throw new DamagedException(name + " has " + length + " bytes in the place of " + at);
-          }
+          checkEnd(name, at);
           ByteBuffer rest = ByteBuffer.wrap(bytes, 0, count);
           for (long to = at; rest.hasRemaining(); ) {
             to += channel.write(rest, to);
           }
           return null;
         });
+  }
+
+  @Override
+  @InternalApi
+  public void appendDirectly(String name, long at, byte[] bytes, int count) throws IOException {
+    if (!direct.takes(at, count)) {
+      append(name, at, bytes, count);
+      return;
+    }
+    checkEnd(name, at);
+    try {
+      use(
+          name + FOR_DIRECT,
+          channel -> {
+            direct.write(channel, at, bytes, count);
+            return null;
+          });
+    } catch (IOException failed) {
+      if (ReadErrors.isExcused(failed) || length(name) != at) {
+        throw failed;
+      }
+      append(name, at, bytes, count);
+      direct.giveUp(folder, failed);
+    }
+  }
+
+  /** Asked by name: a file that was deleted meanwhile could still be written to. */
+  private void checkEnd(String name, long at) throws IOException {
+    long length = length(name);
+    if (length != at) {
+      throw new DamagedException(name + " has " + length + " bytes in the place of " + at);
+    }
   }
 
   @Override
@@ -343,6 +375,10 @@ public final class FolderFiles implements ChunkFiles {
   }
 
   private FileChannel openChannel(String name) throws IOException {
+    if (name.endsWith(FOR_DIRECT)) {
+      return DirectWrites.open(
+          folder.resolve(name.substring(0, name.length() - FOR_DIRECT.length())));
+    }
     try {
       return FileChannel.open(
           folder.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -377,8 +413,13 @@ public final class FolderFiles implements ChunkFiles {
 
   /** The next who uses the name opens the file anew. */
   private void forget(String name) {
+    forgetChannel(name);
+    forgetChannel(name + FOR_DIRECT);
+  }
+
+  private void forgetChannel(String key) {
     synchronized (open) {
-      Open file = open.remove(name);
+      Open file = open.remove(key);
       if (file == null) {
         return;
       }

@@ -17,6 +17,9 @@ final class ReplicaChanges {
   /** From this length on a log is written anew when most of it is out of date. */
   private static final int LONG_LOG = 256 << 10;
 
+  /** Smaller appends stay in the page cache: they cost little there, and are often read soon. */
+  private static final int LARGE = 512 << 10;
+
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaChanges.class);
 
   private final ReplicaFiles replica;
@@ -102,8 +105,13 @@ final class ReplicaChanges {
       files.append(replica.data(), at, all.array(), bytes);
       return;
     }
+    boolean direct = sync && replica.store.direct && bytes > LARGE;
     for (Piece piece : pieces) {
-      files.append(replica.data(), at, piece.bytes(), piece.count());
+      if (direct) {
+        files.appendDirectly(replica.data(), at, piece.bytes(), piece.count());
+      } else {
+        files.append(replica.data(), at, piece.bytes(), piece.count());
+      }
       at += piece.count();
     }
   }

@@ -1,0 +1,78 @@
+package dev.troupe.gfs.disk;
+
+import static dev.troupe.gfs.GfsLimits.BLOCK;
+import static dev.troupe.gfs.GfsLimits.PIECE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectWritesTest {
+  private final Random random = new Random(1);
+
+  @TempDir Path folder;
+
+  private byte[] bytes(int count) {
+    byte[] bytes = new byte[count];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
+  @Test
+  void directAndCachedAppendsAndCutsMix() throws IOException {
+    try (FolderFiles files = FolderFiles.of(folder, 16)) {
+      files.create("f");
+      ByteArrayOutputStream all = new ByteArrayOutputStream();
+      for (int count : new int[] {PIECE, 100, BLOCK - 100, BLOCK, 5, PIECE}) {
+        byte[] more = bytes(count);
+        files.appendDirectly("f", all.size(), more, count);
+        all.write(more);
+        assertThat(files.read("f", 0, 4 * PIECE)).isEqualTo(all.toByteArray());
+      }
+      files.truncate("f", BLOCK);
+      byte[] expected = Arrays.copyOf(all.toByteArray(), BLOCK + PIECE);
+      Arrays.fill(expected, BLOCK, expected.length, (byte) 0);
+      files.appendDirectly("f", BLOCK, new byte[PIECE], PIECE);
+      assertThat(files.read("f", 0, 4 * PIECE)).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void aNameThatGetsAnotherFileIsOpenedAnew() throws IOException {
+    try (FolderFiles files = FolderFiles.of(folder, 16)) {
+      files.create("f");
+      files.appendDirectly("f", 0, bytes(BLOCK), BLOCK);
+      files.create("copy");
+      files.rename("copy", "f");
+      byte[] second = bytes(BLOCK);
+      files.appendDirectly("f", 0, second, BLOCK);
+      assertThat(folder.resolve("f")).hasBinaryContent(second);
+
+      assertThatThrownBy(() -> files.appendDirectly("f", 0, second, BLOCK))
+          .isInstanceOf(DamagedException.class);
+      Files.delete(folder.resolve("f"));
+      assertThatThrownBy(() -> files.appendDirectly("f", BLOCK, second, BLOCK))
+          .isInstanceOf(DamagedException.class);
+    }
+  }
+
+  @Test
+  void aFileSystemWithoutThemIsWrittenThroughTheCache() throws IOException {
+    Files.createFile(folder.resolve("f"));
+    // This device refuses O_DIRECT, as some file systems do.
+    Files.createSymbolicLink(folder.resolve("null"), Path.of("/dev/null"));
+    try (FolderFiles files = FolderFiles.of(folder, 16)) {
+      files.appendDirectly("null", 0, bytes(BLOCK), BLOCK);
+      byte[] bytes = bytes(BLOCK);
+      files.appendDirectly("f", 0, bytes, BLOCK);
+      assertThat(folder.resolve("f")).hasBinaryContent(bytes);
+    }
+  }
+}
