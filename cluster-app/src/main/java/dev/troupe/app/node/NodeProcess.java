@@ -43,21 +43,33 @@ public final class NodeProcess {
                   ConfigValueFactory.fromAnyRef(
                       configFile.toAbsolutePath().normalize().toString()));
       settings = NodeSettings.of(config);
-      MonitoringSettings.of(config, settings);
-      NodeConfig.checkParts(NodeConfig.complete(config, settings));
     } catch (BadSetting e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
     }
     try (LockFile lock = lockFolder(settings.data());
         PortClaim ports = PortClaim.of(config, settings)) {
+      openLog(settings);
+      checkParts(config, settings);
       NodeSettings placed = settings.votes() ? settings : NodeSettings.of(ports.config());
       checkPorts(placed);
-      openLog(placed);
       PortClaim.note(placed);
       runLocked(ports.config(), placed, factory, say);
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCode.FAILED, "troupe.node.data: " + settings.data() + ": " + e, e);
+    }
+  }
+
+  /**
+   * Only with the log open: a check may make the first logger, as Netty's helpers for addresses do,
+   * and Logback then keeps the configuration of that moment.
+   */
+  private static void checkParts(Config config, NodeSettings settings) {
+    try {
+      MonitoringSettings.of(config, settings);
+      NodeConfig.checkParts(NodeConfig.complete(config, settings));
+    } catch (BadSetting e) {
+      throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
     }
   }
 
