@@ -21,10 +21,13 @@ class UpWithTest {
       cluster.up().expect(0);
       assertThat(cluster.node(1).path("services").has("craq")).isFalse();
 
-      cluster.up("--with", "craq").expect(0);
+      String said = cluster.up("--with", "craq").expect(0).out();
+      assertThat(said.lines().filter(line -> line.contains(" at port ")))
+          .containsExactly("n1 memcached at port " + cluster.node(1).at("/ports/memcached"));
       try (MemcachedClient client = new MemcachedClient(cluster, 1)) {
         assertThat(client.set("session", "kept")).isEqualTo("STORED");
       }
+      assertThat(cluster.place(1).logFile()).content().contains("n1 serves");
       long pid = cluster.pid(1);
       cluster.up("--with", "craq").expect(0);
       assertThat(cluster.pid(1)).as("no second restart").isEqualTo(pid);

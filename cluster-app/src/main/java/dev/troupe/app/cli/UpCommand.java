@@ -13,7 +13,6 @@ import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeFolders;
 import dev.troupe.app.ops.NodeLauncher;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Processes;
@@ -27,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -283,14 +283,23 @@ final class UpCommand implements Callable<Integer> {
     }
     out.println();
     out.print(StatusTable.of(view));
-    for (NodeView node : view.nodes()) {
-      if (node.services().has("craq")) {
-        out.println(
-            node.place().name() + " memcached at port " + node.ports().get(NodePort.MEMCACHED));
-      }
-    }
+    view.nodes().forEach(node -> printAddedPorts(out, node));
     out.println("\nThe cluster's page: " + view.nodes().get(0).place().page());
     out.flush();
+  }
+
+  /** Whoever has added a system wants to connect to it next. */
+  private static void printAddedPorts(PrintWriter out, NodeView node) {
+    Set<String> added = new HashSet<>();
+    node.services().fieldNames().forEachRemaining(added::add);
+    added.removeAll(AllServices.usual());
+    node.ports()
+        .forEach(
+            (port, number) -> {
+              if (port.isOptional() && port.isFor(added)) {
+                out.println(node.place().name() + " " + port.key() + " at port " + number);
+              }
+            });
   }
 
   /** Until Ctrl-C, or until all the nodes have ended: well, if each was told to. */

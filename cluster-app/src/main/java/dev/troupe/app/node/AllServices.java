@@ -39,7 +39,8 @@ public final class AllServices {
   }
 
   /** The roles of a node whose settings name none. */
-  static SortedSet<String> usual() {
+  @InternalApi
+  public static SortedSet<String> usual() {
     return ALL.stream()
         .filter(NodeService::isUsual)
         .map(NodeService::name)

@@ -5,36 +5,36 @@ import java.util.Set;
 
 /**
  * What a node listens for. Part of the contract: node i of a cluster that {@code up} has made has
- * them at base port + 10 i, and the next ones, in this order; new ones come last.
+ * them at base port + 10 i, and the next ones, in this order. New ones come last, at the offsets
+ * 10,000 to 10,009.
  */
 public enum NodePort {
   /** The Redis protocol. */
-  REDIS,
+  REDIS(0, null),
   /** Status, health and metrics. */
-  HTTP,
+  HTTP(1, null),
   /** Pekko's remoting. */
-  CLUSTER,
+  CLUSTER(2, null),
   /** The data lane, which all services of a node share. */
-  DATA,
+  DATA(3, null),
   /** SFTP, to the files of Frangipani. */
-  SFTP("frangipani"),
+  SFTP(4, "frangipani"),
   /** ZooKeeper's client protocol. */
-  ZOOKEEPER("zookeeper"),
+  ZOOKEEPER(5, "zookeeper"),
   /** The Redis protocol for clients of Redis Cluster, where a node speaks for its own slots. */
-  SLOTS("store"),
+  SLOTS(6, "store"),
   /** WebHDFS, to the files of GFS. It skips a number, which the port for monitoring has. */
-  WEBHDFS("gfs"),
+  WEBHDFS(8, "gfs"),
   /** memcached's protocols, to the items of the chains. */
-  MEMCACHED("craq");
+  MEMCACHED(9, "craq");
+
+  private final int offset;
 
   /** Null for the ports that every node is given. */
   private final String role;
 
-  NodePort() {
-    this(null);
-  }
-
-  NodePort(String role) {
+  NodePort(int offset, String role) {
+    this.offset = offset;
     this.role = role;
   }
 
@@ -55,7 +55,7 @@ public enum NodePort {
 
   /** How far behind a node's first port it usually is. */
   int offset() {
-    return compareTo(SLOTS) > 0 ? ordinal() + 1 : ordinal();
+    return offset;
   }
 
   /** Its name in settings and in a node's status. */
