@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
 /** Brings chunks to new versions, as {@link NewVersion} tells. */
@@ -29,12 +28,12 @@ final class MasterChunks {
 
   private final GfsSettings settings;
   private final MasterServers servers;
-  private final MasterLocations locations;
   private final MasterLeases leases;
   private final Address self;
   private final RandomGenerator random;
   private final TreeMap<Long, NewVersion> moving = new TreeMap<>();
-  private long lastOrder;
+  private final VersionMembers choice;
+  private final VersionOrders orders;
 
   MasterChunks(
       GfsSettings settings,
@@ -45,12 +44,11 @@ final class MasterChunks {
       RandomGenerator random) {
     this.settings = settings;
     this.servers = servers;
-    this.locations = locations;
     this.leases = leases;
     this.self = self;
     this.random = random;
-    // Chunkservers know orders by their numbers, so those of the former master must not come again.
-    this.lastOrder = random.nextLong() >>> 2;
+    this.choice = new VersionMembers(servers, locations, random);
+    this.orders = new VersionOrders(settings, servers, random);
   }
 
   /** Null if the chunk stays at its version. */
@@ -109,9 +107,10 @@ final class MasterChunks {
       Set<String> failed,
       List<Address> joiners,
       boolean forLease) {
-    List<MasterServer> members = members(turn, chunk, failed, joiners);
+    List<MasterServer> members = choice.members(turn, chunk, failed, joiners);
     MasterFile file = turn.state().names().file(chunk.fileId());
-    List<MasterServer> makers = chunk.isNew() ? makers(turn, file, members, failed) : List.of();
+    List<MasterServer> makers =
+        chunk.isNew() ? choice.makers(turn, file, members, failed) : List.of();
     end(chunk.handle());
     if (members.isEmpty() && makers.isEmpty()) {
       return false;
@@ -123,82 +122,20 @@ final class MasterChunks {
     leases.end(chunk.handle());
     NewVersion next = new NewVersion(turn.state().chunk(chunk.handle()), joiners, failed, forLease);
     moving.put(chunk.handle(), next);
-    occupy(next, members.isEmpty() ? makers : members);
+    choice.occupy(next, members.isEmpty() ? makers : members);
     for (MasterServer server : members) {
-      ask(turn, next, server.address, id -> new TakeVersion(self, id, chunk.handle(), version));
+      orders.ask(
+          turn, next, server.address, id -> new TakeVersion(self, id, chunk.handle(), version));
     }
     for (MasterServer server : makers) {
       server.placed++;
-      ask(
+      orders.ask(
           turn,
           next,
           server.address,
           id -> new CreateReplica(self, id, chunk.handle(), version, server.life));
     }
     return true;
-  }
-
-  /** Each joiner is to copy from the member that has the least to do. */
-  private void occupy(NewVersion next, List<MasterServer> members) {
-    for (Address joiner : next.joiners) {
-      int least = members.stream().mapToInt(server -> server.copies).min().orElseThrow();
-      List<MasterServer> idle = members.stream().filter(one -> one.copies == least).toList();
-      MasterServer source = idle.get(random.nextInt(idle.size()));
-      next.sources.put(joiner.node(), source.address);
-      next.occupy(source);
-      next.occupy(servers.get(joiner.node()));
-    }
-    if (next.joiners.isEmpty() && !next.forLease) {
-      members.forEach(next::occupy);
-    }
-  }
-
-  /**
-   * Retiring holders are left behind as soon as the others are enough. A torn replica is not, since
-   * only the others can show that it has lost nothing.
-   */
-  private List<MasterServer> members(
-      MasterTurn turn, MasterChunk chunk, Set<String> failed, List<Address> joiners) {
-    List<MasterServer> members = servers.withGood(chunk);
-    members.removeIf(server -> cannotTake(server, failed, turn.nanos()));
-    members.removeIf(server -> !turn.state().holders().mayBeMember(server.node(), chunk));
-    List<MasterServer> staying = locations.staying(turn, members);
-    List<MasterServer> whole = new ArrayList<>(staying);
-    whole.removeIf(server -> server.replica(chunk.handle()).torn());
-    return joiners.isEmpty() && locations.areEnough(turn, chunk, whole) ? staying : members;
-  }
-
-  private boolean cannotTake(MasterServer server, Set<String> failed, long nanos) {
-    return failed.contains(server.node()) || servers.isSuspected(server, nanos);
-  }
-
-  /** Who makes the replicas that a chunk without any bytes does not have yet. */
-  private List<MasterServer> makers(
-      MasterTurn turn, MasterFile file, List<MasterServer> members, Set<String> failed) {
-    Set<String> racks = new TreeSet<>();
-    members.forEach(server -> racks.add(server.rack));
-    List<MasterServer> candidates = locations.staying(turn);
-    candidates.removeAll(members);
-    candidates.removeIf(server -> cannotTake(server, failed, turn.nanos()));
-    int missing = file.replication() - members.size();
-    return PlacementRules.choose(candidates, racks, missing, file.chunkSize(), random);
-  }
-
-  private void ask(
-      MasterTurn turn, NewVersion next, Address server, LongFunction<ReplicaOrder> order) {
-    ask(turn, next, server, 0, order);
-  }
-
-  private void ask(
-      MasterTurn turn,
-      NewVersion next,
-      Address server,
-      long moreNanos,
-      LongFunction<ReplicaOrder> order) {
-    ReplicaOrder given = order.apply(++lastOrder);
-    long until = turn.nanos() + settings.master().orderTimeout().toNanos() + moreNanos;
-    next.ask(new Open(server, given, turn.nanos(), until));
-    turn.send(server, given);
   }
 
   /** A chunkserver tells how an order went. */
@@ -289,7 +226,7 @@ final class MasterChunks {
     next.step = Step.CUT;
     long length = next.length();
     for (Address server : next.tooLong()) {
-      ask(
+      orders.ask(
           turn,
           next,
           server,
@@ -308,7 +245,7 @@ final class MasterChunks {
     next.step = Step.VERIFY;
     long nanos = LeaseRules.copyNanos(next.length(), settings.master().copyBytesPerSecond());
     for (Address server : next.addresses()) {
-      ask(
+      orders.ask(
           turn,
           next,
           server,
@@ -323,7 +260,7 @@ final class MasterChunks {
     long rate = settings.master().copyBytesPerSecond();
     for (Address joiner : next.joiners) {
       Address from = next.sources.get(joiner.node());
-      ask(
+      orders.ask(
           turn,
           next,
           joiner,
@@ -384,7 +321,7 @@ final class MasterChunks {
     long chunkSize = file(turn, next).chunkSize();
     List<Address> replicas = next.addresses();
     Address primary = replicas.get(random.nextInt(replicas.size()));
-    ask(
+    orders.ask(
         turn,
         next,
         primary,
@@ -424,40 +361,13 @@ final class MasterChunks {
       if (isGone(turn, next)) {
         continue;
       }
-      Set<String> failed = late(turn.nanos(), next);
+      Set<String> failed = orders.late(turn.nanos(), next);
       if (!failed.isEmpty()) {
         without(turn, next, failed);
       } else if (next.step == Step.WAIT && turn.nanos() - next.waitUntilNanos >= 0) {
         settle(turn, next);
       } else {
-        repeat(turn, next);
-      }
-    }
-  }
-
-  private Set<String> late(long nanos, NewVersion next) {
-    Set<String> late = new TreeSet<>();
-    for (Open open : next.open()) {
-      if (nanos - open.givenUpNanos > 0) {
-        late.add(open.server.node());
-      }
-    }
-    Set<String> needed = new TreeSet<>(next.members.keySet());
-    next.open().forEach(open -> needed.add(open.server.node()));
-    for (String node : needed) {
-      MasterServer server = servers.get(node);
-      if (server == null || servers.isSuspected(server, nanos)) {
-        late.add(node);
-      }
-    }
-    return late;
-  }
-
-  private void repeat(MasterTurn turn, NewVersion next) {
-    for (Open open : next.open()) {
-      if (turn.nanos() - open.sentNanos > settings.heartbeat().toNanos()) {
-        open.sentNanos = turn.nanos();
-        turn.send(open.server, open.order);
+        orders.repeat(turn, next);
       }
     }
   }

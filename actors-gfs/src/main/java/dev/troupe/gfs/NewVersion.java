@@ -37,7 +37,7 @@ import java.util.TreeSet;
  *       one had the settled version before, or a copy.
  * </ol>
  *
- * <p>{@link MasterChunks} sends the orders and repeats them.
+ * <p>{@link MasterChunks} takes it through these steps.
  */
 final class NewVersion {
 
