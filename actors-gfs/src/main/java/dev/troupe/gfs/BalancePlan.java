@@ -2,12 +2,18 @@ package dev.troupe.gfs;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * How full the chunkservers will be after the moves that have begun, and which moves help (§4.3). A
  * chunkserver's share is the part of all bytes that its room is of all room.
+ *
+ * <p>Replicas go from those with more than their share to those with less. But a whole rack may be
+ * above or below, since no chunk may lose a rack. So within a rack they also go from any fuller
+ * chunkserver to one with too little, and from one with too much to any emptier one.
  */
 final class BalancePlan {
 
@@ -41,13 +47,22 @@ final class BalancePlan {
       return used - fair;
     }
 
-    private boolean isOff() {
-      return Math.abs(excess()) > tolerance;
+    private boolean hasTooMuch() {
+      return excess() > tolerance;
+    }
+
+    private boolean hasTooLittle() {
+      return -excess() > tolerance;
     }
   }
 
   private final Map<String, Share> byNode = new HashMap<>();
   private final List<Share> all = new ArrayList<>();
+
+  /** In which a chunkserver has too much, and too little; none if there is only one rack. */
+  private final Set<String> racksWithTooMuch = new HashSet<>();
+
+  private final Set<String> racksWithTooLittle = new HashSet<>();
 
   /**
    * @param percent of its share that a chunkserver may have more or less
@@ -61,6 +76,12 @@ final class BalancePlan {
       all.add(share);
       byNode.put(server.node(), share);
     }
+    if (!PlacementRules.isMisplaced(servers)) {
+      all.stream().filter(Share::hasTooMuch).forEach(one -> racksWithTooMuch.add(one.server.rack));
+      all.stream()
+          .filter(Share::hasTooLittle)
+          .forEach(one -> racksWithTooLittle.add(one.server.rack));
+    }
   }
 
   private static double room(MasterServer server) {
@@ -73,9 +94,12 @@ final class BalancePlan {
     return share != null && share.server == server ? share : null;
   }
 
-  /** Those that have less than their shares. */
+  /** Those that may get replicas. */
   List<Share> targets() {
-    return all.stream().filter(share -> share.excess() < 0 && !share.failed).toList();
+    return all.stream()
+        .filter(share -> share.excess() < 0 || racksWithTooMuch.contains(share.server.rack))
+        .filter(share -> !share.failed)
+        .toList();
   }
 
   /** The bytes beyond the tolerance, on the side where they are more. */
@@ -89,9 +113,8 @@ final class BalancePlan {
     return (long) Math.ceil(Math.max(over, under));
   }
 
-  /** Whether it has more than its share. */
-  static boolean mayGive(Share share) {
-    return share != null && share.excess() > 0;
+  boolean mayGive(Share share) {
+    return share != null && (share.excess() > 0 || racksWithTooLittle.contains(share.server.rack));
   }
 
   /**
@@ -102,8 +125,9 @@ final class BalancePlan {
    */
   static boolean helps(Share from, Share to, long bytes, List<MasterServer> good) {
     double step = bytes / from.room + bytes / to.room;
-    return to.excess() < 0
-        && (from.isOff() || to.isOff())
+    boolean withinRack = from.server.rack.equals(to.server.rack);
+    return (withinRack || (from.excess() > 0 && to.excess() < 0))
+        && (from.hasTooMuch() || to.hasTooLittle())
         && from.fullness() - to.fullness() >= 0.75 * step
         && keepsRacks(from.server, to.server, good);
   }

@@ -105,7 +105,7 @@ final class BalanceRound {
   private boolean look(MasterTurn turn, MasterChunk chunk, List<Share> targets) {
     List<MasterServer> good = servers.withGood(chunk);
     List<Share> sources = new ArrayList<>();
-    good.stream().map(plan::of).filter(BalancePlan::mayGive).forEach(sources::add);
+    good.stream().map(plan::of).filter(plan::mayGive).forEach(sources::add);
     if (sources.isEmpty() || moves.containsKey(chunk.handle())) {
       return false;
     }

@@ -2,12 +2,14 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.SimFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.stream.javadsl.Sink;
 
@@ -47,23 +49,32 @@ final class SimBalancer {
       double off = Math.abs(server.usedBytes() - share) - SLACK;
       // Racks may keep the others uneven, and then the master says so.
       if ((end.bytesToMove() == 0 && off > share * PERCENT / 100)
-          || (server.node().equals(added)
-              && canGain(server, all, mean)
-              && server.usedBytes() + SLACK < share / 4)) {
+          || (server.node().equals(added) && server.usedBytes() + SLACK < share / 4)) {
         throw world.sim.failure(Rule.BALANCED, end + " with " + all);
       }
+      all.stream()
+          .filter(other -> other.rack().equals(server.rack()))
+          .forEach(neighbour -> mustBeEven(server, neighbour, mean));
     }
   }
 
-  /**
-   * A move must not cost a chunk a rack. So a server that shares its rack is sure of replicas only
-   * from its neighbours there, and they give none unless they have more than their share.
-   */
-  private static boolean canGain(ChunkServerUsage added, List<ChunkServerUsage> all, double mean) {
-    List<ChunkServerUsage> neighbours =
-        all.stream().filter(one -> !one.equals(added) && one.rack().equals(added.rack())).toList();
-    return neighbours.isEmpty()
-        || neighbours.stream().anyMatch(one -> one.usedBytes() - SLACK > mean * room(one));
+  /** A move within a rack costs no chunk a rack, so none that helps may be left. */
+  private void mustBeEven(ChunkServerUsage from, ChunkServerUsage to, double mean) {
+    double most = mean * room(from) * (100 + PERCENT) / 100 + SLACK;
+    double least = mean * room(to) * (100 - PERCENT) / 100 - SLACK;
+    if (from.usedBytes() <= most && to.usedBytes() >= least) {
+      return;
+    }
+    SimFiles files = world.sim.node(from.node()).files();
+    Set<Long> movable = new TreeSet<>(FoundReplica.handles(files));
+    FoundReplica.handles(world.sim.node(to.node()).files()).forEach(movable::remove);
+    for (long handle : movable) {
+      int bytes = FoundReplica.of(files, handle).bytes().length;
+      double left = (double) (from.usedBytes() - bytes - SLACK) / room(from);
+      if (bytes > 0 && left > (double) (to.usedBytes() + bytes) / room(to)) {
+        throw world.sim.failure(Rule.BALANCED, from + " could give " + handle + " to " + to);
+      }
+    }
   }
 
   private static long room(ChunkServerUsage server) {

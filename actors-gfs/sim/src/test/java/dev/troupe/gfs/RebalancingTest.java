@@ -38,9 +38,8 @@ class RebalancingTest {
 
       audit.awaitReplicas();
       balancer.check();
-      // Its share is 15, but the first rack must keep a replica of each chunk, which is above its
-      // own.
-      assertThat(FoundReplica.handles(world.sim.node("s6").files())).hasSizeGreaterThan(4);
+      // Its share is 15 of the 120 replicas, as two others have two disks. 20 percent less is 12.
+      assertThat(FoundReplica.handles(world.sim.node("s6").files())).hasSizeBetween(12, 15);
       for (String path : paths) {
         String read = audit.ask(user -> user.gfs().readString(path));
         assertThat(read).isEqualTo(text);
