@@ -12,15 +12,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Looks at the whole file system when all is quiet again: at its disks, and as a reader. */
 final class Audit {
@@ -87,16 +91,17 @@ final class Audit {
   /** The paths of the files of all chunks, by handle. */
   Map<Long, String> paths() {
     Map<Long, String> paths = new TreeMap<>();
-    below("/").forEach(file -> places(file).forEach(at -> paths.put(at.handle(), file.path())));
+    places().forEach((file, all) -> all.forEach(at -> paths.put(at.handle(), file.path())));
     return paths;
   }
 
   /** How many replicas each chunk should have, by handle. */
   Map<Long, Integer> replication() {
     Map<Long, Integer> wanted = new TreeMap<>();
-    for (FileStatus file : below("/")) {
-      places(file).forEach(at -> wanted.merge(at.handle(), file.replication(), Math::max));
-    }
+    places()
+        .forEach(
+            (file, all) ->
+                all.forEach(at -> wanted.merge(at.handle(), file.replication(), Math::max)));
     return wanted;
   }
 
@@ -109,8 +114,9 @@ final class Audit {
   private List<String> wrong() {
     Map<Long, ChunkPlace> chunks = new TreeMap<>();
     List<String> wrong = new ArrayList<>();
-    for (FileStatus file : below("/")) {
-      for (ChunkPlace place : places(file)) {
+    for (Map.Entry<FileStatus, List<ChunkPlace>> one : places().entrySet()) {
+      FileStatus file = one.getKey();
+      for (ChunkPlace place : one.getValue()) {
         chunks.put(place.handle(), place);
         if (place.version() > 0 && isMisplaced(place)) {
           wrong.add(file.path() + " has in one rack " + place);
@@ -161,36 +167,56 @@ final class Audit {
             });
   }
 
-  private List<FileStatus> below(String folder) {
+  /** Lists all folders of a depth together. */
+  private List<FileStatus> below(List<String> folders) {
     List<FileStatus> files = new ArrayList<>();
-    for (FileStatus file : ask(user -> user.gfs().list(folder))) {
+    List<String> deeper = new ArrayList<>();
+    for (FileStatus file : ask(user -> list(user, folders))) {
       if (file.kind() == FileKind.FOLDER) {
-        files.addAll(below(file.path()));
+        deeper.add(file.path());
       } else {
         files.add(file);
       }
     }
+    if (!deeper.isEmpty()) {
+      files.addAll(below(deeper));
+    }
     return files;
   }
 
-  private List<ChunkPlace> places(FileStatus file) {
-    AtomicReference<List<ChunkPlace>> found = new AtomicReference<>();
-    Duration end = world.sim.now().plus(LIMIT);
-    while (found.get() == null) {
-      if (world.sim.now().compareTo(end) > 0) {
-        throw world.sim.failure("the master tells where chunks are", file.toString());
-      }
-      GfsWorld.on(node, user -> locate(user, file, found)); // again, as messages may be lost
-      world.sim.runFor(Duration.ofMillis(20));
+  private static CompletionStage<List<FileStatus>> list(User user, List<String> folders) {
+    CompletionStage<List<FileStatus>> all = CompletableFuture.completedFuture(List.of());
+    for (String folder : folders) {
+      all =
+          all.thenCombine(
+              user.gfs().list(folder),
+              (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
     }
-    return found.get();
+    return all;
   }
 
-  private void locate(User user, FileStatus file, AtomicReference<List<ChunkPlace>> found) {
+  /** Asks for all files together, since the whole cluster runs meanwhile. */
+  private Map<FileStatus, List<ChunkPlace>> places() {
+    List<FileStatus> missing = below(List.of("/"));
+    Map<FileStatus, List<ChunkPlace>> found = new TreeMap<>(Comparator.comparing(FileStatus::path));
+    Duration end = world.sim.now().plus(LIMIT);
+    while (!missing.isEmpty()) {
+      if (world.sim.now().compareTo(end) > 0) {
+        throw world.sim.failure("the master tells where chunks are", missing.toString());
+      }
+      List<FileStatus> asked = List.copyOf(missing); // again, as messages may be lost
+      GfsWorld.on(node, user -> asked.forEach(file -> locate(user, file, found)));
+      world.sim.runFor(Duration.ofMillis(20));
+      missing.removeIf(found::containsKey);
+    }
+    return new LinkedHashMap<>(found);
+  }
+
+  private void locate(User user, FileStatus file, Map<FileStatus, List<ChunkPlace>> found) {
     user.network()
         .world()
         .network()
-        .register("audit-" + file.fileId(), answer -> found.set(((Places) answer).chunks()));
+        .register("audit-" + file.fileId(), answer -> found.put(file, ((Places) answer).chunks()));
     Address here = SimulatedNetwork.address(node.name(), "audit-" + file.fileId());
     user.network()
         .send(

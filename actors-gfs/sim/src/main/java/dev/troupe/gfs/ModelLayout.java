@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.pcollections.TreePSet;
 
 /**
  * Where the full chunks of a large cluster are, as a formula, so that its chunkservers need no
@@ -29,7 +30,7 @@ final class ModelLayout {
   ModelLayout(int servers, int chunks) {
     SplittableRandom random = new SplittableRandom(1);
     this.servers = servers;
-    this.empty = MasterState.begin(random).after(new GfsEvent.Upgraded(), MILLIS);
+    this.empty = MasterState.begin(random);
     this.distances = new int[chunks / servers][REPLICAS];
     for (int[] row : distances) {
       int rack = 1 + random.nextInt(RACKS - 2);
@@ -79,27 +80,30 @@ final class ModelLayout {
     return handles;
   }
 
-  /** What the operation log says of them. */
+  /** The master's state, written as rows: the events would take three times as long. */
   MasterState state() {
     String[] nodes = new String[servers];
     Arrays.setAll(nodes, ModelLayout::node);
-    MasterState state = empty;
-    for (int made = 0; made < chunks(); made += CHUNKS_IN_A_FILE) {
-      long file = state.nextFileId();
+    NamespaceEditor edit = new NamespaceEditor(empty.names().tables());
+    long file = empty.nextFileId();
+    for (int made = 0; made < chunks(); made += CHUNKS_IN_A_FILE, file++) {
+      long first = empty.nextHandle() + made;
       int count = Math.min(CHUNKS_IN_A_FILE, chunks() - made);
-      state = state.after(new GfsEvent.DraftOpened(file, CHUNK, REPLICAS), MILLIS);
       for (int index = 0; index < count; index++) {
-        long handle = state.nextHandle();
-        List<String> holders = Arrays.stream(holders(handle)).mapToObj(at -> nodes[at]).toList();
-        state =
-            state
-                .after(new GfsEvent.ChunkAdded(file, handle), MILLIS)
-                .after(new GfsEvent.VersionRaised(handle, 1), MILLIS)
-                .after(new GfsEvent.VersionSettled(handle, 1, holders), MILLIS);
+        MasterChunk chunk = new MasterChunk(first + index, file, index, 1, 1);
+        List<String> holders =
+            Arrays.stream(holders(chunk.handle())).mapToObj(at -> nodes[at]).toList();
+        edit.change(tables -> ChunkTable.withNew(tables, chunk, holders));
+        edit.setChunk(file, index, chunk.handle());
       }
-      String path = "/data/%s/part-%s".formatted(made / 100_000, made);
-      state = state.after(new GfsEvent.Published(file, path, count * CHUNK), MILLIS);
+      edit.add(
+          FileRow.created(file, FileKind.PLAIN, CHUNK, REPLICAS, MILLIS)
+              .sized(count * CHUNK, count, first));
+      edit.publish(
+          file, NamespacePath.of("/data/%s/part-%s".formatted(made / 100_000, made)), MILLIS);
     }
-    return state;
+    long lastHandle = empty.nextHandle() + chunks() - 1;
+    return new MasterState(
+        edit.names(), empty.answers(), TreePSet.empty(), file - 1, lastHandle, true);
   }
 }
