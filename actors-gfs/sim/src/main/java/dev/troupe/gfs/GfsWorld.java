@@ -4,7 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.GfsMessage.MasterAt;
 import dev.troupe.gfs.disk.SimulatedFolder;
+import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.Network;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNode;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -81,6 +84,7 @@ final class GfsWorld implements AutoCloseable {
   private final List<String> servers = new ArrayList<>();
   private final Map<String, FailingFolder> folders = new TreeMap<>();
   private final Set<String> switchedOff = new TreeSet<>();
+  private BiPredicate<Address, KryoMessage> lost = (to, message) -> false;
 
   /**
    * @param chunkServers how many, in racks of two
@@ -145,12 +149,21 @@ final class GfsWorld implements AutoCloseable {
         server, name -> new FailingFolder(new SimulatedFolder(sim.node(name).files(), DISK_BYTES)));
   }
 
+  /** From now on just these messages are lost, beside those that the links lose. */
+  void lose(BiPredicate<Address, KryoMessage> messages) {
+    lost = messages;
+  }
+
+  private Network watched(SimulatedNetwork network) {
+    return new ChosenLosses(watch.over(network), (to, message) -> lost.test(to, message));
+  }
+
   private Behavior<SimMasters.Command> master(SimNodeContext world) {
     return Behaviors.setup(
         context -> {
           SimulatedNetwork network = new SimulatedNetwork(world);
           return SimMasters.create(
-              watch.over(network), network, world.random(), sim.node(MASTER).disk());
+              watched(network), network, world.random(), sim.node(MASTER).disk());
         });
   }
 
@@ -169,7 +182,7 @@ final class GfsWorld implements AutoCloseable {
                       ChunkServerSettings.of(
                           ConfigFactory.parseMap(Map.of("troupe.gfs.chunkserver.rack", rack))
                               .withFallback(config)),
-                      watch.over(network),
+                      watched(network),
                       network,
                       world.random(),
                       chunkServers.folders(world.nodeName()),
@@ -200,7 +213,7 @@ final class GfsWorld implements AutoCloseable {
               Gfs.connect(
                   system,
                   new GfsClientWorld(
-                      watch.over(network),
+                      watched(network),
                       network,
                       world.random(),
                       ClientSettings.of(system.settings().config()),
