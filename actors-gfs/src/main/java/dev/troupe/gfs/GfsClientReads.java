@@ -1,11 +1,13 @@
 package dev.troupe.gfs;
 
+import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
@@ -30,6 +32,24 @@ final class GfsClientReads {
     }
     return readPiece(path, file, new ReadRules.Piece(chunk, 0, 0), false)
         .thenApply(GfsMessage.Bytes::length);
+  }
+
+  /** Up to where records are read, see {@link MasterLengths}. */
+  private CompletionStage<Long> committed(String path, FileStatus file, int chunk) {
+    if (file.length() >= (chunk + 1L) * file.chunkSize()) {
+      return end(path, file, chunk);
+    }
+    BiFunction<Address, Long, GfsMessage.MasterRequest> request =
+        (self, id) -> new GfsMessage.Locate(self, id, file.fileId(), chunk, 1, true, true);
+    return client
+        .<GfsMessage.Answer>ask(replyTo -> new GfsClient.Ask(path, request, replyTo))
+        .thenCompose(
+            // Asking a replica renews the chunk's place too: one that was left behind has other
+            // bytes.
+            answer ->
+                end(path, file, chunk)
+                    .thenApply(
+                        any -> answer instanceof GfsMessage.Committed all ? all.length() : any));
   }
 
   private CompletionStage<GfsMessage.Bytes> readPiece(
@@ -140,7 +160,7 @@ final class GfsClientReads {
 
   private Source<ByteString, NotUsed> records(String path, FileStatus file, int chunk) {
     long begin = chunk * file.chunkSize();
-    return Source.completionStage(end(path, file, chunk))
+    return Source.completionStage(committed(path, file, chunk))
         // A full chunk is so on all of its replicas: a shorter one is of a time before that.
         .flatMapConcat(
             length -> pieces(path, file, begin, begin + length, length == file.chunkSize()))

@@ -146,6 +146,8 @@ public final class GfsKryo implements KryoModule {
     table.add(70_089, GfsMessage.Balance.class);
     table.add(70_090, GfsMessage.Balanced.class);
     table.add(70_091, Balancing.class);
+    table.add(70_092, GfsMessage.Committed.class);
+    table.add(70_093, GfsMessage.MeasureReplica.class);
     table.add(70_150, GfsMessage.BytesToVerify.class);
   }
 }

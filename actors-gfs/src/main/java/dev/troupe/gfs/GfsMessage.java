@@ -151,15 +151,23 @@ public sealed interface GfsMessage extends KryoMessage {
    * Where chunks of a file are, several in one trip (§2.4). Answer: {@link Places}.
    *
    * @param knowsOrigins whether the client knows {@link FileStatus#originId()}
+   * @param wantsLength whether the answer is to be {@link Committed}, of the first chunk, if the
+   *     master can find that out
    */
   @Growing
   record Locate(
-      Address replyTo, long id, long fileId, int firstChunk, int most, boolean knowsOrigins)
+      Address replyTo,
+      long id,
+      long fileId,
+      int firstChunk,
+      int most,
+      boolean knowsOrigins,
+      boolean wantsLength)
       implements MasterRequest {
 
     /** From a client of this release. */
     public Locate(Address replyTo, long id, long fileId, int firstChunk, int most) {
-      this(replyTo, id, fileId, firstChunk, most, true);
+      this(replyTo, id, fileId, firstChunk, most, true, false);
     }
   }
 
@@ -208,6 +216,10 @@ public sealed interface GfsMessage extends KryoMessage {
 
   /** The chunks that were asked for, as far as the file goes. */
   record Places(long id, FileStatus file, List<ChunkPlace> chunks) implements Answer {}
+
+  /** All replicas have so many bytes of the chunk: all that is acknowledged, and they will stay. */
+  @InternalApi
+  record Committed(long id, long length) implements Answer {}
 
   /** The lease of the chunk. */
   record Leased(long id, Lease lease) implements Answer {}
@@ -563,6 +575,11 @@ public sealed interface GfsMessage extends KryoMessage {
    * the shortest that one of them had: what was acknowledged is on all of them.
    */
   record CutReplica(Address replyTo, long id, long handle, long version, long length)
+      implements ReplicaOrder {}
+
+  /** Asks for the length of a replica of just this version, and changes nothing. */
+  @InternalApi
+  record MeasureReplica(Address replyTo, long id, long handle, long version)
       implements ReplicaOrder {}
 
   /**

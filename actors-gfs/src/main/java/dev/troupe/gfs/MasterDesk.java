@@ -49,6 +49,7 @@ final class MasterDesk {
   private final MasterLeases leases;
   private final MasterRegistrations registrations;
   private final MasterChunks chunks;
+  private final MasterLengths lengths;
   private final MasterCopies copies;
   private final MasterBalance balance;
   private final MasterOperators operators;
@@ -74,6 +75,7 @@ final class MasterDesk {
     this.leases = new MasterLeases(settings, servers, locations);
     this.registrations = new MasterRegistrations(settings, servers, locations, leases, self);
     this.chunks = new MasterChunks(settings, servers, locations, leases, self, random);
+    this.lengths = new MasterLengths(settings, servers, locations, chunks, self, random);
     this.copies = new MasterCopies(settings, servers, locations, leases, chunks, random);
     this.balance = new MasterBalance(settings, servers, locations, chunks, copies, sinceNanos);
     this.operators = new MasterOperators(servers, locations, balance);
@@ -110,6 +112,9 @@ final class MasterDesk {
   // ---- Clients ----
 
   private void request(MasterTurn turn, MasterRequest request) {
+    if (request instanceof Locate ask && ask.wantsLength() && lengths.ask(turn, ask)) {
+      return;
+    }
     if (request instanceof AskLease ask) {
       askLease(turn, ask);
     } else if (request instanceof RenewDraft ask) {
@@ -332,7 +337,7 @@ final class MasterDesk {
 
   private void replicaDone(MasterTurn turn, ReplicaDone done) {
     MasterServer server = servers.get(done.server());
-    if (server == null) {
+    if (server == null || lengths.done(turn, done)) {
       return;
     }
     if (done.refusal() == null) {
@@ -402,6 +407,7 @@ final class MasterDesk {
     servers.dropMissing(turn.nanos()).forEach(registrations::dropped);
     registrations.tick(turn);
     chunks.tick(turn);
+    lengths.tick(turn);
     copyOnWrite.tick(turn);
     writers.tick(turn);
     revocations.tick(turn, (request, untilNanos) -> change(turn, request, untilNanos));

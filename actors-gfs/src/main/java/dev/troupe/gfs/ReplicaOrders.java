@@ -61,6 +61,8 @@ final class ReplicaOrders {
       refuse(order, replica.tail(), Refusal.STALE, "the replica has version " + replica.version);
     } else if (order instanceof CutReplica cut) {
       cut(cut, replica);
+    } else if (order instanceof GfsMessage.MeasureReplica) {
+      answer(order, replica, replica.stored() == null ? Refusal.NOT_YET : null);
     } else if (order instanceof VerifyReplica) {
       verify(order, replica);
     } else if (order instanceof GrantLease grant) {

@@ -13,6 +13,8 @@
  *   <li>A mutation is acknowledged when all replicas of the chunk's version have it. Where one of
  *       them cannot follow, the master raises the version without it, and the others begin that
  *       version with the same bytes: replicas do not diverge.
+ *   <li>Readers of records stop at the length that all replicas have, so no append that they see
+ *       vanishes later.
  *   <li>The operation log names each chunk's holders, so that a chunkserver can retire safely, and
  *       a lost chunk can be traced, whoever is the master.
  * </ul>

@@ -93,10 +93,10 @@ class MasterSealsTest {
     long copy = snapshot().fileId();
     assertThat(
             List.of(
-                world.ask(id -> new Locate(client(), id, copy, 0, 1, false)),
+                world.ask(id -> new Locate(client(), id, copy, 0, 1, false, false)),
                 world.ask(id -> new AskLease(client(), id, copy, 0, 0, "/copy", false))))
         .allSatisfy(answer -> assertThat(((Refused) answer).text()).contains("newer client"));
-    assertThat(world.ask(id -> new Locate(client(), id, log, 0, 1, false)))
+    assertThat(world.ask(id -> new Locate(client(), id, log, 0, 1, false, false)))
         .isInstanceOf(GfsMessage.Places.class);
   }
 }

@@ -190,6 +190,7 @@ final class ProtocolWatch {
         .with("replicas made", counted("CreateReplica"))
         .with("versions taken", counted("TakeVersion"))
         .with("replicas cut", counted("CutReplica"))
+        .with("measured for readers", counted("MeasureReplica"))
         .with("verified", counted("VerifyReplica"))
         .with("copied", counted("CopyReplica"))
         .with("copied on write", counted("copies on write"))

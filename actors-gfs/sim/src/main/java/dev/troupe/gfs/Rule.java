@@ -9,6 +9,7 @@ final class Rule {
   static final String UNCHANGED = "acknowledged bytes stay as they are (§2.7)";
   static final String READ_AS_WRITTEN = "a file is read as it was written";
   static final String RECORDS_ONCE = "each acknowledged record is read once (§3.3)";
+  static final String READ_STAYS = "a record that somebody has read stays";
   static final String SNAPSHOT = "a snapshot stays as it was taken (§3.4)";
   static final String ONCE = "a request takes effect once, and in its turn";
   static final String MAY_LEAVE = "a chunkserver that may leave takes nothing acknowledged with it";

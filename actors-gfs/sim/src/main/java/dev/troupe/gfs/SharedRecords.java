@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.testkit.sim.Sim;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,11 @@ final class SharedRecords {
 
   private static final class Log {
     final Set<String> attempted = new HashSet<>();
-    final List<String> acknowledged = new ArrayList<>();
+
+    /** Acknowledged or read, in that order: whoever reads later must find them. */
+    final Set<String> due = new LinkedHashSet<>();
+
+    final Set<String> acknowledged = new HashSet<>();
 
     /** Whether it is a snapshot to which nobody appends. */
     boolean frozen;
@@ -55,11 +60,12 @@ final class SharedRecords {
 
   void acknowledged(String path, String record) {
     log(path).acknowledged.add(record);
+    log(path).due.add(record);
   }
 
-  /** How many are acknowledged; those must be found by whoever begins to read now. */
+  /** How many are acknowledged or were read; those must be found by whoever begins to read now. */
   int acknowledged(String path) {
-    return log(path).acknowledged.size();
+    return log(path).due.size();
   }
 
   /** The same for all files in a folder. */
@@ -86,7 +92,8 @@ final class SharedRecords {
       String copied = copy + path.substring(folder.length());
       Log log = log(copied);
       log.attempted.addAll(log(path).attempted);
-      log.acknowledged.addAll(log(path).acknowledged.subList(0, before.getOrDefault(path, 0)));
+      log.acknowledged.addAll(log(path).acknowledged);
+      log(path).due.stream().limit(before.getOrDefault(path, 0)).forEach(log.due::add);
       log.frozen = frozen;
       copies.add(copied);
     }
@@ -131,11 +138,13 @@ final class SharedRecords {
         sim.found(Rule.RECORDS_ONCE, name(record, path) + " was never appended there");
       }
     }
-    for (String record : log(path).acknowledged.subList(0, least)) {
+    for (String record : log.due.stream().limit(least).toList()) {
       if (!found.contains(record)) {
-        sim.found(Rule.RECORDS_ONCE, name(record, path) + " is not read by " + reader);
+        String rule = log.acknowledged.contains(record) ? Rule.RECORDS_ONCE : Rule.READ_STAYS;
+        sim.found(rule, name(record, path) + " is not read by " + reader);
       }
     }
+    log.due.addAll(records);
   }
 
   private static String name(String record, String path) {
