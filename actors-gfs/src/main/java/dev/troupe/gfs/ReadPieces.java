@@ -30,6 +30,7 @@ final class ReadPieces {
   private final GfsClientCalls calls;
   private final GfsClientMaster master;
   private final ReadPlaces places;
+  private final ReadWindows windows = new ReadWindows();
   private final Map<ReadPlaces.Chunk, List<Reading>> locating = new LinkedHashMap<>();
 
   /** Nodes that have not answered, and until when others are asked first. */
@@ -177,6 +178,10 @@ final class ReadPieces {
     }
 
     private void ask(Address server, boolean verifies) {
+      windows.enter(server.node(), piece.most(), () -> send(server, verifies), this::tryNext);
+    }
+
+    private void send(Address server, boolean verifies) {
       calls.ask(
           server,
           (self, id) ->
@@ -190,6 +195,7 @@ final class ReadPieces {
                   verifies),
           1,
           answer -> {
+            windows.leave(server.node(), piece.most(), answer.isPresent());
             if (answer.orElse(null) instanceof BytesToVerify got) {
               verify(server, got);
             } else {

@@ -1,0 +1,55 @@
+package dev.troupe.gfs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.net.Address;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ReadWindowsTest {
+  private static final int HALF = ReadWindows.BYTES / 2;
+
+  private final ReadWindows windows = new ReadWindows();
+  private final List<Integer> asked = new ArrayList<>();
+  private final List<Integer> givenUp = new ArrayList<>();
+
+  private void enter(String node, int... reads) {
+    for (int read : reads) {
+      windows.enter(node, HALF, () -> asked.add(read), () -> givenUp.add(read));
+    }
+  }
+
+  @Test
+  void readsBeyondANodesWindowWaitInTheirOrder() {
+    enter("n1", 1, 2, 3, 4);
+    enter("n2", 5);
+    assertThat(asked).containsExactly(1, 2, 5);
+    windows.leave("n1", HALF, true);
+    assertThat(asked).containsExactly(1, 2, 5, 3);
+    assertThat(givenUp).isEmpty();
+  }
+
+  @Test
+  void allThatWaitForASilentNodeGoElsewhere() {
+    enter("n1", 1, 2, 3, 4);
+    windows.leave("n1", HALF, false);
+    assertThat(givenUp).containsExactly(3, 4);
+    enter("n1", 5);
+    assertThat(asked).containsExactly(1, 2, 5);
+  }
+
+  @Test
+  void aClientsLargeReadsOfAChunkStayWithOneReplicaAndClientsDiffer() {
+    assertThat(IntStream.range(0, 9).map(drawn -> first("a", GfsLimits.PIECE, drawn)).distinct())
+        .hasSize(1);
+    assertThat(IntStream.range(0, 9).map(drawn -> first("a", 100, drawn)).distinct()).hasSize(3);
+    assertThat(IntStream.range(0, 9).map(i -> first("c" + i, GfsLimits.PIECE, 0)).distinct())
+        .hasSize(3);
+  }
+
+  private static int first(String client, int bytes, int drawn) {
+    return ReadRules.firstReplica(new Address("", "", 0, client), 7, bytes, drawn) % 3;
+  }
+}
