@@ -54,6 +54,7 @@ final class GfsCareCommands {
   static final class Fsck extends FileCommand {
     @Parameters(
         paramLabel = "PATH",
+        arity = "0..1",
         defaultValue = "/",
         description = "A file or folder (default: /).")
     private String path;

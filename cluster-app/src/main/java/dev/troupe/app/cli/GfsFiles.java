@@ -106,7 +106,11 @@ record GfsFiles(GfsConnection connection, int replication, long chunkSize, boole
             parallel.map(
                 steps,
                 step -> Upload.size(List.of(step)),
-                step -> entry(await(upload.run(step, write, progress)))));
+                step -> {
+                  FileStatus written = await(upload.run(step, write, progress));
+                  progress.addFile(steps.size());
+                  return entry(written);
+                }));
   }
 
   @Override
@@ -132,6 +136,7 @@ record GfsFiles(GfsConnection connection, int replication, long chunkSize, boole
                 step -> step.from().length(),
                 step -> {
                   download.run(step, options.force, progress);
+                  progress.addFile(steps.size());
                   return entry(step.from()).put("file", step.to().toString());
                 }));
   }

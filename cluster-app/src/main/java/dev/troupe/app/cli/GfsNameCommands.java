@@ -127,7 +127,9 @@ final class GfsNameCommands {
         set(connection, all, progress);
       }
       result.put("replication", replication).put("files", seen).put("changed", changed);
-      say("changed %,d of %,d files to replication %d", changed, seen, replication);
+      say(
+          "changed %,d of %s to replication %d",
+          changed, GfsCareCommands.count(seen, "file"), replication);
     }
 
     private void set(GfsConnection connection, List<FileStatus> some, Counting progress) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Shows the copied bytes and the rate on standard error. A terminal gets a bar. A log gets a line
@@ -26,6 +27,8 @@ public final class Progress implements AutoCloseable {
   private final long total;
   private final long beganNanos = System.nanoTime();
   private final AtomicLong done = new AtomicLong();
+  private final AtomicLong filesDone = new AtomicLong();
+  private volatile int files;
   private final AtomicLong shownNanos = new AtomicLong(beganNanos + QUIET_NANOS);
 
   /**
@@ -59,6 +62,16 @@ public final class Progress implements AutoCloseable {
     }
   }
 
+  /**
+   * One of so many files is through. The bytes alone would not move while small ones are copied.
+   */
+  @InternalApi
+  public void addFile(int of) {
+    files = of;
+    filesDone.incrementAndGet();
+    add(0);
+  }
+
   /** Prints a line that stays, on what is no terminal too. */
   void say(String line) {
     screen.line(line);
@@ -67,8 +80,10 @@ public final class Progress implements AutoCloseable {
   private String text(long now, long nanos) {
     double seconds = (nanos - beganNanos) / 1e9;
     String of = total == 0 ? "" : String.format(Locale.ROOT, " of %,.0f", total / MEGA);
+    String count =
+        files > 1 ? String.format(Locale.ROOT, ", %,d of %,d files", filesDone.get(), files) : "";
     return String.format(
-        Locale.ROOT, "%,.0f%s MB, %,.0f MB/s", now / MEGA, of, now / MEGA / seconds);
+        Locale.ROOT, "%,.0f%s MB, %,.0f MB/s%s", now / MEGA, of, now / MEGA / seconds, count);
   }
 
   /** How many bytes are through. */
