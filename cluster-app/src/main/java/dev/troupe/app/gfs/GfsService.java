@@ -54,6 +54,11 @@ public final class GfsService implements NodeService {
   }
 
   @Override
+  public long spareHeapBytes(Config config) {
+    return WebHdfsPort.heapBytes(config);
+  }
+
+  @Override
   public Running start(NodeContext node) throws Exception {
     GfsNode gfs = GfsNode.get(node.system());
     RetiringNodes retiring = RetiringNodes.of(node.system());

@@ -90,9 +90,19 @@ final class WebHdfsPort {
   }
 
   /** With {@code tls} the data port keeps local accounts from the files, and so must this one. */
+  private static boolean opens(Config config, WebHdfsSettings settings) {
+    boolean tls = !config.getString("troupe.node.tls.certificate").isEmpty();
+    return settings.enabled() && (!tls || settings.authenticates());
+  }
+
+  static long heapBytes(Config config) {
+    WebHdfsSettings settings = WebHdfsSettings.of(config);
+    return opens(config, settings) ? settings.heapBytes() : 0;
+  }
+
   private static Optional<URI> url(Config config, NodeSettings node) {
     WebHdfsSettings settings = WebHdfsSettings.of(config);
-    if (!settings.enabled() || (node.tls().isPresent() && !settings.authenticates())) {
+    if (!opens(config, settings)) {
       return Optional.empty();
     }
     String scheme = certificate(config, settings).isPresent() ? "https://" : "http://";

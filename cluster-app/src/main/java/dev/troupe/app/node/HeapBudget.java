@@ -42,12 +42,12 @@ record HeapBudget(long heap, long services, long state, long waiting) {
   }
 
   /**
-   * Gives services so much of the spare part. The three others shrink if it is too small, by half
-   * at most.
+   * Gives services so much of the spare part. The three others shrink if it is too small, by two
+   * thirds at most.
    */
   HeapBudget lend(long bytes) {
     long lacking = Math.max(0, bytes - waiting);
-    long each = Math.max(waiting / 2, waiting + Math.floorDiv(-lacking, PARTS - 1));
+    long each = Math.max(waiting / 3, waiting + Math.floorDiv(-lacking, PARTS - 1));
     return new HeapBudget(heap, services + bytes, state, each);
   }
 

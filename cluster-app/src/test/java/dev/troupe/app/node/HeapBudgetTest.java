@@ -87,6 +87,20 @@ class HeapBudgetTest {
   }
 
   @Test
+  void anOpenWebHdfsPortHasAShareThatTheKeysDoNotPayFor() {
+    HeapBudget open = withWebHdfs("max-transfers = 5");
+    HeapBudget closed = withWebHdfs("enabled = off");
+    assertThat(open.services() - closed.services()).isEqualTo(10 * MIB);
+    assertThat(open.state()).isEqualTo(closed.state());
+  }
+
+  private static HeapBudget withWebHdfs(String key) {
+    Config own = ConfigFactory.parseString("troupe.webhdfs." + key).withFallback(file("n1"));
+    NodeSettings node = NodeSettings.of(own);
+    return AllServices.heap(own, node, node.roles(), HEAP);
+  }
+
+  @Test
   void theLogsHaveTheHeapOfAServiceUntilItsFirstUse() {
     NodeSettings node = NodeSettings.of(file("n1"));
     Config complete = AllServices.heap(file("n1"), node, node.roles(), HEAP).in(file("n1"));

@@ -115,7 +115,7 @@ final class Admission {
     String kind = tls ? "SWEBHDFS delegation" : "WEBHDFS delegation";
     String text =
         new DelegationToken(request.user().orElse(""), password.orElseThrow())
-            .encode(kind, request.required("service"));
+            .encode(kind, request.text("service").orElse(""));
     return Responses.json("Token", HdfsJson.object().put("urlString", text));
   }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -15,6 +16,7 @@ import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
+import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.IgnoreCancel$;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
@@ -33,21 +35,33 @@ import org.apache.pekko.util.ByteString;
  * One client's connection. It is put together here, not by Pekko's {@code bind}, for what that does
  * not offer: {@link RequestLines}, a limit for headers that trickle in, and a count of connections
  * that includes those whose last answer is still being sent.
+ *
+ * <p>On a crowded port, those who do nothing must leave room for others. There a connection ends
+ * with its answer, and soon if none of its requests has been let in.
  */
 final class ClientConnection {
 
+  /** The part of {@code request-wait} that a crowded port gives a new connection. */
+  private static final int CROWDED_PART = 10;
+
+  /** Elements that wait before TLS, where Pekko would keep 16. */
+  private static final Attributes SHORT_QUEUES = Attributes.inputBuffer(2, 2);
+
   private final ActorSystem<?> system;
   private final WebHdfsServer.Setup setup;
+  private final BooleanSupplier crowded;
   private final SharedKillSwitch drop = KillSwitches.shared("webhdfs-connection");
 
   // Guarded by this.
   private Cancellable timer = Cancellable.alreadyCancelled();
+  private Cancellable untilAdmitted = Cancellable.alreadyCancelled();
   private int unanswered;
   private boolean ended;
 
-  ClientConnection(ActorSystem<?> system, WebHdfsServer.Setup setup) {
+  ClientConnection(ActorSystem<?> system, WebHdfsServer.Setup setup, BooleanSupplier crowded) {
     this.system = system;
     this.setup = setup;
+    this.crowded = crowded;
   }
 
   /** Completes when the connection has ended, and never fails: that would end the listening. */
@@ -71,10 +85,12 @@ final class ClientConnection {
             .via(drop.<ByteString>flow())
             .watchTermination((sent, end) -> sent.thenCombine(quietly(end), (both, done) -> done));
     awaitRequest(setup.settings().requestWait());
+    awaitAdmission(setup.settings().requestWait().dividedBy(CROWDED_PART).plusMillis(1));
     return Flow.of(HttpRequest.class)
         .mapAsync(1, request -> answer(request, operations))
         .join(http.atop(escaping).atop(tls()))
         .joinMat(watched, Keep.right())
+        .addAttributes(SHORT_QUEUES)
         .run(system)
         .whenComplete((done, never) -> end());
   }
@@ -102,7 +118,8 @@ final class ClientConnection {
         .thenApply(this::watched)
         .thenApply(
             response ->
-                request.entity().isKnownEmpty() || response.getHeader("Connection").isPresent()
+                (request.entity().isKnownEmpty() && !crowded.getAsBoolean())
+                        || response.getHeader("Connection").isPresent()
                     ? response
                     : response.addHeader(Connection.create("close")));
   }
@@ -142,9 +159,26 @@ final class ClientConnection {
     }
   }
 
+  private synchronized void awaitAdmission(Duration wait) {
+    Runnable makeRoom =
+        () -> {
+          if (crowded.getAsBoolean()) {
+            drop();
+          }
+        };
+    untilAdmitted =
+        system.scheduler().scheduleWithFixedDelay(wait, wait, makeRoom, system.executionContext());
+  }
+
+  /** A request of this connection has been let in. */
+  synchronized void admit() {
+    untilAdmitted.cancel();
+  }
+
   private synchronized void end() {
     ended = true;
     timer.cancel();
+    untilAdmitted.cancel();
   }
 
   void drop() {

@@ -12,9 +12,7 @@ import java.io.EOFException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -34,9 +32,9 @@ final class DataOperations {
   private final Request request;
   private final Gfs gfs;
   private final Redirects redirects;
-  private final Semaphore transfers;
+  private final Transfers transfers;
 
-  DataOperations(Call call, Redirects redirects, Semaphore transfers) {
+  DataOperations(Call call, Redirects redirects, Transfers transfers) {
     this.call = call;
     this.request = call.request();
     this.gfs = call.gfs();
@@ -60,14 +58,12 @@ final class DataOperations {
     } else if (length == 0) {
       return completedFuture(Responses.empty());
     }
-    Source<ByteString, NotUsed> bytes = gfs.read(file, offset, length);
-    beginTransfer();
-    return Responses.bytes(
-        length,
-        bytes.watchTermination(
-            (none, end) ->
-                end.whenCompleteAsync((done, failure) -> transfers.release(), Runnable::run)),
-        call.system());
+    Source<ByteString, ?> bytes =
+        gfs.read(file, offset, length)
+            .watchTermination(
+                (none, end) ->
+                    end.whenCompleteAsync((done, failure) -> transfers.end(), Runnable::run));
+    return transfers.begin(() -> Responses.bytes(length, bytes, call.system()));
   }
 
   CompletionStage<HttpResponse> checksum(Lookup at) {
@@ -76,7 +72,8 @@ final class DataOperations {
       return toHolder(file, 0);
     }
     var sum = Sink.fold(new FileChecksum(file.chunkSize()), FileChecksum::add);
-    return transfer(() -> gfs.read(file, 0, file.length()).runWith(sum, call.system()))
+    return transfers
+        .run(() -> gfs.read(file, 0, file.length()).runWith(sum, call.system()))
         .thenApply(all -> Responses.json("FileChecksum", all.json()));
   }
 
@@ -113,7 +110,8 @@ final class DataOperations {
     if (isFirstStep()) {
       return completedFuture(redirects.to(request, node -> true));
     }
-    return transfer(() -> whole(body).runWith(gfs.write(at.path(), options), call.system()))
+    return transfers
+        .run(() -> whole(body).runWith(gfs.write(at.path(), options), call.system()))
         .thenCompose(file -> call.label(at.path(), permission))
         .thenApply(done -> Responses.empty().withStatus(201).addHeader(redirects.created(request)));
   }
@@ -128,7 +126,8 @@ final class DataOperations {
             : at.plainFile(Lookup.WRITE);
     return isFirstStep()
         ? completedFuture(redirects.to(request.with("fileid", file.fileId()), node -> true))
-        : transfer(() -> whole(body).runWith(gfs.appendTo(file), call.system()))
+        : transfers
+            .run(() -> whole(body).runWith(gfs.appendTo(file), call.system()))
             .thenApply(done -> Responses.empty());
   }
 
@@ -139,7 +138,7 @@ final class DataOperations {
         request
             .number("newlength", 0, file.length())
             .orElseThrow(() -> RemoteException.badParameter("newlength", "it is missing"));
-    return transfer(() -> gfs.truncate(at.path(), length)).thenApply(done -> true);
+    return gfs.truncate(at.path(), length).thenApply(done -> true);
   }
 
   CompletionStage<FileStatus> concat(Lookup at) {
@@ -157,24 +156,7 @@ final class DataOperations {
                     found.mayChangeName();
                   });
     }
-    return checked.thenCompose(all -> transfer(() -> gfs.concat(at.path(), sources)));
-  }
-
-  /** Refuses rather than waits: a client that holds one transfer may need a second to end it. */
-  private void beginTransfer() {
-    if (!transfers.tryAcquire()) {
-      throw Kind.BUSY.because(
-          "this node carries too many transfers ("
-              + WebHdfsSettings.SECTION
-              + ".max-transfers); try again");
-    }
-  }
-
-  private <T> CompletionStage<T> transfer(Supplier<CompletionStage<T>> work) {
-    beginTransfer();
-    return completedFuture(work)
-        .thenComposeAsync(Supplier::get, call.system().executionContext())
-        .whenComplete((result, failure) -> transfers.release());
+    return checked.thenCompose(all -> transfers.run(() -> gfs.concat(at.path(), sources)));
   }
 
   /**

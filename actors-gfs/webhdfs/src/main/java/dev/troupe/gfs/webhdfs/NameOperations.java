@@ -9,6 +9,7 @@ import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -17,6 +18,13 @@ final class NameOperations {
 
   static final int FOLDER_PERMISSION = Integer.parseInt("755", 8);
   static final int FILE_PERMISSION = Integer.parseInt("644", 8);
+
+  /**
+   * Where Hadoop's and Spark's committers and {@code hadoop fs -put} keep unfinished output. Kept
+   * for undeleting, it would push out the deletions that somebody may want back.
+   */
+  private static final Pattern SCRATCH =
+      Pattern.compile("/(_temporary|\\.spark-staging-[^/]+|[^/]+\\._COPYING_)(/|$)");
 
   private final Call call;
   private final Request request;
@@ -54,7 +62,8 @@ final class NameOperations {
               });
     }
     at.mayChangeName();
-    return gfs.delete(at.path(), recursive)
+    boolean scratch = SCRATCH.matcher(at.path()).find();
+    return (scratch ? gfs.deleteForGood(at.path(), recursive) : gfs.delete(at.path(), recursive))
         .thenApply(done -> true)
         .exceptionally(RemoteException.onRefusal(false, Refusal.NOT_FOUND));
   }
@@ -106,7 +115,9 @@ final class NameOperations {
     to.mayChangeName();
     // The master replaces no folder, so an empty one is deleted first.
     CompletionStage<Done> free =
-        overwrite && to.hasFolder() ? gfs.delete(to.path(), false) : completedFuture(Done.done());
+        overwrite && to.hasFolder()
+            ? gfs.deleteForGood(to.path(), false)
+            : completedFuture(Done.done());
     return free.thenCompose(done -> gfs.rename(from.path(), to.path(), overwrite));
   }
 

@@ -6,7 +6,6 @@ import dev.troupe.gfs.GfsSettings;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -21,24 +20,28 @@ final class Operations {
   private final WebHdfsServer.Setup setup;
   private final WebHdfsSettings settings;
   private final Admission admission;
-  private final Semaphore transfers;
+  private final Transfers transfers;
 
   Operations(ActorSystem<?> system, WebHdfsServer.Setup setup) {
     this.system = system;
     this.setup = setup;
     this.settings = setup.settings();
     this.admission = new Admission(settings);
-    this.transfers = new Semaphore(settings.maxTransfers());
+    this.transfers = new Transfers(system, settings);
   }
 
   int transfers() {
-    return settings.maxTransfers() - transfers.availablePermits();
+    return transfers.running();
   }
 
-  /** Never fails. A browser neither runs nor embeds the answer, whatever a file holds. */
-  CompletionStage<HttpResponse> answer(HttpRequest http, InetAddress client) {
+  /**
+   * Never fails. A browser neither runs nor embeds the answer, whatever a file holds.
+   *
+   * @param admitted is called if the client is let in
+   */
+  CompletionStage<HttpResponse> answer(HttpRequest http, InetAddress client, Runnable admitted) {
     return completedFuture(http)
-        .thenCompose(same -> admit(http, client))
+        .thenCompose(same -> admit(http, client, admitted))
         .exceptionally(failure -> RemoteException.of(failure).response())
         .thenApply(
             response ->
@@ -48,11 +51,13 @@ final class Operations {
                     .addHeader(RawHeader.create("Cache-Control", "no-store")));
   }
 
-  private CompletionStage<HttpResponse> admit(HttpRequest http, InetAddress client) {
+  private CompletionStage<HttpResponse> admit(
+      HttpRequest http, InetAddress client, Runnable admitted) {
     admission.refuseWebPages(http);
     // Pekko puts its own header first. Its parsed URI has lost ".." and bad UTF-8.
     String target = http.getHeader("Raw-Request-URI").orElseThrow().value();
     Request request = admission.admit(http, Request.parse(http.method().value(), target));
+    admitted.run();
     String home = "/user/" + request.user().orElse("gfs");
     return switch (request.op()) {
       case GETHOMEDIRECTORY -> completedFuture(Responses.json("Path", home));

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -23,6 +24,8 @@ final class Responses {
 
   /** Stands for the entries in the frame of {@link #list}; no text of a frame has it. */
   static final String ENTRIES = "<entries>";
+
+  private static final int SLICE = 128 << 10;
 
   private Responses() {}
 
@@ -69,10 +72,23 @@ final class Responses {
   /** At least one byte. It waits for the first, so that a lost chunk gives the protocol's error. */
   static CompletionStage<HttpResponse> bytes(
       long length, Source<ByteString, ?> bytes, ActorSystem<?> system) {
-    return first(1, bytes, system)
+    // The answer refers to the first slice until its end, so that must not keep its piece.
+    Source<ByteString, ?> sliced =
+        bytes
+            .mapConcat(Responses::slices)
+            .zipWithIndex()
+            .map(slice -> slice.second() == 0 ? slice.first().compact() : slice.first());
+    return first(1, sliced, system)
         .thenApply(split -> Source.from(split.first()).concat(split.second()))
         .thenApply(all -> HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, length, all))
         .thenApply(entity -> HttpResponse.create().withEntity(entity));
+  }
+
+  /** Each stage on the way to the socket holds an element, and slices share their piece. */
+  private static List<ByteString> slices(ByteString piece) {
+    return IntStream.iterate(0, at -> at < piece.size(), at -> at + SLICE)
+        .mapToObj(at -> piece.slice(at, at + SLICE))
+        .toList();
   }
 
   /** Pekko cancels the rest after some seconds, if the client has left and nobody reads it. */
@@ -82,7 +98,7 @@ final class Responses {
   }
 
   /** Pekko's own stages start a thread for each further step, on two processors or fewer. */
-  static <T> CompletionStage<T> plain(CompletionStage<T> stage, ActorSystem<?> system) {
+  private static <T> CompletionStage<T> plain(CompletionStage<T> stage, ActorSystem<?> system) {
     return completedFuture(stage).thenComposeAsync(same -> same, system.executionContext());
   }
 }

@@ -1,6 +1,9 @@
 package dev.troupe.gfs.webhdfs;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.Refusal;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -50,7 +53,15 @@ final class SnapshotOperations {
     allow(at);
     String name = request.text("snapshotname").orElseGet(() -> USUAL_NAME.format(Instant.now()));
     String path = shown(at, name);
-    return gfs.snapshot(at.path(), HOME + path).thenApply(done -> path);
+    return gfs.snapshot(at.path(), HOME + path)
+        .thenCompose(done -> at.path().equals("/") ? dropOlder(HOME + path) : completedFuture(done))
+        .thenApply(done -> path);
+  }
+
+  /** The root has all snapshots, so each one of it would double their names. */
+  private CompletionStage<Done> dropOlder(String copyOfRoot) {
+    return gfs.deleteForGood(copyOfRoot + HOME, true)
+        .exceptionally(RemoteException.onRefusal(Done.done(), Refusal.NOT_FOUND));
   }
 
   CompletionStage<Done> rename(Lookup at) {

@@ -130,15 +130,20 @@ public final class WebHdfsServer implements AutoCloseable {
   }
 
   private CompletionStage<Done> serve(Tcp.IncomingConnection socket) {
-    ClientConnection connection = new ClientConnection(system, setup);
+    ClientConnection connection = new ClientConnection(system, setup, this::isCrowded);
     connections.add(connection);
     if (closed) {
       connection.drop();
     }
     InetAddress client = socket.remoteAddress().getAddress();
     return connection
-        .serve(socket.flow(), http, request -> operations.answer(request, client))
+        .serve(
+            socket.flow(), http, request -> operations.answer(request, client, connection::admit))
         .whenComplete((done, never) -> connections.remove(connection));
+  }
+
+  private boolean isCrowded() {
+    return connections.size() > setup.settings().maxConnections() / 2;
   }
 
   /** The number at which it listens. */

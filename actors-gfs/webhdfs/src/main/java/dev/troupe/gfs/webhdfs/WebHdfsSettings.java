@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.ClientSettings;
+import dev.troupe.gfs.GfsLimits;
 import dev.troupe.net.CheckedConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,6 +31,7 @@ public record WebHdfsSettings(
     boolean redirectToOthers,
     int maxConnections,
     int maxTransfers,
+    Duration transferWait,
     Duration requestWait,
     Duration stallTimeout,
     ClientSettings client) {
@@ -37,10 +39,10 @@ public record WebHdfsSettings(
   /** Where these settings are. */
   public static final String SECTION = "troupe.webhdfs";
 
-  private static final String WINDOWS = "troupe.gfs.client { read-ahead = 2, write-window = 2 }";
+  private static final String WINDOWS = "troupe.gfs.client { read-ahead = 1, write-window = 2 }";
 
-  /** Two pieces under way, one that is filled or sent, and a chunk of HTTP. */
-  private static final long TRANSFER_BYTES = 4 << 20;
+  /** One piece on its way from or to a chunkserver, and one that is filled or sent. */
+  private static final long TRANSFER_BYTES = 2L * GfsLimits.PIECE;
 
   /**
    * Reads an application's configuration, and the token's file.
@@ -59,8 +61,9 @@ public record WebHdfsSettings(
             application.getBoolean(SECTION + ".redirect-to-others"),
             config.count("max-connections", 1, 100_000),
             config.text("max-transfers").equals("auto")
-                ? (int) Math.max(16, Runtime.getRuntime().maxMemory() / 8 / TRANSFER_BYTES)
+                ? (int) Math.max(8, Runtime.getRuntime().maxMemory() / 16 / TRANSFER_BYTES)
                 : config.count("max-transfers", 1, 100_000),
+            config.timer("transfer-wait"),
             config.timer("request-wait"),
             config.timer("stall-timeout"),
             ClientSettings.of(ConfigFactory.parseString(WINDOWS).withFallback(application)));
@@ -68,6 +71,11 @@ public record WebHdfsSettings(
       throw config.bad("host", "is beyond loopback, which demands token-file or client-ca");
     }
     return settings;
+  }
+
+  /** What the transfers of an open port may take. */
+  public long heapBytes() {
+    return maxTransfers * TRANSFER_BYTES;
   }
 
   /** Whether each client must show the token or a certificate. */

@@ -68,6 +68,11 @@ final class Nodes implements AutoCloseable {
     return cluster.on("n1", GfsNode::get).client();
   }
 
+  /** What n1's chunkserver has served, as of its last heartbeat. */
+  long readBytes() {
+    return cluster.on("n1", GfsNode::get).chunkServerStatus().orElseThrow().readBytes();
+  }
+
   ActorSystem<?> system() {
     return cluster.system("n1");
   }

@@ -5,10 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.net.tls.ClientPortTls;
+import dev.troupe.net.tls.PemFiles;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,9 +47,13 @@ class ProtocolTest {
     port = nodes.port(0);
     await(nodes.gfs().writeString("/d/f", "0123456789"));
     await(nodes.gfs().append("/records", ByteString.fromString("one")));
+    writeLarge(nodes);
+  }
+
+  private static void writeLarge(Nodes to) {
     await(
         Source.single(ByteString.fromArrayUnsafe(new byte[LARGE]))
-            .runWith(nodes.gfs().write("/large", WriteOptions.create()), nodes.system()));
+            .runWith(to.gfs().write("/large", WriteOptions.create()), to.system()));
   }
 
   @AfterAll
@@ -178,7 +194,7 @@ class ProtocolTest {
 
   @Test
   void transfersAreLimitedAndAClientThatLeavesFreesItsOwn() throws Exception {
-    WebHdfsServer small = nodes.open("max-transfers = 1");
+    WebHdfsServer small = nodes.open("max-transfers = 1, transfer-wait = 50ms");
     try (Wire reader = new Wire(small)) {
       reader.send(Wire.head("GET /large?op=OPEN&data=true")).answerHead();
 
@@ -188,6 +204,107 @@ class ProtocolTest {
     }
     awaitThat(() -> small.transfers() + small.connections() == 0);
     assertThat(Wire.upload(small, "PUT /more?op=CREATE", "x").status()).isEqualTo(201);
+  }
+
+  @Test
+  void aTransferBeyondTheLimitWaitsForAnotherToEnd() throws Exception {
+    WebHdfsServer small = nodes.open("max-transfers = 1, transfer-wait = 2m");
+    try (Wire writer = new Wire(small);
+        Wire reader = new Wire(small)) {
+      writer.send(Wire.head("PUT /first?op=CREATE&data=true", "Content-Length: 2") + "a");
+      awaitThat(() -> small.transfers() == 1);
+      reader.send(Wire.head("GET /d/f?op=OPEN&data=true"));
+      assertThat(Wire.ask(small, "GET /d?op=LISTSTATUS").status()).isEqualTo(200);
+      assertThat(reader.socket.getInputStream().available()).isZero();
+
+      assertThat(writer.send("b").answer().status()).isEqualTo(201);
+      assertThat(reader.answer().body()).isEqualTo("0123456789");
+    }
+    awaitThat(() -> small.transfers() == 0);
+  }
+
+  @Test
+  void onlyHalfOfTheConnectionsAreKeptForFurtherRequests() throws IOException {
+    WebHdfsServer small = nodes.open("max-connections = 2");
+    String request = Wire.head("GET /d?op=GETFILESTATUS");
+    try (Wire first = new Wire(small)) {
+      assertThat(first.send(request).answer().header("Connection")).isEmpty();
+      assertThat(Wire.ask(small, "GET /d?op=GETFILESTATUS").header("Connection"))
+          .isEqualTo("close");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void strangersMakeRoomOnACrowdedPortAndThoseLetInStay(@TempDir Path folder) throws Exception {
+    String token = "only-for-this-test";
+    WebHdfsServer small =
+        nodes.open(
+            "max-connections = 3, request-wait = 30s, token-file = \"%s\""
+                .formatted(Files.writeString(folder.resolve("token"), token)));
+    String known = "Authorization: Bearer " + token;
+    try (Wire reader = new Wire(small)) {
+      reader.send(Wire.head("GET /large?op=OPEN&data=true", known, "Connection: close"));
+      reader.answerHead();
+      try (Wire silent = new Wire(small);
+          Wire slow = new Wire(small);
+          Wire next = new Wire(small)) {
+        slow.send("GET /");
+        next.socket.setSoTimeout(20_000); // less than request-wait
+
+        assertThat(next.send(Wire.head("GET /d?op=LISTSTATUS", known)).answer().status())
+            .isEqualTo(200);
+        assertThat(silent.drain()).isZero();
+      }
+      assertThat(reader.drain()).isEqualTo(LARGE);
+    }
+  }
+
+  @Test
+  void scratchOfJobsIsDeletedForGoodAndOtherFilesCanBeUndeleted() throws IOException {
+    for (String name :
+        List.of("_temporary/0/a", ".spark-staging-7", "a._COPYING_", "my_temporary")) {
+      await(nodes.gfs().writeString("/job/" + name, "x"));
+      assertThat(ask("DELETE /job/" + name + "?op=DELETE").body()).contains("true");
+    }
+    assertThat(ask("DELETE /job/_temporary?op=DELETE&recursive=true").body()).contains("true");
+
+    assertThat(await(nodes.gfs().listDeleted("/job").runWith(Sink.seq(), nodes.system())))
+        .extracting(deleted -> deleted.file().path())
+        .containsExactly("/job/my_temporary");
+  }
+
+  @Test
+  void aSnapshotOfTheRootLeavesOutTheOlderSnapshots() throws IOException {
+    assertThat(ask("PUT /?op=CREATESNAPSHOT&snapshotname=one").status()).isEqualTo(200);
+    assertThat(ask("PUT /?op=CREATESNAPSHOT&snapshotname=two").status()).isEqualTo(200);
+
+    assertThat(ask("GET /.snapshot/two/d/f?op=OPEN&data=true").body()).isEqualTo("0123456789");
+    assertThat(ask("GET /.snapshot/two/.snapshots?op=GETFILESTATUS").status()).isEqualTo(404);
+  }
+
+  @Test
+  @Tag("slow")
+  void aReaderThatStallsBehindTlsHoldsFewPieces() throws Exception {
+    Path pem = Path.of("../../foundation/net/src/test/resources/dev/troupe/net/tls");
+    PemFiles files =
+        new PemFiles(pem.resolve("localhost.pem"), pem.resolve("ec.key"), Optional.empty());
+    ClientPortTls tls = ClientPortTls.askingForCertificates("test", files, true);
+    var trusting =
+        SslContextBuilder.forClient()
+            .sslProvider(SslProvider.JDK)
+            .trustManager(pem.resolve("localhost.pem").toFile())
+            .build();
+    Socket socket = ((JdkSslContext) trusting).context().getSocketFactory().createSocket();
+    try (Nodes own = new Nodes(1)) {
+      writeLarge(own);
+      WebHdfsServer strict = own.open("n1", "stall-timeout = 4s", Optional.of(tls::engine));
+      try (Wire reader = new Wire(strict, socket)) {
+        reader.send(Wire.head("GET /large?op=OPEN&data=true")).answerHead();
+        awaitThat(() -> strict.connections() == 0 && own.readBytes() > 0);
+      }
+      assertThat(own.readBytes()).as("with what the kernel takes").isLessThan(LARGE / 2);
+    }
   }
 
   @Test

@@ -41,9 +41,14 @@ final class Wire implements AutoCloseable {
     }
   }
 
-  final Socket socket = new Socket();
+  final Socket socket;
 
   Wire(WebHdfsServer port) throws IOException {
+    this(port, new Socket());
+  }
+
+  Wire(WebHdfsServer port, Socket unconnected) throws IOException {
+    socket = unconnected;
     socket.setReceiveBufferSize(64 << 10);
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port.port()));
     socket.setSoTimeout(60_000);
