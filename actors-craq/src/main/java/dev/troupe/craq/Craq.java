@@ -8,9 +8,9 @@ import java.util.concurrent.CompletionStage;
  * disks of its whole chain before its stage completes.
  *
  * <p>Any thread may call. Calls that overlap take effect in any order, so wait for one before you
- * make the next if their order matters. A stage fails with {@link CraqException}. It completes on
- * an actor's thread, so what you attach to it must not block. Do not change an array that you have
- * handed in.
+ * make the next if their order matters. A stage fails with {@link CraqException}. It completes on a
+ * thread that the chains' members use, so what you attach to it must not block. Do not change an
+ * array that you have handed in.
  */
 public interface Craq {
   /**

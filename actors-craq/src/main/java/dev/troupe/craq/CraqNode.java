@@ -9,11 +9,13 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.annotation.InternalApi;
@@ -40,11 +42,13 @@ public final class CraqNode implements Extension {
     ClusterNode node = ClusterNode.get(system);
     Directory directory = node.directory();
     Masters masters = node.masters();
+    DispatcherSelector members = DispatcherSelector.fromConfig(CraqSettings.DISPATCHER);
     host =
         new Host(
             node.name(),
             settings,
-            node.network(),
+            new Outbox(
+                node.network(), node.name(), system.dispatchers().lookup(members), artery(system)),
             NodeClock.system(),
             new SecureRandom(),
             name -> directory.nodes().containsKey(name),
@@ -66,10 +70,23 @@ public final class CraqNode implements Extension {
             new CraqClient.Spawner() {
               @Override
               public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {
-                return system.systemActorOf(behavior, name, Props.empty());
+                // The server stays apart, so that a wait for the disk holds up no lease.
+                Props props = name.equals(Router.NAME) ? members : Props.empty();
+                return system.systemActorOf(behavior, name, props);
               }
             });
     node.announce(ROLE);
+  }
+
+  private static Executor artery(ActorSystem<?> system) {
+    String named =
+        system.settings().config().getString("pekko.remote.artery.advanced.use-dispatcher");
+    return system
+        .dispatchers()
+        .lookup(
+            named.isEmpty()
+                ? DispatcherSelector.defaultDispatcher()
+                : DispatcherSelector.fromConfig(named));
   }
 
   /**

@@ -1,6 +1,8 @@
 package dev.troupe.raft.lane;
 
 import com.typesafe.config.Config;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
@@ -17,15 +19,16 @@ final class CallerRunsConfigurator extends ExecutorServiceConfigurator {
 
   private final ExecutorServiceConfigurator pool;
 
-  /** Pekko names a thread after its dispatcher. */
-  private final String selector;
+  /** Dispatchers, after which Pekko names their threads. */
+  private final List<String> callers = new ArrayList<>();
 
   /** Called by Pekko. */
   CallerRunsConfigurator(Config config, DispatcherPrerequisites prerequisites) {
     super(config, prerequisites);
     this.pool =
         new ForkJoinExecutorConfigurator(config.getConfig("fork-join-executor"), prerequisites);
-    this.selector = prerequisites.settings().config().getString("pekko.io.tcp.selector-dispatcher");
+    callers.add(prerequisites.settings().config().getString("pekko.io.tcp.selector-dispatcher"));
+    callers.addAll(config.getStringList("further-callers"));
   }
 
   @Override
@@ -34,6 +37,8 @@ final class CallerRunsConfigurator extends ExecutorServiceConfigurator {
     return () ->
         new CallerRuns(
             pools.createExecutorService(),
-            thread -> NodeLoop.isOfMembers(thread) || thread.getName().contains(selector));
+            thread ->
+                NodeLoop.isOfMembers(thread)
+                    || callers.stream().anyMatch(thread.getName()::contains));
   }
 }
