@@ -35,7 +35,7 @@ class CraqSoak {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Set<Long> counts = ConcurrentHashMap.newKeySet();
   private final AtomicLong longestWait = new AtomicLong();
-  private final Counter[] counters = new Counter[4];
+  private final Counter[] counters = new Counter[5];
   private TestCluster cluster;
 
   /** A node's client. It stops before its node does, so that every increment has an answer. */
@@ -92,23 +92,33 @@ class CraqSoak {
     for (String position : List.of("head", "middle", "tail")) {
       int node = nodeAt(position);
       counters[node].stop();
+      String manager = cluster.node(node).at("/services/craq/manager").asText();
       longestWait.set(0);
       cluster.kill(node);
       awaitCounts();
-      System.out.printf("%s killed: pause of %d ms%n", position, longestWait.get() / 1_000_000);
+      System.out.printf(
+          "%s n%d killed, manager on %s: pause of %d ms%n",
+          position, node, manager, longestWait.get() / 1_000_000);
       cluster.up().expect(0);
       counters[node] = new Counter(node);
     }
     freezeAndRead(nodeAt("tail"));
 
+    longestWait.set(0);
     cluster.up("--workers", "1").expect(0);
     JsonNode grown = awaitSettled(now -> now.at("/nodes/3/chains").asInt() > 0);
     assertThat(grown.at("/nodes/3/chains").asInt()).as("of 64 chains").isBetween(36, 60);
+    counters[4] = new Counter(4);
     awaitCounts();
+    counters[4].stop();
+    cluster.run("members", "remove", "w1").expect(0);
+    awaitSettled(now -> !now.path("chains").findValuesAsText("node").contains("w1"));
+    awaitCounts();
+    System.out.printf("w1 came and went: pause of %d ms%n", longestWait.get() / 1_000_000);
     for (int node = 1; node <= 3; node++) {
       counters[node].stop();
     }
-    for (int node = 1; node <= 4; node++) {
+    for (int node = 1; node <= 3; node++) {
       try (MemcachedClient client = new MemcachedClient(cluster, node)) {
         assertThat(client.get("visits")).isEqualTo("" + counts.size());
       }
@@ -133,24 +143,37 @@ class CraqSoak {
   }
 
   @Test
-  void dataOfFourTimesTheHeapIsReadAtEachNode() throws IOException {
+  void dataOfFourTimesTheHeapOutlastsARestart() throws IOException {
     String options =
         "--java-options=" + TestCluster.javaOptions() + " -Xms64m -Xmx" + HEAP_MIB + "m";
     cluster.run("up", "--detach", "--with", "craq", options).expect(0);
     awaitSettled(now -> true);
     int items = 4 * HEAP_MIB;
+    long began = System.nanoTime();
     try (MemcachedClient client = new MemcachedClient(cluster, 1)) {
       for (int item = 0; item < items; item++) {
         assertThat(client.set("page" + item, mebibyte(item))).isEqualTo("STORED");
       }
+      System.out.printf("%d MiB written in %d s%n", items, secondsSince(began));
+      cluster.kill(3);
+      assertThat(client.set("page2", mebibyte(-2))).isEqualTo("STORED");
     }
+    cluster.run("up", "--detach").expect(0);
+    began = System.nanoTime();
+    awaitSettled(now -> true);
+    System.out.printf("n3 is back in all chains after %d s%n", secondsSince(began));
     for (int node = 1; node <= 3; node++) {
       try (MemcachedClient client = new MemcachedClient(cluster, node)) {
         for (int item = node - 1; item < items; item += 3) {
-          assertThat(client.get("page" + item).equals(mebibyte(item))).as("%s", item).isTrue();
+          String due = mebibyte(item == 2 ? -2 : item);
+          assertThat(client.get("page" + item).equals(due)).as("%s", item).isTrue();
         }
       }
     }
+  }
+
+  private static long secondsSince(long nanos) {
+    return Duration.ofNanos(System.nanoTime() - nanos).toSeconds();
   }
 
   private static String mebibyte(int seed) {

@@ -68,16 +68,18 @@ public record CraqBench(
       Stints stints = new Stints();
       for (int run = 0; run <= runs; run++) {
         progress.accept(run == 0 ? "warming up" : "run " + run + " of " + runs);
-        Duration length = run == 0 ? warmUp.dividedBy(6) : time;
         for (Work work : WORKS) {
           for (String system : SYSTEMS) {
             boolean peer = system.equals(MEMCACHED);
+            Duration length = run > 0 ? time : peer ? Duration.ZERO : warmUp.dividedBy(4);
             Clients load =
                 new Clients(
                     peer ? List.of(port) : ports(nodes, system), system.equals(STORE), clients);
             StopWatch watch =
                 new StopWatch(peer ? List.of(memcached.toHandle()) : nodes.processes());
             Stint stint = watch.time(all -> load.run(work.name().equals("write"), length, all));
+            progress.accept(
+                "  %s, %s: %s a second".formatted(work.name(), system, (long) stint.perSecond()));
             if (run > 0) {
               stints.add(work, system, stint);
             }
@@ -88,6 +90,7 @@ public record CraqBench(
       for (int run = 0; run < runs; run++) {
         progress.accept("kill " + (run + 1) + " of " + runs);
         pauses.add(pauseMillis(nodes, run % 3, run > 0));
+        progress.accept("  pause of " + pauses.get(run) + " ms");
       }
       return new Figures(stints, pauses);
     } finally {

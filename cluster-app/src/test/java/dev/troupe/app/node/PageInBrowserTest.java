@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.Place;
+import dev.troupe.craq.CraqNode;
+import dev.troupe.craq.Key;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -36,6 +38,8 @@ class PageInBrowserTest {
 
   private static final String SETTINGS =
       """
+      troupe.node.with = [craq]
+      troupe.craq { chains = 4, lease = 3s, call-timeout = 60s, kept-free = 16 MiB }
       troupe.gfs.replication = 2
       troupe.mapreduce { slots = 1, stall-timeout = 1s, slow-least = 1s, worker-timeout = 10s }
       """;
@@ -65,6 +69,7 @@ class PageInBrowserTest {
       gfs = GfsNode.get(nodes.system(0)).client();
       clusterAndEmptyViews();
       files();
+      chains();
       jobWithABackupAndALostWorker();
       failedJob();
       browser.follow("ZooKeeper");
@@ -129,6 +134,15 @@ class PageInBrowserTest {
     browser.follow("Next chunks");
     browser.awaitText("6,553,600", "Previous chunks", "n1");
     assertThat(browser.count("tbody tr")).isEqualTo(1);
+  }
+
+  private void chains() throws IOException {
+    await(CraqNode.get(nodes.system(0)).client().set(Key.of("k"), new byte[99]));
+    browser.follow("Chains");
+    browser.awaitElement(".heading .good");
+    browser.awaitText("Head to tail", "w1", "100\u00a0B");
+    assertThat(browser.count("tbody tr")).as("two nodes and four chains").isEqualTo(6);
+    check("chains");
   }
 
   /** With one slot left no backup task can begin, so each further attempt is a re-run. */
