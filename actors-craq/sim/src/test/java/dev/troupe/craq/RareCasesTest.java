@@ -6,6 +6,7 @@ import dev.troupe.craq.CraqMessage.Ack;
 import dev.troupe.craq.CraqMessage.AskVersion;
 import dev.troupe.craq.CraqMessage.Fetched;
 import dev.troupe.craq.CraqMessage.Forward;
+import dev.troupe.craq.CraqMessage.Reply;
 import dev.troupe.craq.CraqMessage.ToMember;
 import dev.troupe.craq.CraqMessage.ToServer;
 import dev.troupe.craq.CraqMessage.Version;
@@ -80,6 +81,24 @@ class RareCasesTest extends OneChain {
 
     assertThat(world.store(away).damaged).isNull();
     assertHasAllItems(away);
+  }
+
+  @Test
+  void anIncrementCountsOnceIfItsRepeatMeetsAHeadThatHasJoinedSince() {
+    start("");
+    String head = member(0);
+    world.carries = sent -> !(sent.message() instanceof Reply reply && reply.chain() == 0);
+    CompletableFuture<Result> call = world.on(CLIENT, craq -> craq.increment(KEY, 1));
+    sim.runFor(Duration.ofMillis(20));
+    world.replaceDisk(head);
+    sim.runUntil(() -> !member(0).equals(head), CraqWorld.LIMIT);
+    world.awaitSettled();
+    assertThat(member(0)).isEqualTo(head);
+
+    world.carries = sent -> true;
+
+    assertThat(sim.await(call, CraqWorld.LIMIT).number()).isOne();
+    assertThat(get(CLIENT, KEY)).isEqualTo("1");
   }
 
   @Test
