@@ -28,6 +28,9 @@ final class CheckpointWriter {
   /** One event of the log for so many files and chunks, so that their cost does not grow. */
   private static final int ROWS_AN_EVENT = 32;
 
+  /** A busy master has many answers, which would else be written again every few seconds. */
+  private static final int ROWS_AN_ANSWER = 16;
+
   /** For so many ticks the standbys may still read the events that a checkpoint replaces. */
   private static final int TICKS_FOR_STANDBYS = 8;
 
@@ -91,6 +94,7 @@ final class CheckpointWriter {
 
   private Behavior<Object> begin(LogPosition at, long last) {
     long rows = (long) at.state().names().size() + at.state().chunks().size();
+    rows += (long) ROWS_AN_ANSWER * Math.max(0, at.state().answers().size() - MasterAnswers.LEAST);
     // The first one is not put off: until it is there, each start reads a whole one or none.
     if (last > 0 && at.sequence() - last <= rows / ROWS_AN_EVENT) {
       return idle();

@@ -84,6 +84,10 @@ final class MasterAnswers {
         : this;
   }
 
+  int size() {
+    return oldestFirst.size();
+  }
+
   Iterator<Given> oldestFirst() {
     return oldestFirst.iterator();
   }
