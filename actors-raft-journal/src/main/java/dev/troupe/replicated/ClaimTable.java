@@ -5,6 +5,8 @@ import dev.troupe.replicated.GroupMessage.Claim;
 import dev.troupe.replicated.GroupMessage.Refused;
 import dev.troupe.replicated.GroupMessage.WithToken;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Which node runs each singleton. A token is the index of its claim, so tokens only grow. */
@@ -13,6 +15,9 @@ final class ClaimTable {
       Comparator.comparingLong(Claim::term).thenComparingLong(Claim::attempt);
 
   private final KeyValueStore store;
+
+  /** Spares each write and each confirmation of a singleton a look into the store. */
+  private final Map<String, Active> known = new HashMap<>();
 
   ClaimTable(KeyValueStore store) {
     this.store = store;
@@ -26,11 +31,14 @@ final class ClaimTable {
     }
     Active next = new Active(claim, index);
     store.put(Table.CLAIMS.key(claim.singleton()), Wire.bytes(next));
+    known.put(claim.singleton(), next);
     return next;
   }
 
   GroupMessage find(String singleton) {
-    Active active = Wire.read(Active.class, store.get(Table.CLAIMS.key(singleton)));
+    Active active =
+        known.computeIfAbsent(
+            singleton, name -> Wire.read(Active.class, store.get(Table.CLAIMS.key(name))));
     return active != null ? active : new Refused(false, "no node has started " + singleton);
   }
 
