@@ -248,6 +248,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
     calls.close();
     writes.values().forEach(WriteSession::close);
     appenders.values().forEach(RecordAppender::close);
+    master.sendWaiting(); // Such as the drafts that have just been given up.
     return this;
   }
 }

@@ -98,7 +98,9 @@ final class MasterDeletions {
     Namespace names = turn.state().names();
     boolean disks =
         !locations.awaitsReports(turn) && GarbageRules.lackRoom(servers.all(), settings);
-    if (names.hidden().size() == 0 || !(disks || room.isShort(turn.state()))) {
+    // During a snapshot nothing is forgotten, so all would expire in vain.
+    boolean frees = names.hidden().size() > 0 && turn.state().snapshot() == null;
+    if (!frees || !(disks || room.isShort(turn.state()))) {
       relievedNanos = turn.nanos();
     } else if (!names.hasGarbage()
         && turn.nanos() - relievedNanos >= 2 * settings.heartbeat().toNanos()) {

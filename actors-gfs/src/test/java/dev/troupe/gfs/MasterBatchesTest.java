@@ -119,6 +119,22 @@ class MasterBatchesTest {
   }
 
   @Test
+  void aClientThatIsClosedStillSendsWhatWaits() {
+    start("");
+    run(MANY, (gfs, i) -> gfs.mkdirs("/a" + i));
+
+    run(
+        1,
+        (gfs, i) -> {
+          CompletionStage<?> last = gfs.mkdirs("/last");
+          gfs.close();
+          return last;
+        });
+
+    assertThat(sent).anyMatch(GfsMessage.MakeFolder.class::isInstance);
+  }
+
+  @Test
   void nothingIsBundledWhileAnOlderNodeMayBecomeTheMaster() {
     start("troupe.gfs.master.upgraded = off");
     run(MANY, (gfs, i) -> gfs.mkdirs("/a" + i));
