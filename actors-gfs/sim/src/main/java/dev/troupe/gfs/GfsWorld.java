@@ -52,6 +52,7 @@ final class GfsWorld implements AutoCloseable {
           checkpoint-piece = 1 KiB
           draft-timeout = 8 s
           snapshot-events = 200
+          snapshot-step = 1
         }
         chunkserver {
           kept-free = 0

@@ -173,9 +173,10 @@ public final class LargeCluster {
     Map<Long, Integer> replicas = new HashMap<>();
     for (ModelChunkServer server : servers.values()) {
       server.versions.keySet().forEach(handle -> replicas.merge(handle, 1, Integer::sum));
-      if (server.dropped) {
-        throw sim.failure(REPAIR, server.address.node() + " runs, and was taken for missing");
-      }
+    }
+    // A modelled chunkserver registers only once, so one that the master has dropped stays away.
+    if (status.chunkServers().size() != servers.size() - 1) {
+      throw sim.failure(REPAIR, "a chunkserver that runs was taken for missing: " + line());
     }
     List<Long> lost = layout.handles(0, Long.MIN_VALUE, Integer.MAX_VALUE);
     if (replicas.size() != lost.size()

@@ -8,7 +8,6 @@ import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaOrder;
 import dev.troupe.gfs.GfsMessage.Report;
 import dev.troupe.gfs.GfsMessage.ReportWanted;
-import dev.troupe.gfs.GfsMessage.Unknown;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.time.Duration;
@@ -43,9 +42,6 @@ final class ModelChunkServer {
 
   boolean registered;
   boolean dead;
-
-  /** Whether the master has taken it for missing. */
-  boolean dropped;
 
   /** The most copies that it has read and written at a time. */
   int mostCopies;
@@ -91,8 +87,6 @@ final class ModelChunkServer {
     } else if (message instanceof Registered && !registered) {
       registered = true;
       beat();
-    } else if (message instanceof Unknown && registered) {
-      dropped = true;
     } else if (message instanceof ReplicaOrder order
         && versions.getOrDefault(order.handle(), 0L) == order.version()) {
       done(order); // It was repeated while the answer was on its way.
