@@ -102,7 +102,7 @@ public record CraqBench(
   private static List<Integer> ports(TroupeNodes nodes, String system)
       throws IOException, InterruptedException {
     List<Integer> ports = new ArrayList<>();
-    for (JsonNode node : nodes.status().path("nodes")) {
+    for (JsonNode node : nodes.anyStatus().path("nodes")) {
       if (system.equals(OURS)) {
         ports.add(node.at("/ports/memcached").asInt());
       } else if (node.at("/groups/0/role").asText().equals("leader")) {
@@ -129,11 +129,18 @@ public record CraqBench(
   private static void awaitSettled(TroupeNodes nodes) throws IOException, InterruptedException {
     long end = System.nanoTime() + SETTLING.toNanos();
     while (true) {
-      JsonNode now = new ObjectMapper().readTree(nodes.troupe(SETTLING, "chains", "--json"));
-      if (now.path("settled").asBoolean() && now.at("/chains/0/members").size() == 3) {
-        return;
-      } else if (System.nanoTime() - end > 0) {
-        throw new IOException("the chains do not settle: " + now.path("nodes"));
+      String last;
+      try {
+        JsonNode now = new ObjectMapper().readTree(nodes.troupe(SETTLING, "chains", "--json"));
+        if (now.path("settled").asBoolean() && now.at("/chains/0/members").size() == 3) {
+          return;
+        }
+        last = now.path("nodes").toString();
+      } catch (IOException managerIsMoving) {
+        last = managerIsMoving.toString();
+      }
+      if (System.nanoTime() - end > 0) {
+        throw new IOException("the chains do not settle: " + last);
       }
     }
   }

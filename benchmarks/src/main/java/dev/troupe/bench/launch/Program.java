@@ -48,12 +48,18 @@ public final class Program {
    */
   public static Said run(List<String> command, Duration limit)
       throws IOException, InterruptedException {
+    return run(command, limit, 0);
+  }
+
+  /** The same, where one more exit status counts as a good end. */
+  static Said run(List<String> command, Duration limit, int alsoGood)
+      throws IOException, InterruptedException {
     Path out = Files.createTempFile("troupe-bench", ".out");
     Path err = Files.createTempFile("troupe-bench", ".err");
     try {
       int status = status(command, out, err, limit);
       Said said = new Said(text(out), text(err));
-      if (status != 0) {
+      if (status != 0 && status != alsoGood) {
         String end = status < 0 ? "not ended in " + limit.toSeconds() + " s" : "status " + status;
         throw new IOException(String.join(" ", command) + ": " + end + ": " + words(said));
       }

@@ -17,6 +17,7 @@ public final class TroupeNodes {
   /** The first one listens 10 ports after the base, the others 10 ports after each other. */
   private static final int PORTS_OF_NODE = 10;
 
+  private static final int DEGRADED = 3;
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** It may have to be built before it says anything. */
@@ -74,7 +75,8 @@ public final class TroupeNodes {
   }
 
   private void findProcesses() throws IOException, InterruptedException {
-    processes = pids(status()).stream().map(ProcessHandle::of).flatMap(Optional::stream).toList();
+    processes =
+        pids(anyStatus()).stream().map(ProcessHandle::of).flatMap(Optional::stream).toList();
   }
 
   /** Lets their store grow to so many groups. */
@@ -85,6 +87,12 @@ public final class TroupeNodes {
   /** What {@code ./troupe status --json} tells. */
   public JsonNode status() throws IOException, InterruptedException {
     return JSON.readTree(troupe("status", "--json"));
+  }
+
+  /** The same, also while a service is not ready, as when a lease has lapsed on a busy machine. */
+  public JsonNode anyStatus() throws IOException, InterruptedException {
+    List<String> words = List.of(launcher.toString(), "status", "--json", "--data", "" + folder);
+    return JSON.readTree(Program.run(words, LIMIT, DEGRADED).out());
   }
 
   private String troupe(String command, String... options)
