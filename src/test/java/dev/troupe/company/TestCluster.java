@@ -243,7 +243,10 @@ final class TestCluster implements AutoCloseable {
   @Override
   public void close() {
     commands.forEach(command -> command.process().destroyForcibly());
-    List<ProcessHandle> left = processes();
+    List<ProcessHandle> left =
+        ProcessHandle.allProcesses()
+            .filter(process -> names(process, data + "/n") || names(process, data + "/w"))
+            .toList();
     left.forEach(ProcessHandle::destroyForcibly);
     left.forEach(process -> process.onExit().join());
   }
