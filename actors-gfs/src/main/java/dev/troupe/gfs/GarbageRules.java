@@ -5,11 +5,20 @@ import java.util.Collection;
 /** What nobody needs any more (§4.4). */
 final class GarbageRules {
 
+  /** More than the clocks of two masters differ, unless one of them is wrong. */
+  private static final long AHEAD_MILLIS = 3_600_000;
+
   private GarbageRules() {}
+
+  /** Whether the time of a deletion is so far ahead that a clock was or is wrong. */
+  static boolean isAhead(long deletedMillis, long millis) {
+    return deletedMillis - millis > AHEAD_MILLIS;
+  }
 
   /** Whether a deleted file's chunks can go: those who were just reading it are done. */
   static boolean isForgotten(long deletedMillis, GfsSettings settings, long millis) {
-    return millis - deletedMillis > settings.master().garbageDelay().toMillis();
+    return millis - deletedMillis > settings.master().garbageDelay().toMillis()
+        || isAhead(deletedMillis, millis);
   }
 
   /** Whether it is too late to undelete. */

@@ -18,6 +18,8 @@ final class MasterDeletions {
 
   private static final int MOST_EXPIRED_EARLY = 10 * PART;
 
+  private static final int MOST_PASSED_OVER = 10 * PART;
+
   private final GfsSettings settings;
   private final MasterServers servers;
   private final MasterLocations locations;
@@ -73,14 +75,23 @@ final class MasterDeletions {
     }
   }
 
-  /** The oldest, up to the first that is not due. */
+  /**
+   * The oldest, up to the first that is not due. Those that are dated ahead stay, since the clock
+   * may be wrong now, but they hold up no others.
+   */
   private static void expire(MasterTurn turn, int most, Predicate<HiddenName> due) {
     List<Long> ids = new ArrayList<>();
+    int passedOver = 0;
     for (HiddenName name : turn.state().names().hidden().after(0)) {
-      if (ids.size() == most || !due.test(name)) {
+      if (GarbageRules.isAhead(name.millis(), turn.millis())) {
+        if (++passedOver == MOST_PASSED_OVER) {
+          break;
+        }
+      } else if (ids.size() < most && due.test(name)) {
+        ids.add(name.id());
+      } else {
         break;
       }
-      ids.add(name.id());
     }
     if (!ids.isEmpty()) {
       turn.record(new GfsEvent.Expired(ids, false));

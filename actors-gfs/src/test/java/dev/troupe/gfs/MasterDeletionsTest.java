@@ -65,6 +65,24 @@ class MasterDeletionsTest {
   }
 
   @Test
+  void aClockThatWasAheadLeavesNoGarbageAndHoldsUpNoLaterDeletion() {
+    try (MasterWorld world = new MasterWorld(1, 3, KEPT)) {
+      long replaced = world.place(world.published("/replaced", 3)).handle();
+      world.published("/ahead", 3);
+      world.published("/later", 3);
+      world.sim.node("master").clock().jumpWall(Duration.ofDays(365));
+      world.ask(id -> new GfsMessage.Rename(client(), id, "/ahead", "/replaced", true));
+      delete(world, "/replaced");
+      world.sim.node("master").clock().jumpWall(Duration.ofDays(-365));
+      delete(world, "/later");
+      world.sim.runFor(Duration.ofSeconds(110));
+
+      assertThat(deleted(world, "/")).containsExactly("/replaced");
+      assertThat(replicas(world, replaced)).isZero();
+    }
+  }
+
+  @Test
   void theLastDeletionComesBackAndTakesNobodysPath() {
     try (MasterWorld world = new MasterWorld(2, 3, KEPT)) {
       FileStatus first = world.published("/a/f", 3);
