@@ -11,9 +11,11 @@ import java.util.Optional;
  */
 final class MasterSnapshots {
   private final int step;
+  private final long chunkSize;
 
   MasterSnapshots(GfsSettings settings) {
     this.step = settings.names().snapshotStep();
+    this.chunkSize = settings.chunkSize();
   }
 
   /** Whether it has told the client to wait, for its own snapshot or for the one before. */
@@ -48,8 +50,11 @@ final class MasterSnapshots {
       return Optional.empty();
     }
     Namespace names = turn.state().names();
-    FolderRow.Totals tree = names.totals(names.entry(NamespacePath.of(taken.from())));
-    return tree.files() + tree.folders() > step ? Optional.of(taken) : Optional.empty();
+    Namespace.Entry top = names.entry(NamespacePath.of(taken.from()));
+    FolderRow.Totals tree = names.totals(top);
+    // A chunk takes as long as a name. Folders do not count chunks, so the usual size must do.
+    long rows = tree.files() + tree.folders() + tree.length() / chunkSize;
+    return top.isFolder() && rows > step ? Optional.of(taken) : Optional.empty();
   }
 
   void goOn(MasterTurn turn) {

@@ -102,6 +102,23 @@ class LargeSnapshotTest {
     }
   }
 
+  @Test
+  void aFewFilesWithManyChunksTakeStepsToo() {
+    String settings = "troupe.gfs { chunk-size = 1 KiB, master.snapshot-step = 3 }";
+    try (MasterWorld world = new MasterWorld(1, 3, settings)) {
+      long file = world.draft().fileId();
+      for (int chunk = 0; chunk < 4; chunk++) {
+        world.lease(file, chunk, 0);
+      }
+      world.publish(file, "/tree/f", 4 << 10);
+
+      assertThat(world.askAgain(ASK)).isInstanceOf(Working.class);
+      assertThat(end(world, ASK)).isInstanceOf(Done.class);
+      assertThat(world.ask(id -> new Snapshot(client(), id, "/copy/f", "/one")))
+          .isInstanceOf(Done.class);
+    }
+  }
+
   private void apply(GfsEvent... events) {
     state = state.after(new GfsEvent.Batch(5, List.of(events)));
   }
