@@ -58,12 +58,8 @@ final class DataOperations {
     } else if (length == 0) {
       return completedFuture(Responses.empty());
     }
-    Source<ByteString, ?> bytes =
-        gfs.read(file, offset, length)
-            .watchTermination(
-                (none, end) ->
-                    end.whenCompleteAsync((done, failure) -> transfers.end(), Runnable::run));
-    return transfers.begin(() -> Responses.bytes(length, bytes, call.system()));
+    Source<ByteString, ?> bytes = gfs.read(file, offset, length);
+    return transfers.begin(() -> Responses.bytes(length, bytes, transfers::end, call.system()));
   }
 
   CompletionStage<HttpResponse> checksum(Lookup at) {

@@ -25,7 +25,7 @@ final class Responses {
   /** Stands for the entries in the frame of {@link #list}; no text of a frame has it. */
   static final String ENTRIES = "<entries>";
 
-  private static final int SLICE = 128 << 10;
+  private static final int SLICE = 64 << 10;
 
   private Responses() {}
 
@@ -69,22 +69,27 @@ final class Responses {
             });
   }
 
-  /** At least one byte. It waits for the first, so that a lost chunk gives the protocol's error. */
+  /**
+   * At least one byte. It waits for the first, so that a lost chunk gives the protocol's error.
+   *
+   * @param released runs once, when the answer holds no piece any more, but a few slices at most
+   */
   static CompletionStage<HttpResponse> bytes(
-      long length, Source<ByteString, ?> bytes, ActorSystem<?> system) {
-    // The answer refers to the first slice until its end, so that must not keep its piece.
+      long length, Source<ByteString, ?> bytes, Runnable released, ActorSystem<?> system) {
     Source<ByteString, ?> sliced =
         bytes
             .mapConcat(Responses::slices)
-            .zipWithIndex()
-            .map(slice -> slice.second() == 0 ? slice.first().compact() : slice.first());
+            .<ByteString>map(ByteString::compact)
+            .watchTermination(
+                (none, end) ->
+                    end.whenCompleteAsync((done, failure) -> released.run(), Runnable::run));
     return first(1, sliced, system)
         .thenApply(split -> Source.from(split.first()).concat(split.second()))
         .thenApply(all -> HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, length, all))
         .thenApply(entity -> HttpResponse.create().withEntity(entity));
   }
 
-  /** Each stage on the way to the socket holds an element, and slices share their piece. */
+  /** Each stage on the way to the socket holds an element. Until compacted, it keeps its piece. */
   private static List<ByteString> slices(ByteString piece) {
     return IntStream.iterate(0, at -> at < piece.size(), at -> at + SLICE)
         .mapToObj(at -> piece.slice(at, at + SLICE))
