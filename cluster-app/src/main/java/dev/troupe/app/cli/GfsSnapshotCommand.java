@@ -1,6 +1,8 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.app.gfs.GfsConnection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,7 +22,19 @@ final class GfsSnapshotCommand extends FileCommand {
 
   @Override
   void work(RemoteFiles files) {
-    GfsConnection.await(((GfsFiles) files).connection().gfs().snapshot(from, to));
+    CompletableFuture<?> taken =
+        ((GfsFiles) files).connection().gfs().snapshot(from, to).toCompletableFuture();
+    try (Counting progress = new Counting(err(), "s: the master is copying the names")) {
+      while (!endsWithinASecond(taken)) {
+        progress.addOne();
+      }
+    }
     result.put("from", from).put("to", to);
+  }
+
+  /** Throws its failure. */
+  private static boolean endsWithinASecond(CompletableFuture<?> work) {
+    return GfsConnection.await(
+        work.thenApply(done -> true).completeOnTimeout(false, 1, TimeUnit.SECONDS));
   }
 }
