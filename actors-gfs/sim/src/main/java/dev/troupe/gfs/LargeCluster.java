@@ -63,12 +63,17 @@ public final class LargeCluster {
   private static final String REPAIR = "just the lost replicas are made anew (§4.3)";
   private static final Duration LATENCY = Duration.ofNanos(200_000);
   private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Duration LIMIT = Duration.ofHours(1);
+
+  /** For each wait, and a second more for every so many chunks. */
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  private static final int CHUNKS_A_SECOND = 3_000;
   private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
   private static final String SETTINGS = "troupe.gfs.master.files = 100000000";
 
   private final Sim sim;
   private final ModelLayout layout;
+  private final Duration limit;
   private final LongSupplier processorNanos;
   private final Consumer<String> progress;
   private final Map<String, ModelChunkServer> servers = new LinkedHashMap<>();
@@ -105,6 +110,7 @@ public final class LargeCluster {
   private LargeCluster(Sim sim, Size size, LongSupplier processorNanos, Consumer<String> progress) {
     this.sim = sim;
     this.layout = new ModelLayout(size.servers(), size.chunks());
+    this.limit = LIMIT.plusSeconds(size.chunks() / CHUNKS_A_SECOND);
     this.processorNanos = processorNanos;
     this.progress = progress;
     for (int i = 0; i < size.servers(); i++) {
@@ -187,7 +193,7 @@ public final class LargeCluster {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    Duration end = sim.now().plus(LIMIT);
+    Duration end = sim.now().plus(limit);
     Duration next = sim.now();
     while (sim.now().compareTo(end) < 0) {
       if (sim.now().compareTo(next) >= 0) {
