@@ -234,6 +234,26 @@ class ChunkServerTest {
     assertOnAll(bytes(30_000), 70_000);
   }
 
+  /** Readers go by this where the master tells no committed length, as that of fd3f04f6. */
+  @Test
+  void aTornReplicaTellsItsReadersThatItMayEndTooSoon() throws IOException {
+    append(bytes(1_000));
+    SimFiles files = world.sim.node("n2").files();
+    world.sim.runUntil(
+        "the journal is empty",
+        () -> files.list().stream().noneMatch(file -> file.endsWith(".journal")),
+        Duration.ofMinutes(5));
+    world.sim.node("n2").crash();
+    files.append(DATA, new byte[10]);
+    files.sync(DATA);
+    world.sim.node("n2").restart();
+    world.tell("n2", new GfsMessage.MasterAt(world.master));
+    world.sim.runFor(Duration.ofSeconds(2));
+
+    assertThat(((Bytes) world.read("n2", 1, 0, 2_000)).torn()).isTrue();
+    assertThat(((Bytes) world.read("n3", 1, 0, 2_000)).torn()).isFalse();
+  }
+
   @Test
   void lateOrdersDoNoHarm() {
     var cut = new CutReplica(world.master, world.nextId(), HANDLE, 1, 0);
