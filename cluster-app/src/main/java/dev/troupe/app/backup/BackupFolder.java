@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -40,10 +41,28 @@ public final class BackupFolder implements Closeable {
 
   /** What a backup can hold. */
   public enum Service {
-    GFS,
-    FRANGIPANI,
-    STORE,
-    CRAQ;
+    GFS("gfs", "files"),
+    FRANGIPANI("frangipani", "files"),
+    STORE("store.bak", "keys"),
+    CRAQ("craq.gz", "items");
+
+    private final String file;
+    private final String things;
+
+    Service(String file, String things) {
+      this.file = file;
+      this.things = things;
+    }
+
+    /** Its file or folder in the folder of a backup. */
+    public Path in(Path folder) {
+      return folder.resolve(file);
+    }
+
+    /** What a report counts. */
+    public String things() {
+      return things;
+    }
 
     /** The role of its nodes. */
     @Override
@@ -122,30 +141,18 @@ public final class BackupFolder implements Closeable {
 
   /** The file that {@link Backup} writes and {@link Restore} reads. */
   public Path storeFile() {
-    return folder.resolve("store.bak");
+    return Service.STORE.in(folder);
   }
 
   public boolean has(Service service) {
-    if (service == Service.CRAQ) {
-      return Files.exists(itemsFile());
-    }
-    return service == Service.STORE ? Files.exists(storeFile()) : files(service).exists();
+    return service == Service.STORE ? Files.exists(storeFile()) : part(service).exists();
   }
 
-  /** Brings the backup of a file system up to date. */
+  /** Brings the backup of a service up to date. */
   public Report save(Service service, KnownCluster cluster) throws IOException {
-    if (service == Service.CRAQ) {
-      return new ItemBackup(itemsFile(), screen).save(cluster);
-    }
-    String snapshot = snapshotName();
-    FileService live = connect(service, cluster);
-    Closeable taken = () -> live.deleteSnapshot(snapshot);
-    try (live;
-        taken) {
-      Report report = files(service).save(live, snapshot);
-      GzipFile.sync(folder);
-      return report;
-    }
+    Report report = part(service).save(cluster);
+    GzipFile.sync(folder);
+    return report;
   }
 
   /** It uses the locked channel, since closing another one of the file would end the lock. */
@@ -160,49 +167,82 @@ public final class BackupFolder implements Closeable {
   }
 
   /**
-   * Reads the backup of a file system.
+   * Reads the backup of a service.
    *
    * @throws CommandFailure if it is damaged
    */
   public Report check(Service service) {
-    return service == Service.CRAQ
-        ? new ItemBackup(itemsFile(), screen).check()
-        : files(service).check();
+    return part(service).check();
   }
 
-  /** Throws a {@link CommandFailure} if a restore would meet files that are there. */
+  /** Throws a {@link CommandFailure} if a restore would meet data that are there. */
   public void requireFree(Service service, KnownCluster cluster) throws IOException {
-    if (service == Service.CRAQ) {
-      ItemBackup.requireFree(cluster);
-      return;
-    }
-    try (FileService live = connect(service, cluster)) {
-      files(service).requireFree(live, service.toString());
-    }
+    part(service).requireFree(cluster);
   }
 
-  /** Writes the backup of a file system; with {@code resume}, files that are there stay. */
+  /** Writes the backup of a service; with {@code resume}, data that are there stay. */
   public Report restore(Service service, KnownCluster cluster, boolean resume) throws IOException {
-    if (service == Service.CRAQ) {
-      return new ItemBackup(itemsFile(), screen).restore(cluster);
+    return part(service).restore(cluster, resume);
+  }
+
+  private ServiceBackup part(Service service) {
+    return switch (service) {
+      case GFS -> new OfFiles(service, it -> new GfsBackup(GfsConnection.open(it)));
+      case FRANGIPANI ->
+          new OfFiles(
+              service,
+              it -> new FrangipaniBackup(new FsConnection(it, Optional.empty(), FRANGIPANI_LIMIT)));
+      case CRAQ -> new ItemBackup(service.in(folder), screen);
+      case STORE -> throw new IllegalArgumentException("Backup and Restore copy the store");
+    };
+  }
+
+  /** A file system, which is copied from a snapshot. */
+  private final class OfFiles implements ServiceBackup {
+    private final Service service;
+    private final Function<KnownCluster, FileService> connect;
+    private final FileBackup files;
+
+    OfFiles(Service service, Function<KnownCluster, FileService> connect) {
+      this.service = service;
+      this.connect = connect;
+      this.files = new FileBackup(service.in(folder), screen);
     }
-    try (FileService live = connect(service, cluster)) {
-      return files(service).restore(live, resume);
+
+    @Override
+    public boolean exists() {
+      return files.exists();
     }
-  }
 
-  private Path itemsFile() {
-    return folder.resolve("craq.gz");
-  }
+    @Override
+    public Report save(KnownCluster cluster) throws IOException {
+      String snapshot = snapshotName();
+      FileService live = connect.apply(cluster);
+      Closeable taken = () -> live.deleteSnapshot(snapshot);
+      try (live;
+          taken) {
+        return files.save(live, snapshot);
+      }
+    }
 
-  private FileBackup files(Service service) {
-    return new FileBackup(folder.resolve(service.toString()), screen);
-  }
+    @Override
+    public Report check() {
+      return files.check();
+    }
 
-  private static FileService connect(Service service, KnownCluster cluster) {
-    return service == Service.GFS
-        ? new GfsBackup(GfsConnection.open(cluster))
-        : new FrangipaniBackup(new FsConnection(cluster, Optional.empty(), FRANGIPANI_LIMIT));
+    @Override
+    public void requireFree(KnownCluster cluster) throws IOException {
+      try (FileService live = connect.apply(cluster)) {
+        files.requireFree(live, service.toString());
+      }
+    }
+
+    @Override
+    public Report restore(KnownCluster cluster, boolean resume) throws IOException {
+      try (FileService live = connect.apply(cluster)) {
+        return files.restore(live, resume);
+      }
+    }
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ import java.util.Optional;
  * The items of the chains, in one gzip file: a magic number, the time, each page of a node's route
  * {@code /items} behind its length, and a length of 0.
  */
-final class ItemBackup {
+final class ItemBackup implements ServiceBackup {
   private static final long MAGIC = 0x54_52_43_52_41_51_00_01L; // TRCRAQ, version 1
   private static final int MOST_PAGE_BYTES = 4 << 20;
 
@@ -51,7 +52,13 @@ final class ItemBackup {
     this.screen = screen;
   }
 
-  Report save(KnownCluster cluster) throws IOException {
+  @Override
+  public boolean exists() {
+    return Files.exists(file);
+  }
+
+  @Override
+  public Report save(KnownCluster cluster) throws IOException {
     Place node = ChainsClient.node(cluster.places());
     int chains = ChainsClient.ask(cluster.places(), "").path("chains").size();
     if (chains == 0) {
@@ -77,11 +84,11 @@ final class ItemBackup {
           }
           out.writeInt(0);
         });
-    GzipFile.sync(file.toAbsolutePath().getParent());
     return report(began, bytes);
   }
 
-  Report check() {
+  @Override
+  public Report check() {
     try {
       return report(read(page -> {}), 0);
     } catch (IOException e) {
@@ -89,7 +96,8 @@ final class ItemBackup {
     }
   }
 
-  static void requireFree(KnownCluster cluster) {
+  @Override
+  public void requireFree(KnownCluster cluster) {
     for (JsonNode chain : ChainsClient.ask(cluster.places(), "").path("chains")) {
       if (chain.path("items").asLong() > 0) {
         throw new CommandFailure(
@@ -99,7 +107,8 @@ final class ItemBackup {
   }
 
   /** A key that has an item keeps it. */
-  Report restore(KnownCluster cluster) throws IOException {
+  @Override
+  public Report restore(KnownCluster cluster, boolean resume) throws IOException {
     Place node = ChainsClient.node(cluster.places());
     HttpClient http = http();
     Instant taken =

@@ -131,7 +131,7 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
   }
 
   private void report(Service service, Report report, String what) {
-    String things = service == Service.CRAQ ? "items" : "files";
+    String things = service.things();
     command
         .result
         .putObject(service.toString())
@@ -141,7 +141,7 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
         .put("copiedBytes", report.copied());
     command.say(
         "%s: %,d %s with %,d bytes as of %s, %s",
-        command.file.resolve(service == Service.CRAQ ? "craq.gz" : service.toString()),
+        service.in(command.file),
         report.files(),
         things,
         report.bytes(),
