@@ -8,6 +8,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.ops.ChainsClient;
+import dev.troupe.app.ops.ItemsSecret;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Waits;
@@ -98,6 +99,7 @@ final class ItemBackup implements ServiceBackup {
 
   @Override
   public void requireFree(KnownCluster cluster) {
+    var unused = secret(ChainsClient.node(cluster.places())); // before any service is written
     for (JsonNode chain : ChainsClient.ask(cluster.places(), "").path("chains")) {
       if (chain.path("items").asLong() > 0) {
         throw new CommandFailure(
@@ -153,12 +155,25 @@ final class ItemBackup implements ServiceBackup {
   }
 
   private static HttpClient http() {
-    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .proxy(HttpClient.Builder.NO_PROXY)
+        .build();
   }
 
   private static HttpRequest.Builder request(Place node, String query) {
     URI uri = URI.create("http://" + Place.LOOPBACK + ":" + node.http() + "/items" + query);
-    return HttpRequest.newBuilder(uri).timeout(LIMIT);
+    HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(LIMIT);
+    secret(node).ifPresent(secret -> request.header(ItemsSecret.HEADER, secret));
+    return request;
+  }
+
+  private static Optional<String> secret(Place node) {
+    try {
+      return ItemsSecret.read(node.data());
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.FAILED, "craq: run this as the node's user: " + e, e);
+    }
   }
 
   private static HttpResponse<byte[]> send(HttpClient http, HttpRequest.Builder request) {

@@ -6,7 +6,6 @@ import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.memcached.MemcachedPort;
-import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -17,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** What a node with the role shows of it. */
-record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port)
+record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port, ItemsRoute items)
     implements NodeService.Running {
 
   @Override
@@ -48,12 +47,7 @@ record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port)
 
   @Override
   public Map<String, NodeService.Route> routes() {
-    boolean open = MemcachedSettings.of(system.settings().config()).tls().isEmpty();
-    return Map.of(
-        "/chains",
-        new ChainsRoute(system, craq.admin()),
-        "/items",
-        new ItemsRoute(system, craq, open));
+    return Map.of("/chains", new ChainsRoute(system, craq.admin()), "/items", items);
   }
 
   @Override

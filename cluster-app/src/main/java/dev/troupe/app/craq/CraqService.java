@@ -66,8 +66,9 @@ public final class CraqService implements NodeService {
   @Override
   public Running start(NodeContext node) throws Exception {
     int port = node.settings().ports().get(NodePort.MEMCACHED);
-    return new CraqPart(
-        node.system(), CraqNode.get(node.system()), MemcachedPort.bind(node.system(), port));
+    CraqNode craq = CraqNode.get(node.system());
+    ItemsRoute items = ItemsRoute.of(node.system(), craq, node.settings().data());
+    return new CraqPart(node.system(), craq, MemcachedPort.bind(node.system(), port), items);
   }
 
   /** Starts nothing until some node has the role, so other clusters pay nothing for it. */

@@ -1,14 +1,21 @@
 package dev.troupe.app.craq;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.ItemsSecret;
 import dev.troupe.craq.CraqAdmin.Entry;
 import dev.troupe.craq.CraqAdmin.Page;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.Item;
 import dev.troupe.craq.Key;
 import dev.troupe.craq.Result;
+import dev.troupe.craq.memcached.MemcachedSettings;
+import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,12 +23,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.slf4j.LoggerFactory;
 
 /**
  * The items, for {@code backup} and {@code restore}. {@code GET /items?chain=N&after=HEX} reads a
@@ -32,9 +41,9 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  * (4), the expiry (8), the value's length (4) and the value. Backups store it, so it must not
  * change.
  *
- * @param open false where the memcached port demands certificates, which this route cannot
+ * @param admits whether a request may pass
  */
-record ItemsRoute(ActorSystem<?> system, CraqNode craq, boolean open) implements NodeService.Route {
+record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> admits) implements NodeService.Route {
   /** So that a restore's writes of one page are answered within the HTTP port's time limit. */
   private static final int MOST_ITEMS = 1000;
 
@@ -42,12 +51,36 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, boolean open) implements
   private static final int READ_MILLIS = 4000;
   private static final int BESIDE_KEY_AND_VALUE = 17;
 
+  /** Where the memcached port demands certificates, the route demands the {@link ItemsSecret}. */
+  static ItemsRoute of(ActorSystem<?> system, CraqNode craq, Path data) {
+    boolean open = MemcachedSettings.of(system.settings().config()).tls().isEmpty();
+    try {
+      if (open) {
+        ItemsSecret.delete(data);
+        return new ItemsRoute(system, craq, request -> true);
+      }
+      byte[] secret = ItemsSecret.renew(data).getBytes(UTF_8);
+      return new ItemsRoute(system, craq, request -> shows(request, secret));
+    } catch (IOException e) { // a node with a full disk must start all the same
+      LoggerFactory.getLogger(ItemsRoute.class)
+          .warn("a backup of the items may fail until the next start: {}", e.toString());
+      return new ItemsRoute(system, craq, request -> open);
+    }
+  }
+
+  private static boolean shows(HttpRequest request, byte[] secret) {
+    return request
+        .getHeader(ItemsSecret.HEADER)
+        .filter(shown -> MessageDigest.isEqual(secret, shown.value().getBytes(UTF_8)))
+        .isPresent();
+  }
+
   @Override
   public CompletionStage<HttpResponse> answer(HttpRequest request) {
-    if (!open) {
+    if (!admits.test(request)) {
       request.discardEntityBytes(system);
       return CompletableFuture.completedFuture(
-          text(403, "the items need a client certificate, which a backup cannot show"));
+          text(403, "the items need the file craq.secret from the node's folder"));
     }
     return CompletableFuture.completedFuture(request)
         .thenCompose(it -> it.method().equals(HttpMethods.POST) ? restore(it) : read(it))

@@ -12,6 +12,9 @@ import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.LocalHttp;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.Place;
+import dev.troupe.craq.Craq;
+import dev.troupe.craq.CraqNode;
+import dev.troupe.craq.Key;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +22,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +97,50 @@ class CraqServiceTest {
       assertThat(send(stays, gets + "\r\n").lines().filter("v"::equals)).hasSize(50);
       assertThat(troupe(ExitCode.OK, "chains")).contains("w1: 8 chains");
       backUpAndRestore(stays);
+    } finally {
+      nodes.stop();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aBackupWorksWhereThePortDemandsCertificatesAndNobodyElseReadsTheItems() throws Exception {
+    Path pem = Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toRealPath();
+    NodesInThisJvm.configure(
+        folder,
+        """
+        troupe.node { roles = [store, gfs], with = [craq] }
+        troupe.craq { chains = 2, lease = 2s, call-timeout = 60s, kept-free = 16 MiB }
+        troupe.craq.memcached {
+          certificate = "PEM/localhost.pem", key = "PEM/ec.key", client-ca = "PEM/ca.pem"
+        }
+        """
+            .replace("PEM", pem.toString()));
+    NodesInThisJvm nodes = NodesInThisJvm.prepare(folder, 1, 0);
+    nodes.remember();
+    try {
+      nodes.start(0);
+      Place node = nodes.places().get(0);
+      NodesInThisJvm.await(() -> get(node, "/chains").path("settled").asBoolean());
+      Craq craq = CraqNode.get(nodes.system(0)).client();
+      Key key = Key.of("session");
+      craq.set(key, new byte[] {7}).toCompletableFuture().join();
+
+      Path backup = folder.resolve("backup");
+      assertThat(troupe(ExitCode.OK, "backup", "--only", "craq", "" + backup)).contains("1 items");
+      craq.delete(key).toCompletableFuture().join();
+      troupe(ExitCode.OK, "restore", "--resume", "" + backup);
+      assertThat(craq.get(key).toCompletableFuture().join().orElseThrow().value()).containsOnly(7);
+
+      Path secret = node.data().resolve("craq.secret");
+      assertThat(Files.getPosixFilePermissions(secret))
+          .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+      Files.writeString(secret, "0".repeat(64));
+      assertThat(troupe(ExitCode.FAILED, "restore", "--resume", "" + backup))
+          .contains("need the file craq.secret");
+      Files.delete(secret);
+      assertThat(troupe(ExitCode.FAILED, "backup", "--only", "craq", "" + backup))
+          .contains("need the file craq.secret");
     } finally {
       nodes.stop();
     }
