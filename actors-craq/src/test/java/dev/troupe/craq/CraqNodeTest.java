@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.craq.CraqAdmin.Page;
 import dev.troupe.craq.Result.Status;
+import dev.troupe.craq.memcached.MemcachedPort;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +57,21 @@ class CraqNodeTest {
           .containsExactlyInAnyOrder("visits", "large1", "large2", "large3", "large4");
       await(client(cluster, "n1").flushAll(Expiry.NOW));
       assertThat(scan(cluster, "n1")).isEmpty();
+    }
+  }
+
+  /** Else a downed member's port would stay, answer only errors, and keep its successor out. */
+  @Test
+  @Tag("slow")
+  void theMemcachedPortClosesWithItsNode() throws IOException {
+    try (TroupeCluster cluster = cluster(1).start();
+        MemcachedPort port = MemcachedPort.bind(cluster.system("n1"), 0);
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), port.port())) {
+      client.setSoTimeout(60_000);
+      client.getOutputStream().write(bytes("verbosity 1\r\n"));
+      assertThat(client.getInputStream().readNBytes(4)).isEqualTo(bytes("OK\r\n"));
+      cluster.crash("n1");
+      assertThat(client.getInputStream().read()).isEqualTo(-1);
     }
   }
 

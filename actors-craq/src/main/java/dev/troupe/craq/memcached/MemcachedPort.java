@@ -1,5 +1,6 @@
 package dev.troupe.craq.memcached;
 
+import dev.troupe.cluster.ClusterNode;
 import dev.troupe.craq.Craq;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
@@ -40,7 +41,7 @@ public final class MemcachedPort implements AutoCloseable {
 
   /**
    * Starts the system's {@link CraqNode} if need be, and listens as {@code troupe.craq.memcached}
-   * says. Close the port before the system ends.
+   * says. The port closes with the system, or earlier by {@link #close}.
    *
    * @param port 0 for any free one
    * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
@@ -48,7 +49,9 @@ public final class MemcachedPort implements AutoCloseable {
   public static MemcachedPort bind(ClassicActorSystemProvider system, int port) throws IOException {
     MemcachedSettings settings = MemcachedSettings.of(system.classicSystem().settings().config());
     CraqNode node = CraqNode.get(system);
-    return new MemcachedPort(node.client(), node::counters, settings, port);
+    MemcachedPort bound = new MemcachedPort(node.client(), node::counters, settings, port);
+    ClusterNode.get(system).atStop(bound);
+    return bound;
   }
 
   MemcachedPort(Craq craq, Supplier<CraqCounters> counters, MemcachedSettings settings, int port)
