@@ -35,11 +35,15 @@ record Clients(List<Integer> ports, boolean redis, int connections) {
     long began;
   }
 
-  /** Works for so long, and through all keys at least; returns how many requests were answered. */
-  long run(boolean write, Duration time, Histogram latencies) throws IOException {
+  /**
+   * Works for so long, and through all keys at least; returns how many requests were answered.
+   *
+   * @param writes how many of ten requests write; each key always has the same value
+   */
+  long run(int writes, Duration time, Histogram latencies) throws IOException {
     List<Exchange> exchanges = new ArrayList<>();
     for (int key = 0; key < KEYS; key++) {
-      exchanges.add(exchange(write, "key" + key, (100_000 + key + "....").repeat(10)));
+      exchanges.add(exchange(key % 10 < writes, "key" + key, (100_000 + key + "....").repeat(10)));
     }
     List<SocketChannel> sockets = new ArrayList<>();
     try (Selector selector = Selector.open()) {

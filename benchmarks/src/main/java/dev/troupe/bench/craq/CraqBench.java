@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
@@ -32,12 +33,16 @@ public record CraqBench(
   private static final String OURS = "craq";
   private static final String MEMCACHED = "memcached";
   private static final String STORE = "raft store";
+  private static final Work MIX = new Work("mix", "request");
 
   public static final List<String> SYSTEMS = List.of(OURS, MEMCACHED, STORE);
 
   /** The writes come first, so that the reads find their values. */
   public static final List<Work> WORKS =
-      List.of(new Work("write", "request"), new Work("read", "request"));
+      List.of(new Work("write", "request"), new Work("read", "request"), MIX);
+
+  /** By work, how many of ten requests write. The mix is memcaslap's. */
+  private static final Map<String, Integer> WRITES = Map.of("write", 10, "read", 0, "mix", 1);
 
   private static final String ROLES = "troupe.node { roles = [store, gfs], with = [craq] }\n";
   private static final Duration SETTLING = Duration.ofMinutes(2);
@@ -71,13 +76,14 @@ public record CraqBench(
         for (Work work : WORKS) {
           for (String system : SYSTEMS) {
             boolean peer = system.equals(MEMCACHED);
-            Duration length = run > 0 ? time : peer ? Duration.ZERO : warmUp.dividedBy(4);
+            boolean isWarm = peer || work.equals(MIX);
+            Duration length = run > 0 ? time : isWarm ? Duration.ZERO : warmUp.dividedBy(4);
             Clients load =
                 new Clients(
                     peer ? List.of(port) : ports(nodes, system), system.equals(STORE), clients);
             StopWatch watch =
                 new StopWatch(peer ? List.of(memcached.toHandle()) : nodes.processes());
-            Stint stint = watch.time(all -> load.run(work.name().equals("write"), length, all));
+            Stint stint = watch.time(all -> load.run(WRITES.get(work.name()), length, all));
             progress.accept(
                 "  %s, %s: %s a second".formatted(work.name(), system, (long) stint.perSecond()));
             if (run > 0) {
@@ -122,7 +128,7 @@ public record CraqBench(
     Clients load = new Clients(List.of(ports(nodes, OURS).get((victim + 1) % 3)), false, clients);
     Histogram latencies = StopWatch.latencies();
     nodes.processes().get(victim).destroyForcibly();
-    load.run(true, Duration.ofSeconds(1), latencies);
+    load.run(WRITES.get("write"), Duration.ofSeconds(1), latencies);
     return latencies.getMaxValue() / 1_000;
   }
 
