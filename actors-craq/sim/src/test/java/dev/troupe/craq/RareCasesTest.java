@@ -197,6 +197,22 @@ class RareCasesTest extends OneChain {
   }
 
   @Test
+  void aBatchIsForwardedWhileTheOneBeforeItIsNotCommitted() {
+    start("");
+    String tail = member(2);
+    long committed = world.replica(tail, 0).log.committed();
+    world.carries = sent -> !(sent.message() instanceof Forward && sent.to().equals(tail));
+
+    for (int batch = 0; batch < 3; batch++) {
+      var unused = world.on(CLIENT, craq -> craq.increment(KEY, 1));
+      sim.runFor(Duration.ofMillis(20));
+    }
+
+    assertThat(world.replica(member(1), 0).log.durable()).isEqualTo(committed + 3);
+    assertThat(world.replica(tail, 0).log.committed()).isEqualTo(committed);
+  }
+
+  @Test
   void aMemberThatMissesAnEpochKeepsFewBytesOfIt() {
     start("");
     String head = member(0);
