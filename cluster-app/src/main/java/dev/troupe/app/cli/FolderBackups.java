@@ -141,11 +141,6 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
         .put("copiedBytes", report.copied());
     command.say(
         "%s: %,d %s with %,d bytes as of %s, %s",
-        service.in(command.file),
-        report.files(),
-        things,
-        report.bytes(),
-        report.taken(),
-        what);
+        service.in(command.file), report.files(), things, report.bytes(), report.taken(), what);
   }
 }

@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param admits whether a request may pass
  */
-record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> admits) implements NodeService.Route {
+record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> admits)
+    implements NodeService.Route {
   /** So that a restore's writes of one page are answered within the HTTP port's time limit. */
   private static final int MOST_ITEMS = 1000;
 

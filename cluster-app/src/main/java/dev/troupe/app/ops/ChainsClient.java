@@ -27,7 +27,8 @@ public final class ChainsClient {
     if (playing.isEmpty()) {
       throw nodes.stream().anyMatch(NodeView::reachable)
           ? new CommandFailure(
-              ExitCode.FAILED, "no running node has the role craq: `troupe up --with craq` adds it")
+              ExitCode.FAILED,
+              "no running node of this machine has the role craq: `troupe up --with craq` adds it")
           : new CommandFailure(ExitCode.NOBODY, "no node answers");
     }
     NodeView asked =

@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * What a backup shows in place of a client certificate, since the HTTP port has no TLS. It is a file
- * in the node's folder that only the node's user may read. Each start draws a new one, so it is of
- * no use to an account that listens at the port of a stopped node.
+ * What a backup shows in place of a client certificate, since the HTTP port has no TLS. It is a
+ * file in the node's folder that only the node's user may read. Each start draws a new one, so it
+ * is of no use to an account that listens at the port of a stopped node.
  */
 @InternalApi
 public final class ItemsSecret {
