@@ -82,7 +82,16 @@ final class WriteData {
    * @param onFailure gets why one of the replicas has no room for them; null if it says nothing
    */
   void push(Lease lease, byte[] bytes, Consumer<Sent> onPushed, Consumer<Refused> onFailure) {
-    long id = calls.nextId();
+    push(calls.nextId(), lease, bytes, onPushed, onFailure);
+  }
+
+  /**
+   * The same under a given number.
+   *
+   * @param id a new one, or that of an earlier push of the same bytes which no write has named
+   */
+  void push(
+      long id, Lease lease, byte[] bytes, Consumer<Sent> onPushed, Consumer<Refused> onFailure) {
     DataId name = new DataId(calls.self().actor(), id);
     if (cautiousPushes == 0 && WriteRules.goesUnconfirmed(calls.self(), bytes.length)) {
       send(WriteRules.primaryFirst(lease), null, name, bytes);

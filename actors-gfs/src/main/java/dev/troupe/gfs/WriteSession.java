@@ -41,6 +41,10 @@ final class WriteSession {
     private WritePart data;
     private Stage stage = Stage.WAITING;
     private WriteData.Sent sent;
+    private long pushId;
+
+    /** Whether replicas may hold these bytes under that number, which no write has named. */
+    private boolean buffered;
 
     Part(Piece piece, WritePart data) {
       this.piece = piece;
@@ -64,6 +68,11 @@ final class WriteSession {
 
   /** Counts leases: what was begun under an earlier one is of no account. */
   private int round;
+
+  /**
+   * Most parts under way. Until a replica has had no room, only the stream's window bounds them.
+   */
+  private double window = Integer.MAX_VALUE;
 
   private int failures;
   private long progressNanos;
@@ -199,7 +208,7 @@ final class WriteSession {
       askLease(0);
       return;
     }
-    parts.stream().filter(this::isOfLease).forEach(this::push);
+    parts.stream().filter(this::isOfLease).limit((long) window).forEach(this::push);
     writeInOrder();
   }
 
@@ -248,6 +257,7 @@ final class WriteSession {
       if (isOfLease(part) && part.data.end() <= lease.length()) {
         written(part);
       } else if (isOfLease(part)) {
+        part.buffered &= part.data.offset() >= lease.length();
         part.data = part.data.from(lease.length());
       }
     }
@@ -257,8 +267,11 @@ final class WriteSession {
   private void push(Part part) {
     if (part.stage == Stage.WAITING) {
       part.stage = Stage.PUSHING;
+      part.pushId = part.buffered ? part.pushId : calls.nextId();
+      part.buffered = false;
       int now = round;
       data.push(
+          part.pushId,
           lease,
           part.data.bytes(),
           sent -> {
@@ -270,10 +283,23 @@ final class WriteSession {
           },
           refusal -> {
             if (now == round) {
-              again(refusal);
+              pushFailed(refusal);
             }
           });
     }
+  }
+
+  /**
+   * A replica without room keeps what it has accepted for seconds. Whole windows under new numbers
+   * would soon fill it with data that nobody writes, and stop all its writers.
+   */
+  private void pushFailed(Refused refusal) {
+    if (refusal != null && refusal.why() == Refusal.BUSY) {
+      window = Math.max(1, Math.min(window, parts.size()) / 2);
+      parts.forEach(
+          part -> part.buffered |= part.stage == Stage.PUSHING || part.stage == Stage.PUSHED);
+    }
+    again(refusal);
   }
 
   private void writeInOrder() {
@@ -309,6 +335,7 @@ final class WriteSession {
 
   private void written(Part part) {
     progressNanos = world.clock().monotonicNanos();
+    window += 1 / window;
     parts.remove(part);
     if (--part.piece.partsLeft == 0) {
       part.piece.replyTo.tell(StatusReply.ack());

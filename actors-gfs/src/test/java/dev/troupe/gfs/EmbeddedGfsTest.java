@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.disk.FolderFiles;
+import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
@@ -19,10 +20,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
@@ -277,5 +281,60 @@ class EmbeddedGfsTest {
         .cause()
         .isInstanceOfSatisfying(
             GfsException.class, failure -> assertThat(failure.why()).isEqualTo(why));
+  }
+
+  @Test
+  void aWriterThatFindsNoRoomPushesFewerPiecesAndUnderTheSameNumbers() {
+    byte[] content = new byte[4 * GfsLimits.PIECE];
+    new Random(5).nextBytes(content);
+    FirstPushRefused network = new FirstPushRefused();
+
+    try (Gfs writer = Gfs.connect(system, network, List.of(lane.address(GfsActors.MASTER)))) {
+      Source.single(ByteString.fromArray(content))
+          .runWith(writer.write("/crowded", ALONE), system)
+          .toCompletableFuture()
+          .join();
+    }
+
+    assertThat(Set.copyOf(network.pushed)).hasSize(4);
+    assertThat(network.pushesBeforeFirstWrite).isEqualTo(4 + 2);
+    assertThat(
+            gfs.read("/crowded").runFold(ByteString.emptyByteString(), ByteString::concat, system))
+        .succeedsWithin(Duration.ofSeconds(30))
+        .isEqualTo(ByteString.fromArray(content));
+  }
+
+  /**
+   * Refuses the first piece as a full chunkserver does, once three more have gone to the real one.
+   */
+  private static final class FirstPushRefused implements Network {
+    final List<DataId> pushed = new CopyOnWriteArrayList<>();
+    volatile int pushesBeforeFirstWrite;
+
+    @Override
+    public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
+      return clientLane.register(actor, type, receiver);
+    }
+
+    @Override
+    public void unregister(String actor) {
+      clientLane.unregister(actor);
+    }
+
+    @Override
+    public void send(Address to, KryoMessage message) {
+      if (message instanceof GfsMessage.Write && pushesBeforeFirstWrite == 0) {
+        pushesBeforeFirstWrite = pushed.size();
+      } else if (message instanceof GfsMessage.Push push) {
+        pushed.add(push.data());
+        if (pushed.size() == 1) {
+          return;
+        } else if (pushed.size() == 4) {
+          long first = pushed.get(0).number();
+          clientLane.send(push.replyTo(), new GfsMessage.Refused(first, Refusal.BUSY, "no room"));
+        }
+      }
+      clientLane.send(to, message);
+    }
   }
 }
