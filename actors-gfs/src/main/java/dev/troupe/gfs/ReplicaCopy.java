@@ -204,6 +204,12 @@ final class ReplicaCopy {
 
   private void finish() {
     Replica known = world.replicas.get(handle());
+    if (known != null && !known.isIdle() && (known.leaving || known.stored() == null)) {
+      // A deletion, or a creation that fails, drops this object, and the copy would go with it.
+      working = true;
+      known.change(stored -> stored, ignored -> worked(null));
+      return;
+    }
     if (known != null && known.version > version()) {
       giveUp(Refusal.STALE, "the replica has gone on to version " + known.version, () -> {});
       return;

@@ -6,8 +6,10 @@ import dev.troupe.gfs.GfsMessage.Bytes;
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.CutReplica;
 import dev.troupe.gfs.GfsMessage.Heartbeat;
+import dev.troupe.gfs.GfsMessage.HeartbeatSeen;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Register;
+import dev.troupe.gfs.GfsMessage.ReplicaDone;
 import dev.troupe.gfs.GfsMessage.ReplicaLost;
 import dev.troupe.gfs.GfsMessage.RevokeLease;
 import dev.troupe.gfs.GfsMessage.TakeVersion;
@@ -308,6 +310,38 @@ class ChunkServerTest {
     assertThat(world.grant(2, 200_001, ALL).refusal()).isNull();
     DataId data = world.push(bytes(10), ALL);
     assertThat(world.write("n1", 2, data, 200_001)).isInstanceOf(Written.class);
+  }
+
+  /** Seed 3600218 found a copy that was confirmed, and then only on the disk. */
+  @Test
+  void aCopyOutlivesTheDeletionOfTheStaleReplica() {
+    append(bytes(20));
+    Heartbeat beat = world.await(Heartbeat.class, one -> one.server().node().equals("n3"));
+    for (int round = 0; round < 20; round++) {
+      long version = round + 2L;
+      world.order("n1", new TakeVersion(world.master, world.nextId(), HANDLE, version));
+      long id = world.nextId();
+      world.sim.node("n1").pause();
+      world.tell(
+          "n3",
+          new CopyReplica(
+              world.master, id, HANDLE, version, 20, ChunkServerSim.server("n1"), version, 0));
+      world.sim.runFor(Duration.ofMillis(20));
+      // The last bytes and the order to delete wait together, so their work on the disk races.
+      world.sim.node("n3").pause();
+      world.sim.node("n1").resume();
+      world.sim.runFor(Duration.ofMillis(20));
+      var stale = List.of(new ReplicaReport(HANDLE, version - 1, 20));
+      world.tell(
+          "n3",
+          new HeartbeatSeen(world.master, beat.life(), beat.sentNanos(), List.of(), stale, 60_000));
+      world.sim.runFor(Duration.ofMillis(20));
+      world.sim.node("n3").resume();
+      assertThat(world.await(ReplicaDone.class, done -> done.id() == id).refusal()).isNull();
+      world.sim.runFor(Duration.ofMillis(50));
+
+      assertThat(world.read("n3", version, 0, 20)).extracting("bytes").isEqualTo(bytes(20));
+    }
   }
 
   @Test
