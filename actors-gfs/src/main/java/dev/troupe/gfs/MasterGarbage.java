@@ -35,8 +35,10 @@ final class MasterGarbage {
       return;
     }
     int replication = state.names().file(state.chunk(handle).fileId()).replication();
+    // A chunk that was never leased has no bytes to lose, and nobody makes up for its replicas.
+    int needed = chunk.isNew() ? 0 : replication;
     for (MasterServer server : holders) {
-      if (GarbageRules.isSuperfluous(server.hasGood(chunk), good, replication)) {
+      if (GarbageRules.isSuperfluous(server.hasGood(chunk), good, needed)) {
         server.discard(handle);
       }
     }

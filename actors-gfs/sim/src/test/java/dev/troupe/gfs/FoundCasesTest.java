@@ -225,4 +225,30 @@ class FoundCasesTest {
 
     assertThat(FoundReplica.of(files, handle).bytes()).hasSize(TEXT.length());
   }
+
+  /** Seed 3600444. */
+  @Test
+  void aDamagedReplicaOfAChunkThatWasNeverLeasedIsCollected() {
+    runFor(1_000);
+    world.lose((to, message) -> message instanceof ReplicaDone);
+    GfsWorld.on(
+        world.sim.node("reader"), user -> user.gfs().append("/log", ByteString.fromString("a")));
+    runFor(200);
+    world.sim.node("reader").crash();
+    runFor(5_000);
+    world.lose((to, message) -> false);
+    world.chunkServers.awaitCheckpoints();
+    long handle = replicasOf("s1").get(0);
+
+    world.folder("s1").spoil(FoundReplica.log(handle), 5);
+    world.sim.node("s1").crash();
+    world.sim.node("s1").restart();
+    runFor(10_000);
+
+    assertThat(replicasOf("s1")).isEmpty();
+    audit.ask(user -> user.gfs().append("/log", ByteString.fromString("b")));
+    List<String> records = audit.ask(user -> SimUser.all(user, "/log"));
+    assertThat(records).containsExactly("b");
+    audit.awaitReplicas();
+  }
 }
