@@ -98,16 +98,20 @@ final class MasterChunks {
    * The same.
    *
    * @param failed chunkservers that are not to be members
-   * @param joiners that are to copy it
+   * @param wanted chunkservers that are to copy it
    * @param forLease whether somebody wants to write
    */
   boolean begin(
       MasterTurn turn,
       MasterChunk chunk,
       Set<String> failed,
-      List<Address> joiners,
+      List<Address> wanted,
       boolean forLease) {
-    List<MasterServer> members = choice.members(turn, chunk, failed, joiners);
+    List<MasterServer> members = choice.members(turn, chunk, failed, wanted);
+    // Who has copied for a version that was given up is a member. As a joiner it would read
+    // nothing, and no checksum would be verified before the others are left behind.
+    List<Address> joiners = new ArrayList<>(wanted);
+    members.forEach(member -> joiners.removeIf(joiner -> joiner.node().equals(member.node())));
     MasterFile file = turn.state().names().file(chunk.fileId());
     List<MasterServer> makers =
         chunk.isNew() ? choice.makers(turn, file, members, failed) : List.of();

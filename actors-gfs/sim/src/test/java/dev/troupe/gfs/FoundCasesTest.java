@@ -251,4 +251,29 @@ class FoundCasesTest {
     assertThat(records).containsExactly("b");
     audit.awaitReplicas();
   }
+
+  /** Seed 3600755. */
+  @Test
+  void aDamagedCopyOfAVersionThatWasGivenUpMakesItsSourceNotStale() {
+    runFor(6_000);
+    put(1);
+    String source = holders().get(0);
+    long handle = replicasOf(source).get(0);
+    List<String> joiners = world.servers().stream().filter(one -> !one.equals(source)).toList();
+    world.lose((to, message) -> message instanceof CopyReplica && to.node().equals(joiners.get(1)));
+    audit.ask(user -> user.gfs().setReplication("/a", 3));
+    world.sim.runUntil(
+        "one has copied", () -> !replicasOf(joiners.get(0)).isEmpty(), Duration.ofSeconds(10));
+    runFor(400); // The other copy is given up before the source is missed.
+
+    world.folder(joiners.get(0)).spoil(FoundReplica.data(handle), 1);
+    world.switchOff(source);
+    runFor(5_000);
+    world.lose((to, message) -> false);
+    world.switchOn(source);
+    runFor(2_000);
+
+    assertThat(holders()).contains(source);
+    assertThat(text()).isEqualTo(TEXT);
+  }
 }
