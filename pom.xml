@@ -59,8 +59,9 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Tests end before the better compiler pays for itself; -Dtest.compiler= (empty) for long runs. -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- Tests end before the better compiler pays for itself; -Dtest.compiler= (empty) for long runs.
+         With that flag the code cache has 48 MB, which the tests of cluster-app fill. -->
+    <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compiler>
 
     <!-- Every version stands here, once, with the reason why the library is there. -->
     <scala.binary.version>2.13</scala.binary.version>

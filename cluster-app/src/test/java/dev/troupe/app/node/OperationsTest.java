@@ -145,10 +145,12 @@ class OperationsTest {
         .contains("troupe_journal_syncs_total", "troupe_journal_queue_requests")
         .anyMatch(name -> name.startsWith("jvm_memory_used_bytes{"));
 
-    int second = (first + 1) % 3;
-    NodesInThisJvm.await(() -> won(second) >= 0);
-    double before = won(second);
+    NodesInThisJvm.await(() -> won(0) >= 0 && won(1) >= 0 && won(2) >= 0);
+    double[] counts = {won(0), won(1), won(2)};
     Instant asked = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    // Chosen after the counting, since a transfer to a node that has won meanwhile elects nobody.
+    int second = (nodes.leader() + 1) % 3;
+    double before = counts[second];
     succeeds("members", "transfer", "n" + (second + 1));
     NodesInThisJvm.await(() -> won(second) > before);
     String role = "group=\"kv\",member=\"%s\",role=\"leader\"";
