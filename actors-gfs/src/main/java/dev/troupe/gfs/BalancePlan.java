@@ -12,8 +12,9 @@ import java.util.Set;
  * chunkserver's share is the part of all bytes that its room is of all room.
  *
  * <p>Replicas go from those with more than their share to those with less. But a whole rack may be
- * above or below, since no chunk may lose a rack. So within a rack they also go from any fuller
- * chunkserver to one with too little, and from one with too much to any emptier one.
+ * above or below, since no chunk may lose a rack, and a few large chunks may be all that is above.
+ * So they also go from any fuller chunkserver to one with too little, and within a rack from one
+ * with too much to any emptier one.
  */
 final class BalancePlan {
 
@@ -59,10 +60,10 @@ final class BalancePlan {
   private final Map<String, Share> byNode = new HashMap<>();
   private final List<Share> all = new ArrayList<>();
 
-  /** In which a chunkserver has too much, and too little; none if there is only one rack. */
+  /** In which a chunkserver has too much; none if there is only one rack. */
   private final Set<String> racksWithTooMuch = new HashSet<>();
 
-  private final Set<String> racksWithTooLittle = new HashSet<>();
+  private final boolean oneHasTooLittle;
 
   /**
    * @param percent of its share that a chunkserver may have more or less
@@ -78,10 +79,8 @@ final class BalancePlan {
     }
     if (!PlacementRules.isMisplaced(servers)) {
       all.stream().filter(Share::hasTooMuch).forEach(one -> racksWithTooMuch.add(one.server.rack));
-      all.stream()
-          .filter(Share::hasTooLittle)
-          .forEach(one -> racksWithTooLittle.add(one.server.rack));
     }
+    oneHasTooLittle = all.stream().anyMatch(Share::hasTooLittle);
   }
 
   private static double room(MasterServer server) {
@@ -114,7 +113,7 @@ final class BalancePlan {
   }
 
   boolean mayGive(Share share) {
-    return share != null && (share.excess() > 0 || racksWithTooLittle.contains(share.server.rack));
+    return share != null && (share.excess() > 0 || oneHasTooLittle);
   }
 
   /**
@@ -126,8 +125,7 @@ final class BalancePlan {
   static boolean helps(Share from, Share to, long bytes, List<MasterServer> good) {
     double step = bytes / from.room + bytes / to.room;
     boolean withinRack = from.server.rack.equals(to.server.rack);
-    return (withinRack || (from.excess() > 0 && to.excess() < 0))
-        && (from.hasTooMuch() || to.hasTooLittle())
+    return (to.hasTooLittle() || (from.hasTooMuch() && (withinRack || to.excess() < 0)))
         && from.fullness() - to.fullness() >= 0.75 * step
         && keepsRacks(from.server, to.server, good);
   }

@@ -89,6 +89,13 @@ final class MasterChunks {
     }
   }
 
+  /** Begins the version in which a chunk that has all its replicas gets one more. */
+  void move(MasterTurn turn, MasterChunk chunk, Address to) {
+    if (begin(turn, chunk, List.of(to), false)) {
+      moving.get(chunk.handle()).forBalance = true;
+    }
+  }
+
   /** Begins a new version of a chunk; false if there is nobody to have it. */
   boolean begin(MasterTurn turn, MasterChunk chunk, List<Address> joiners, boolean forLease) {
     return begin(turn, chunk, Set.of(), joiners, forLease);
@@ -343,7 +350,8 @@ final class MasterChunks {
 
   /** The version cannot be had with these: the next one for the others. */
   private void without(MasterTurn turn, NewVersion next, Set<String> alsoFailed) {
-    if (next.forLease || next.joiners.stream().anyMatch(one -> !alsoFailed.contains(one.node()))) {
+    boolean joins = next.joiners.stream().anyMatch(one -> !alsoFailed.contains(one.node()));
+    if (next.forLease || (joins && !next.forBalance)) {
       leaveBehind(turn, next, alsoFailed);
     } else {
       // Nothing is won by it: those that are away now would be stale when they are back.

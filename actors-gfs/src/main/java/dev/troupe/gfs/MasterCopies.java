@@ -245,7 +245,7 @@ final class MasterCopies {
     leaving.put(chunk.handle(), from.node());
     triedNanos.remove(chunk.handle()); // Else the surplus would have to wait.
     to.placed++;
-    chunks.begin(turn, chunk, List.of(to.address), false);
+    chunks.move(turn, chunk, to.address);
   }
 
   /** Whether the chunk waits for its chunkservers, to lose a replica or to be mended. */

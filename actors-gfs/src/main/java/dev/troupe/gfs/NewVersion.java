@@ -94,6 +94,9 @@ final class NewVersion {
   /** Whether somebody wants to write. */
   boolean forLease;
 
+  /** Whether the joiner only evens out the disks, which is worth no holder's replica. */
+  boolean forBalance;
+
   /** When the last one that is left behind has surely ended to serve reads. */
   long waitUntilNanos;
 

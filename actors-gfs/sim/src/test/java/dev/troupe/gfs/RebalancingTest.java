@@ -2,10 +2,14 @@ package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.gfs.GfsMessage.TakeVersion;
 import dev.troupe.gfs.disk.FoundReplica;
+import dev.troupe.net.Address;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,6 +47,29 @@ class RebalancingTest {
       for (String path : paths) {
         String read = audit.ask(user -> user.gfs().readString(path));
         assertThat(read).isEqualTo(text);
+      }
+    }
+  }
+
+  /** Seed 3600752: the holder was the only one in its rack. */
+  @Test
+  void aHolderThatIsSilentDuringAMoveKeepsItsReplica() {
+    try (GfsWorld world = new GfsWorld(1, 3, List.of("user"), "")) {
+      Audit audit = new Audit(world, world.sim.node("user"));
+      List<String> paths = IntStream.range(0, 20).mapToObj(i -> "/f" + i).toList();
+      paths.forEach(path -> audit.ask(user -> user.gfs().writeString(path, "word ".repeat(700))));
+      world.sim.runFor(Duration.ofSeconds(5));
+      List<Address> lost = new ArrayList<>();
+      world.lose(
+          (to, message) ->
+              message instanceof TakeVersion && to.node().equals("s3") && lost.add(to));
+
+      world.addServer();
+      world.sim.runUntil("a move has begun", () -> !lost.isEmpty(), Duration.ofSeconds(10));
+      world.sim.runFor(Duration.ofSeconds(2));
+
+      for (String path : paths) {
+        assertThat(audit.ask(user -> user.gfs().locations(path)).get(0).nodes()).contains("s3");
       }
     }
   }
