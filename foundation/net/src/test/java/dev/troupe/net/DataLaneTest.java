@@ -172,7 +172,8 @@ class DataLaneTest {
     lanes.await(() -> assertThat(server.counters().dropped()).isEqualTo(3));
     assertThat(server.counters().messagesIn()).isEqualTo(4);
     lanes.await(() -> assertThat(from.counters().messagesOut()).isEqualTo(4));
-    assertThat(from.counters().bytesOut()).isEqualTo(server.counters().bytesIn());
+    lanes.await(
+        () -> assertThat(from.counters().bytesOut()).isEqualTo(server.counters().bytesIn()));
   }
 
   @Test
