@@ -61,6 +61,7 @@ final class Attempt implements Transaction {
   private int unanswered = 1;
   private long bytes;
   private boolean closed;
+  private boolean cancelled;
 
   /** The first of an entity. It holds even if the body catches it, or does not wait for it. */
   private TxException refusal;
@@ -200,6 +201,10 @@ final class Attempt implements Transaction {
   }
 
   private synchronized void note(Site site, Ticket ticket) {
+    if (cancelled) {
+      // The site has missed the Cancel, and would keep this lock until the time limit.
+      cancelAt(site);
+    }
     Part part = parts.get(site);
     if (part.ticket != null && !part.ticket.equals(ticket)) {
       throw new TxException(Reason.CONFLICT, site.id() + " has lost the transaction's locks");
@@ -295,10 +300,11 @@ final class Attempt implements Transaction {
   }
 
   synchronized void cancel() {
-    parts
-        .keySet()
-        .forEach(
-            site ->
-                site.send(calls.setup().network(), new Cancel(id, "its client has given it up")));
+    cancelled = true;
+    parts.keySet().forEach(this::cancelAt);
+  }
+
+  private void cancelAt(Site site) {
+    site.send(calls.setup().network(), new Cancel(id, "its client has given it up"));
   }
 }

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Abort;
 import dev.troupe.tx.TxMessage.Ack;
+import dev.troupe.tx.TxMessage.Cancel;
 import dev.troupe.tx.TxMessage.Change;
 import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
+import dev.troupe.tx.TxMessage.Read;
 import dev.troupe.tx.TxMessage.Yes;
 import dev.troupe.tx.TxWorld.Sent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +124,31 @@ class EntitiesTest extends TxScene {
     runUntil(any(No.class));
     pass(2_000); // the time limit frees the lock
     assertThat(state("e")).isEqualTo("x");
+  }
+
+  /** As when the site's node is down: it misses the Cancel, and then gets a repeated request. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLockThatIsGrantedAfterItsAttemptHasEndedIsFreedAtOnce(boolean atEntity) {
+    beginOnGroup("troupe.tx.time-limit = 60s");
+    Function<Transaction, CompletionStage<?>> locks =
+        tx -> atEntity ? change(tx, "e", "x") : mark(tx, world.a, "x");
+    lose(any(Change.class).or(any(Read.class)).or(any(Cancel.class)));
+    var givenUp =
+        run(
+            tx -> {
+              var unused = locks.apply(tx);
+              throw new IllegalStateException("the body fails");
+            });
+    runUntil(any(Cancel.class));
+    assertThat(givenUp).isCompletedExceptionally();
+    lose(one -> false);
+    pass(1_000);
+
+    var next = run(tx -> locks.apply(tx).thenRun(() -> {}));
+    pass(1_000);
+    assertThat(next).isCompleted();
+    assertThat(atEntity ? state("e") : value(world.a, "x")).isEqualTo(atEntity ? "x" : "+");
   }
 
   @Test
