@@ -24,6 +24,9 @@ final class RecordAppender {
   private record Item(
       ByteString record, long number, ActorRef<StatusReply<Done>> replyTo, long sinceNanos) {}
 
+  /** Bytes that some replicas may hold under a number which no write has named. */
+  private record Buffered(long pushId, ByteBuffer bytes) {}
+
   /** Ends a wait during which nothing comes; Pekko rounds it up to the tick of its scheduler. */
   private static final Duration LONGEST_GATHERING = Duration.ofMillis(5);
 
@@ -46,6 +49,9 @@ final class RecordAppender {
   private int chunk;
   private Lease lease;
   private int failures;
+
+  /** Null unless the last push found no room. */
+  private Buffered buffered;
 
   /** Whether an earlier attempt may have brought the batch, or a part of it, into this chunk. */
   private boolean doubtful;
@@ -195,11 +201,22 @@ final class RecordAppender {
     ByteBuffer bytes = ByteBuffer.allocate(size());
     batch.forEach(
         item -> RecordFormat.put(bytes, file.originId(), writer, item.number, item.record));
+    bytes.flip();
+    // Under a new number each try would take more room at the replicas that have some.
+    boolean repeats = buffered != null && buffered.bytes.equals(bytes);
+    long pushId = repeats ? buffered.pushId : calls.nextId();
+    buffered = null;
     data.push(
+        pushId,
         lease,
         bytes.array(),
         sent -> data.write(lease, sent, GfsLimits.APPEND, this::ended),
-        this::again);
+        refusal -> {
+          if (refusal != null && refusal.why() == Refusal.BUSY) {
+            buffered = new Buffered(pushId, bytes);
+          }
+          again(refusal);
+        });
   }
 
   private void ended(Optional<Answer> answer) {

@@ -78,17 +78,9 @@ final class WriteData {
   /**
    * Brings data to all replicas.
    *
+   * @param id a new number, or that of an earlier push of the same bytes which no write has named
    * @param onPushed is told when the write may follow, which may be at once
    * @param onFailure gets why one of the replicas has no room for them; null if it says nothing
-   */
-  void push(Lease lease, byte[] bytes, Consumer<Sent> onPushed, Consumer<Refused> onFailure) {
-    push(calls.nextId(), lease, bytes, onPushed, onFailure);
-  }
-
-  /**
-   * The same under a given number.
-   *
-   * @param id a new one, or that of an earlier push of the same bytes which no write has named
    */
   void push(
       long id, Lease lease, byte[] bytes, Consumer<Sent> onPushed, Consumer<Refused> onFailure) {

@@ -287,7 +287,7 @@ class EmbeddedGfsTest {
   void aWriterThatFindsNoRoomPushesFewerPiecesAndUnderTheSameNumbers() {
     byte[] content = new byte[4 * GfsLimits.PIECE];
     new Random(5).nextBytes(content);
-    FirstPushRefused network = new FirstPushRefused();
+    FirstPushRefused network = new FirstPushRefused(4);
 
     try (Gfs writer = Gfs.connect(system, network, List.of(lane.address(GfsActors.MASTER)))) {
       Source.single(ByteString.fromArray(content))
@@ -304,12 +304,30 @@ class EmbeddedGfsTest {
         .isEqualTo(ByteString.fromArray(content));
   }
 
-  /**
-   * Refuses the first piece as a full chunkserver does, once three more have gone to the real one.
-   */
+  @Test
+  void anAppenderThatFindsNoRoomPushesItsRecordAgainUnderTheSameNumber() {
+    FirstPushRefused network = new FirstPushRefused(1);
+    ByteString record = ByteString.fromArray(new byte[2 * GfsLimits.BLOCK]);
+
+    try (Gfs writer = Gfs.connect(system, network, List.of(lane.address(GfsActors.MASTER)))) {
+      writer.append("/crowded-log", record).toCompletableFuture().join();
+      writer.append("/crowded-log", record).toCompletableFuture().join();
+    }
+
+    assertThat(network.pushed).hasSize(3);
+    assertThat(network.pushed.get(1)).isEqualTo(network.pushed.get(0));
+    assertThat(network.pushed.get(2)).isNotEqualTo(network.pushed.get(0));
+  }
+
+  /** Refuses the first piece as a full chunkserver does; the others go to the real one. */
   private static final class FirstPushRefused implements Network {
     final List<DataId> pushed = new CopyOnWriteArrayList<>();
+    private final int afterPushes;
     volatile int pushesBeforeFirstWrite;
+
+    FirstPushRefused(int afterPushes) {
+      this.afterPushes = afterPushes;
+    }
 
     @Override
     public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
@@ -327,11 +345,12 @@ class EmbeddedGfsTest {
         pushesBeforeFirstWrite = pushed.size();
       } else if (message instanceof GfsMessage.Push push) {
         pushed.add(push.data());
-        if (pushed.size() == 1) {
-          return;
-        } else if (pushed.size() == 4) {
+        if (pushed.size() == afterPushes) {
           long first = pushed.get(0).number();
           clientLane.send(push.replyTo(), new GfsMessage.Refused(first, Refusal.BUSY, "no room"));
+        }
+        if (pushed.size() == 1) {
+          return;
         }
       }
       clientLane.send(to, message);

@@ -99,7 +99,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       SimDeleter deleter = new SimDeleter(world, sim.node("deleter"), KEPT);
       ReplicaDamage damage = new ReplicaDamage(world);
       SimOperator operator = new SimOperator(world, sim.node("auditor"));
-      trouble(sim, damage, operator);
+      trouble(sim, damage, operator, world.buffers);
       sim.schedule(QUIET.dividedBy(2), damage::shortenLogs);
       quiet(sim, users);
       deleter.stop();
@@ -125,14 +125,17 @@ public final class GfsSimulation implements Simulation<CountedReport> {
               .exercised()
               .plus(deleter.exercised())
               .plus(operator.exercised())
+              .plus(world.buffers.exercised())
               .plus(balancer.exercised()));
     }
   }
 
-  private static void trouble(Sim sim, ReplicaDamage damage, SimOperator operator) {
+  private static void trouble(
+      Sim sim, ReplicaDamage damage, SimOperator operator, FullBuffers buffers) {
     UsualFaults faults = UsualFaults.begin(sim);
     TwoPaths paths = TwoPaths.begin(sim);
     Cancellable files = sim.events("files", Duration.ofMillis(700), damage::strike);
+    Cancellable memory = sim.events("buffers", Duration.ofMillis(900), buffers::strike);
     Cancellable retirements = sim.events("retirements", Duration.ofSeconds(3), operator::strike);
     Cancellable takeovers =
         sim.events(
@@ -142,6 +145,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     sim.runFor(FAULTS);
     takeovers.cancel();
     retirements.cancel();
+    memory.cancel();
     files.cancel();
     faults.stop();
     paths.stop();

@@ -82,6 +82,7 @@ final class GfsWorld implements AutoCloseable {
   final Sim sim;
   final ProtocolWatch watch;
   final SimChunkServers chunkServers = new SimChunkServers(this);
+  final FullBuffers buffers = new FullBuffers();
   private final List<String> servers = new ArrayList<>();
   private final Map<String, FailingFolder> folders = new TreeMap<>();
   private final Set<String> switchedOff = new TreeSet<>();
@@ -156,7 +157,8 @@ final class GfsWorld implements AutoCloseable {
   }
 
   private Network watched(SimulatedNetwork network) {
-    return new ChosenLosses(watch.over(network), (to, message) -> lost.test(to, message));
+    return new ChosenLosses(
+        buffers.over(watch.over(network)), (to, message) -> lost.test(to, message));
   }
 
   private Behavior<SimMasters.Command> master(SimNodeContext world) {

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +73,30 @@ class RebalancingTest {
       for (String path : paths) {
         assertThat(audit.ask(user -> user.gfs().locations(path)).get(0).nodes()).contains("s3");
       }
+    }
+  }
+
+  /** Seeds 3600392 and 3600508: one chunk lifts the mean above all who have something to give. */
+  @Test
+  void aNewRackFillsThoughOnlyALargeChunkIsAboveTheMean() {
+    try (GfsWorld world = new GfsWorld(1, 4, List.of("user"), "")) {
+      Audit audit = new Audit(world, world.sim.node("user"));
+      WriteOptions large = WriteOptions.create().withReplication(1).withChunkSize(1 << 18);
+      audit.ask(
+          user ->
+              Source.single(ByteString.fromArray(new byte[250_000]))
+                  .runWith(user.gfs().write("/large", large), user.system()));
+      for (int i = 0; i < 40; i++) {
+        String path = "/f" + i;
+        audit.ask(user -> user.gfs().writeString(path, "word ".repeat(100)));
+      }
+      world.sim.runFor(Duration.ofSeconds(30));
+
+      String added = world.addServer();
+      world.sim.runFor(Duration.ofSeconds(30));
+
+      // It has two of the seven disks, and there are 120 small replicas.
+      assertThat(FoundReplica.handles(world.sim.node(added).files())).hasSizeGreaterThan(25);
     }
   }
 }

@@ -1,0 +1,67 @@
+package dev.troupe.gfs;
+
+import dev.troupe.gfs.GfsMessage.Push;
+import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import dev.troupe.testkit.sim.Counts;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Has pushed data refused as by a chunkserver without memory for them, which a run's small chunks
+ * never cause. The rest of the chain gets them, as it does from a real one.
+ */
+final class FullBuffers {
+  private static final int IN_A_ROW = 3;
+
+  private int left;
+  private long refused;
+
+  /** The next few pushes find no room. */
+  void strike() {
+    left = IN_A_ROW;
+  }
+
+  Network over(Network network) {
+    return new Network() {
+      @Override
+      public <M> Address register(String actor, Class<M> type, ActorRef<? super M> receiver) {
+        return network.register(actor, type, receiver);
+      }
+
+      @Override
+      public void unregister(String actor) {
+        network.unregister(actor);
+      }
+
+      @Override
+      public void send(Address to, KryoMessage message) {
+        if (left > 0 && message instanceof Push push) {
+          refuse(network, push);
+        } else {
+          network.send(to, message);
+        }
+      }
+    };
+  }
+
+  private void refuse(Network network, Push push) {
+    left--;
+    refused++;
+    if (!push.chain().isEmpty()) {
+      List<Address> rest = List.copyOf(push.chain().subList(1, push.chain().size()));
+      network.send(
+          push.chain().get(0),
+          new Push(push.replyTo(), push.data(), push.bytes(), push.sums(), rest));
+    }
+    if (push.replyTo() != null) {
+      network.send(push.replyTo(), new Refused(push.data().number(), Refusal.BUSY, "no room"));
+    }
+  }
+
+  Counts exercised() {
+    return Counts.NONE.with("pushes that found no room", refused);
+  }
+}
