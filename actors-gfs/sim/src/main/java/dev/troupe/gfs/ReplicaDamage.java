@@ -145,6 +145,8 @@ final class ReplicaDamage {
     byte[] bytes = files.durable(data);
     byte[] sums = files.durable(log);
     boolean whole = bytes != null && sums != null && sums.length > 0;
+    // A deletion that is not durable yet has left nothing to damage.
+    whole &= files.exists(data) && files.exists(log);
     FailingFolder folder = world.folder(victim.name());
     // Rot could turn the bit of a bad sector back, and the replica would pass for a good one.
     boolean spoilt = folder.hasBadSector(data) || folder.hasBadSector(log);

@@ -14,4 +14,10 @@ class FoundSeedsTest {
   void theJudgeAllowsForTheLateRenameOfADeadClient(long seed) throws Exception {
     GfsSimulationTest.run(seed);
   }
+
+  @ParameterizedTest
+  @ValueSource(longs = 3700026)
+  void noSectorGoesBadInAFileThatIsJustBeingDeleted(long seed) throws Exception {
+    GfsSimulationTest.run(seed);
+  }
 }
