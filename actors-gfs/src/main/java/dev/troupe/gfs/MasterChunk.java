@@ -28,6 +28,14 @@ record MasterChunk(long handle, long fileId, int index, long raised, long settle
     return new MasterChunk(handle, fileId, index, raised, version);
   }
 
+  /**
+   * The lowest version of a good replica. Version 0 stands for one that the master has only heard
+   * of, and that may be gone.
+   */
+  long leastGood() {
+    return Math.max(1, settled);
+  }
+
   /** Whether mutations were ever allowed. */
   boolean isNew() {
     return settled == 0;

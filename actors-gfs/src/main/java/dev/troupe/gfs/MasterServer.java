@@ -172,7 +172,7 @@ final class MasterServer {
   boolean hasGood(MasterChunk chunk) {
     ReplicaReport replica = replica(chunk.handle());
     return replica != null
-        && replica.version() >= chunk.settled()
+        && replica.version() >= chunk.leastGood()
         && !damaged.contains(chunk.handle());
   }
 

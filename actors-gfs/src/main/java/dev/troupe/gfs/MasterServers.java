@@ -137,7 +137,7 @@ final class MasterServers {
 
   /** Those with a replica that has every acknowledged byte, by name. */
   List<MasterServer> withGood(MasterChunk chunk) {
-    List<MasterServer> good = table.holders(chunk.handle(), chunk.settled());
+    List<MasterServer> good = table.holders(chunk.handle(), chunk.leastGood());
     good.removeIf(server -> server.isDamaged(chunk.handle()));
     return good;
   }

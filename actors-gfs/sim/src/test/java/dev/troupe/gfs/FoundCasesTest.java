@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.gfs.GfsMessage.CopyReplica;
 import dev.troupe.gfs.GfsMessage.CreateReplica;
+import dev.troupe.gfs.GfsMessage.Heartbeat;
 import dev.troupe.gfs.GfsMessage.Leased;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.GfsMessage.Register;
@@ -13,6 +14,7 @@ import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.gfs.disk.FoundReplica;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
+import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.testkit.sim.SimFiles;
 import java.io.IOException;
 import java.time.Duration;
@@ -226,7 +228,7 @@ class FoundCasesTest {
     assertThat(FoundReplica.of(files, handle).bytes()).hasSize(TEXT.length());
   }
 
-  /** Seed 3600444. */
+  /** Seeds 3600444 and, for the late heartbeat, 3700499. */
   @Test
   void aDamagedReplicaOfAChunkThatWasNeverLeasedIsCollected() {
     runFor(1_000);
@@ -236,7 +238,14 @@ class FoundCasesTest {
     runFor(200);
     world.sim.node("reader").crash();
     runFor(5_000);
-    world.lose((to, message) -> false);
+    List<Heartbeat> ofDamage = new ArrayList<>();
+    world.lose(
+        (to, message) -> {
+          if (message instanceof Heartbeat beat && !beat.damaged().isEmpty()) {
+            ofDamage.add(beat);
+          }
+          return false;
+        });
     world.chunkServers.awaitCheckpoints();
     long handle = replicasOf("s1").get(0);
 
@@ -246,6 +255,11 @@ class FoundCasesTest {
     runFor(10_000);
 
     assertThat(replicasOf("s1")).isEmpty();
+    Address master = SimulatedNetwork.address(GfsWorld.MASTER, GfsActors.MASTER);
+    Heartbeat late = ofDamage.get(ofDamage.size() - 1);
+    GfsWorld.on(world.sim.node("user"), user -> user.network().send(master, late));
+    runFor(2_000);
+    assertThat(audit.ask(user -> user.gfs().locations("/log")).get(0).nodes()).doesNotContain("s1");
     audit.ask(user -> user.gfs().append("/log", ByteString.fromString("b")));
     List<String> records = audit.ask(user -> SimUser.all(user, "/log"));
     assertThat(records).containsExactly("b");
