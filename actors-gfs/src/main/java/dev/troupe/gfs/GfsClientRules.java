@@ -60,11 +60,14 @@ final class GfsClientRules {
     }
     String nodes =
         place.replicas().stream().map(Address::node).sorted().collect(Collectors.joining(", "));
-    return last == null
-        ? new GfsException(
-            Refusal.FAILED, path, "no answer from " + nodes + ", which have chunk " + place.index())
-        : new GfsException(
-            last.why(), path, "chunk " + place.index() + " on " + nodes + ": " + last.text());
+    if (last == null) {
+      return new GfsException(
+          Refusal.FAILED, path, "no answer from " + nodes + ", which have chunk " + place.index());
+    }
+    // A chunkserver misses only its replica; the caller would conclude that the file is gone.
+    Refusal why = last.why() == Refusal.NOT_FOUND ? Refusal.FAILED : last.why();
+    return new GfsException(
+        why, path, "chunk " + place.index() + " on " + nodes + ": " + last.text());
   }
 
   /** What readers and writers of a lost chunk are told. */

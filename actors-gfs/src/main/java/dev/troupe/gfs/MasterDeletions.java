@@ -154,7 +154,7 @@ final class MasterDeletions {
     }
     if (!old.isEmpty()) {
       turn.record(new GfsEvent.Forgotten(old));
-      handles.forEach(handle -> garbage.look(turn.state(), handle));
+      handles.forEach(handle -> garbage.look(turn, handle));
     }
   }
 }

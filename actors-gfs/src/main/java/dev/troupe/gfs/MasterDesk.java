@@ -80,7 +80,7 @@ final class MasterDesk {
     this.balance = new MasterBalance(settings, servers, locations, chunks, copies, sinceNanos);
     this.operators = new MasterOperators(servers, locations, balance);
     this.retirements = new MasterRetirements(settings, servers, locations, leases, chunks);
-    this.garbage = new MasterGarbage(servers, chunks);
+    this.garbage = new MasterGarbage(servers, chunks, self);
     this.revocations =
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.snapshots = new MasterSnapshots(settings);
@@ -344,6 +344,8 @@ final class MasterDesk {
       server.keep(new ReplicaReport(done.handle(), done.version(), done.length(), done.torn()));
     } else if (done.refusal() == Refusal.NOT_FOUND) {
       server.forget(done.handle());
+    } else if (done.id() == MasterGarbage.QUESTION) {
+      return; // Another look at the chunk would only ask again.
     }
     chunks.done(turn, done);
     copyOnWrite.done(turn, done).ifPresent(ask -> askLease(turn, ask));
@@ -420,7 +422,7 @@ final class MasterDesk {
     }
     for (long handle : servers.takeChanged(ChunkSweep.PART)) {
       copies.look(turn, handle);
-      garbage.look(turn.state(), handle);
+      garbage.look(turn, handle);
     }
     copies.tick(turn);
     retirements.tick(turn);

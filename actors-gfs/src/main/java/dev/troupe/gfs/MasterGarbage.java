@@ -1,15 +1,22 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.GfsMessage.MeasureReplica;
+import dev.troupe.net.Address;
 import java.util.List;
 
 /** Collects replicas that belong to no chunk (§4.4), are stale (§4.5) or damaged (§5.2). */
 final class MasterGarbage {
 
+  /** The number of the questions for which nothing waits. Other orders count from above it. */
+  static final long QUESTION = 0;
+
   private final MasterServers servers;
   private final MasterChunks chunks;
+  private final Address self;
   private long swept = Long.MIN_VALUE;
 
-  MasterGarbage(MasterServers servers, MasterChunks chunks) {
+  MasterGarbage(MasterServers servers, MasterChunks chunks, Address self) {
+    this.self = self;
     this.servers = servers;
     this.chunks = chunks;
   }
@@ -17,11 +24,12 @@ final class MasterGarbage {
   void tick(MasterTurn turn) {
     List<Long> handles = servers.handlesAfter(swept, ChunkSweep.PART);
     swept = handles.size() < ChunkSweep.PART ? Long.MIN_VALUE : handles.get(handles.size() - 1);
-    handles.forEach(handle -> look(turn.state(), handle));
+    handles.forEach(handle -> look(turn, handle));
   }
 
   /** Has those replicas of a chunk deleted that nobody needs. */
-  void look(MasterState state, long handle) {
+  void look(MasterTurn turn, long handle) {
+    MasterState state = turn.state();
     MasterChunk chunk = ChunkTable.versions(state.names().tables(), handle);
     List<MasterServer> holders = servers.holders(handle);
     if (chunk == null) {
@@ -34,6 +42,9 @@ final class MasterGarbage {
     if (good == holders.size() || chunks.moving(handle) != null) {
       return;
     }
+    if (good == 0 && !chunk.isNew()) {
+      holders.forEach(server -> askVersion(turn, server, chunk));
+    }
     int replication = state.names().file(state.chunk(handle).fileId()).replication();
     // A chunk that was never leased has no bytes to lose, and nobody makes up for its replicas.
     int needed = chunk.isNew() ? 0 : replication;
@@ -41,6 +52,20 @@ final class MasterGarbage {
       if (GarbageRules.isSuperfluous(server.hasGood(chunk), good, needed)) {
         server.discard(handle);
       }
+    }
+  }
+
+  /**
+   * A registration that has crossed the answer to an order tells of too low a version. The order to
+   * delete the replica would correct that, but none is given while the chunk has no good one.
+   */
+  private void askVersion(MasterTurn turn, MasterServer server, MasterChunk chunk) {
+    if (server.isDamaged(chunk.handle()) || !turn.state().holders().mayHave(server.node(), chunk)) {
+      return;
+    }
+    turn.send(server.address, new MeasureReplica(self, QUESTION, chunk.handle(), chunk.settled()));
+    if (chunk.raised() > chunk.settled()) {
+      turn.send(server.address, new MeasureReplica(self, QUESTION, chunk.handle(), chunk.raised()));
     }
   }
 }

@@ -104,4 +104,16 @@ class ClientRulesTest {
         .contains("it is too long")
         .hasSizeLessThan(250);
   }
+
+  /** Seed 3701904 of the simulation. */
+  @Test
+  void aMissingReplicaDoesNotPassForAMissingFile() {
+    ChunkPlace place = new ChunkPlace(0, 70, 9, List.of(new Address("n1", "", 0, "server")));
+    var last = new GfsMessage.Refused(1, Refusal.NOT_FOUND, "there is no replica");
+
+    GfsException failure = GfsClientRules.unreadable("/a", place, last);
+
+    assertThat(failure.why()).isEqualTo(Refusal.FAILED);
+    assertThat(failure).hasMessageContaining("chunk 0 on n1: there is no replica");
+  }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -187,13 +188,17 @@ final class ReplicaDamage {
 
   /** Whether another node has a good replica, one of the highest version that there is. */
   private boolean isElsewhere(SimNode victim, long handle) {
+    return isOnOneOf(server -> !server.equals(victim.name()), handle);
+  }
+
+  private boolean isOnOneOf(Predicate<String> servers, long handle) {
     long highest = 0;
     long elsewhere = 0;
     for (String server : world.servers()) {
       FoundReplica replica = FoundReplica.of(world.sim.node(server).files(), handle);
       if (replica != null) {
         highest = Math.max(highest, replica.version());
-        if (replica.intact() && !server.equals(victim.name())) {
+        if (replica.intact() && servers.test(server)) {
           elsewhere = Math.max(elsewhere, replica.version());
         }
       }
@@ -210,7 +215,7 @@ final class ReplicaDamage {
     SimNode victim = world.sim.node(any(world.servers(), random));
     victim.crash();
     for (long handle : FoundReplica.handles(victim.files())) {
-      if (isElsewhere(victim, handle)) {
+      if (isOnOneOf(server -> !server.equals(victim.name()) && hasAllDisks(server), handle)) {
         world.sim.trace("LOST: the end of " + FoundReplica.log(handle) + " on " + victim.name());
         shortened++;
         long version = FoundReplica.of(victim.files(), handle).version();
@@ -219,6 +224,10 @@ final class ReplicaDamage {
       }
     }
     victim.restart();
+  }
+
+  private boolean hasAllDisks(String server) {
+    return world.chunkServers.disks(server).stream().allMatch(disk -> disk.health == Health.GOOD);
   }
 
   Counts exercised() {

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -288,6 +289,39 @@ class FoundCasesTest {
     runFor(2_000);
 
     assertThat(holders()).contains(source);
+    assertThat(text()).isEqualTo(TEXT);
+  }
+
+  /** Seeds 3701295 and 3701813. */
+  @Test
+  void aChunkIsNotLostByARegistrationThatCrossesItsNewVersion() {
+    runFor(6_000);
+    put(2);
+    runFor(3_000);
+    List<String> both = holders();
+    Map<String, Register> early = new TreeMap<>();
+    world.lose(
+        (to, message) -> {
+          if (message instanceof Register part) {
+            early.putIfAbsent(part.server().node(), part);
+          }
+          return message instanceof Register;
+        });
+    both.forEach(holder -> world.sim.node(holder).crash());
+    both.forEach(holder -> world.sim.node(holder).restart());
+    world.sim.runUntil("both register", () -> early.size() == 2, Duration.ofSeconds(1));
+    audit.ask(user -> user.gfs().setReplication("/a", 1));
+    runFor(300);
+    List<String> kept = holders();
+    assertThat(kept).hasSize(1);
+
+    Address master = SimulatedNetwork.address(GfsWorld.MASTER, GfsActors.MASTER);
+    GfsWorld.on(
+        world.sim.node("user"),
+        user -> early.values().forEach(part -> user.network().send(master, part)));
+    runFor(2_000);
+
+    assertThat(holders()).isEqualTo(kept);
     assertThat(text()).isEqualTo(TEXT);
   }
 }

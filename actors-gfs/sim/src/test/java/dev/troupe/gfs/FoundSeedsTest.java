@@ -20,4 +20,10 @@ class FoundSeedsTest {
   void noSectorGoesBadInAFileThatIsJustBeingDeleted(long seed) throws Exception {
     GfsSimulationTest.run(seed);
   }
+
+  @ParameterizedTest
+  @ValueSource(longs = 3701904)
+  void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADeadDisk(long seed) throws Exception {
+    GfsSimulationTest.run(seed);
+  }
 }
