@@ -48,6 +48,10 @@
     <module>actors-zookeeper/sim</module>
     <module>actors-craq</module>
     <module>actors-craq/sim</module>
+    <module>actors-aurora</module>
+    <module>actors-aurora/sim</module>
+    <module>actors-vmft</module>
+    <module>actors-vmft/sim</module>
     <module>cluster-app</module>
     <module>packaging/bom</module>
     <module>packaging/distribution</module>
@@ -81,7 +85,7 @@
     <commons-codec.version>1.23.0</commons-codec.version> <!-- likewise -->
     <zstd-jni.version>1.5.7-9</zstd-jni.version>     <!-- zstd in a job's files: the reference library, which reads long windows -->
     <lz4-java.version>1.11.2</lz4-java.version>      <!-- lz4 in a job's files; the maintained fork of org.lz4 -->
-    <asm.version>9.7.1</asm.version>                 <!-- finds the classes that a job's jars lack; the version of jnr-ffi -->
+    <asm.version>9.10.1</asm.version>                <!-- finds the classes that a job's jars lack; the version that Endive needs -->
     <picocli.version>4.7.7</picocli.version>         <!-- command line -->
     <jedis.version>8.0.2</jedis.version>             <!-- client of the key-value commands and of the demo -->
     <micrometer.version>1.17.2</micrometer.version>  <!-- metrics of a node, in Prometheus' text format -->
@@ -90,6 +94,9 @@
     <sshd.version>2.20.1</sshd.version>              <!-- Apache MINA SSHD: the SFTP port of the file system -->
     <bouncycastle.version>1.87</bouncycastle.version> <!-- its ed25519 keys and post-quantum key exchange -->
     <zookeeper.version>3.9.5</zookeeper.version>     <!-- its client, for recipes and commands; its server, to compare with -->
+    <sqlite4j.version>3.50.4.1</sqlite4j.version>    <!-- SQLite as JVM bytecode, on pages that Aurora supplies; brings Chicory -->
+    <scram.version>3.4</scram.version>               <!-- SCRAM's messages and functions, for passwords on PostgreSQL's port -->
+    <endive.version>1.0.0</endive.version>           <!-- compiles and runs the WebAssembly guests of VM FT -->
     <slf4j.version>2.0.20</slf4j.version>            <!-- what Pekko and we log through -->
     <logback.version>1.6.6</logback.version>         <!-- where logs go -->
 
@@ -99,7 +106,7 @@
     <jraft.version>1.4.1</jraft.version>             <!-- SOFAJRaft, likewise -->
     <ratis.version>3.3.0</ratis.version>             <!-- Apache Ratis, likewise -->
     <snappy.version>1.1.10.5</snappy.version>        <!-- ZooKeeper's servers do not start without; of its own release -->
-    <postgresql.version>42.7.13</postgresql.version> <!-- its PREPARE TRANSACTION, to compare with -->
+    <postgresql.version>42.7.13</postgresql.version> <!-- its PREPARE TRANSACTION, to compare with; in tests a real client of Aurora -->
 
     <!-- tests -->
     <junit.version>6.1.3</junit.version>
@@ -108,6 +115,7 @@
     <japicmp.version>0.27.0</japicmp.version>        <!-- compares the public signatures with those of the last release -->
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
     <lettuce.version>7.7.0.RELEASE</lettuce.version> <!-- a real Redis client -->
+    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version> <!-- native SQLite, which judges what Aurora exports -->
     <h2.version>2.3.232</h2.version>                 <!-- a real XAResource; the database of projections -->
     <pekko-projection.version>1.0.0</pekko-projection.version> <!-- a real user of eventsBySlices; the oldest, which demands most of a read journal -->
     <jsch.version>0.1.55</jsch.version>              <!-- a real SFTP client that knows no ed25519; its last release -->
@@ -270,6 +278,26 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-aurora</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-aurora-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-vmft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>actors-vmft-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-raft-journal-sim</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -417,6 +445,46 @@
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm-tree</artifactId>
         <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-commons</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-util</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-analysis</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.roastedroot</groupId>
+        <artifactId>sqlite4j</artifactId>
+        <version>${sqlite4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ongres.scram</groupId>
+        <artifactId>scram-common</artifactId>
+        <version>${scram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite-jdbc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>run.endive</groupId>
+        <artifactId>runtime</artifactId>
+        <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>run.endive</groupId>
+        <artifactId>compiler</artifactId>
+        <version>${endive.version}</version>
       </dependency>
       <dependency>
         <groupId>org.luaj</groupId>

@@ -63,6 +63,8 @@ class FloorsTest {
           .or(inSimulationOf("net"))
           .or(inSimulationOf("2pc"))
           .or(inSimulationOf("craq"))
+          .or(inSimulationOf("aurora"))
+          .or(inSimulationOf("vmft"))
           .or(inSimulationOf("gfs"))
           .or(inSimulationOf("frangipani"))
           .or(inSimulationOf("zookeeper"))
@@ -122,6 +124,8 @@ class FloorsTest {
               "app",
               "cluster-testkit",
               "craq",
+              "aurora",
+              "vmft",
               "tx",
               "shards",
               "zookeeper",
@@ -130,6 +134,10 @@ class FloorsTest {
               "frangipani"),
           Floor.simulation("craq", "app"),
           Floor.of("craq", "app", "craq-sim"),
+          Floor.simulation("aurora", "app"),
+          Floor.of("aurora", "app", "aurora-sim"),
+          Floor.simulation("vmft", "app"),
+          Floor.of("vmft", "app", "vmft-sim"),
           Floor.simulation("zookeeper", "app"),
           Floor.of("zookeeper", "app", "zookeeper-sim"),
           Floor.simulation("frangipani", "app"),
@@ -155,13 +163,24 @@ class FloorsTest {
               "replicated",
               "raft-journal-sim"),
           Floor.simulation(
-              "net", "craq-sim", "frangipani-sim", "2pc-sim", "gfs-sim", "mapreduce-sim"),
+              "net",
+              "craq-sim",
+              "aurora-sim",
+              "vmft-sim",
+              "frangipani-sim",
+              "2pc-sim",
+              "gfs-sim",
+              "mapreduce-sim"),
           Floor.of(
               "net",
               "app",
               "cluster",
               "craq",
+              "aurora",
+              "vmft",
               "craq-sim",
+              "aurora-sim",
+              "vmft-sim",
               "zookeeper",
               "zookeeper-sim",
               "frangipani",
@@ -177,6 +196,8 @@ class FloorsTest {
               "testkit",
               "app",
               "craq-sim",
+              "aurora-sim",
+              "vmft-sim",
               "cluster-testkit",
               "zookeeper-sim",
               "frangipani-sim",
@@ -191,6 +212,8 @@ class FloorsTest {
               "app",
               "cluster",
               "craq",
+              "aurora",
+              "vmft",
               "gfs",
               "zookeeper",
               "frangipani",
@@ -202,7 +225,11 @@ class FloorsTest {
               "app",
               "cluster",
               "craq",
+              "aurora",
+              "vmft",
               "craq-sim",
+              "aurora-sim",
+              "vmft-sim",
               "zookeeper",
               "zookeeper-sim",
               "frangipani",
