@@ -116,6 +116,7 @@
     <scalatest.version>3.2.20</scalatest.version>    <!-- pekko-persistence-tck is written for it -->
     <lettuce.version>7.7.0.RELEASE</lettuce.version> <!-- a real Redis client -->
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version> <!-- native SQLite, which judges what Aurora exports -->
+    <wabt.version>1.7.5</wabt.version>               <!-- turns guests in WebAssembly text into modules -->
     <h2.version>2.3.232</h2.version>                 <!-- a real XAResource; the database of projections -->
     <pekko-projection.version>1.0.0</pekko-projection.version> <!-- a real user of eventsBySlices; the oldest, which demands most of a read journal -->
     <jsch.version>0.1.55</jsch.version>              <!-- a real SFTP client that knows no ed25519; its last release -->
@@ -485,6 +486,11 @@
         <groupId>run.endive</groupId>
         <artifactId>compiler</artifactId>
         <version>${endive.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.dylibso.chicory</groupId>
+        <artifactId>wabt</artifactId>
+        <version>${wabt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.luaj</groupId>
