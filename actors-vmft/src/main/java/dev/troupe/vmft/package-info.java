@@ -1,5 +1,7 @@
 /**
- * Servers that survive their machine, by "The Design of a Practical System for Fault-Tolerant
- * Virtual Machines" (Scales, Nelson and Venkitachalam, 2010).
+ * Fault tolerance by a log channel: Scales, Nelson and Venkitachalam, "The Design of a Practical
+ * System for Fault-Tolerant Virtual Machines" (2010), whose sections the comments cite. Users begin
+ * with {@code VmNode}; readers with {@code Primary}, {@code Backup}, {@code Arbiter} and {@code
+ * Gateway}.
  */
 package dev.troupe.vmft;

@@ -1,0 +1,16 @@
+package dev.troupe.vmft.machine;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The results that are not deterministic (§2.1). The primary logs them with the machine's {@link
+ * Machine#position}, and the backup reads them from the log.
+ */
+@InternalApi
+public interface Chance {
+  /** Nanoseconds since 1970; never less than before, also after a takeover. */
+  long clock();
+
+  /** So many random bytes. */
+  byte[] random(int count);
+}

@@ -1,0 +1,26 @@
+package dev.troupe.vmft.machine;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** What happens on a client's connection. No two connections of a machine have the same number. */
+@InternalApi
+public sealed interface Input {
+  /** The connection's number. */
+  long connection();
+
+  /** A client waits to be accepted. */
+  record Connected(long connection) implements Input {}
+
+  /** The client's next bytes, which the machine must not change. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Received(long connection, byte[] bytes) implements Input {}
+
+  /** The client sends no more, but may still read. */
+  record Finished(long connection) implements Input {}
+
+  /** The connection is gone, in both directions. */
+  record Reset(long connection) implements Input {}
+
+  /** So many more bytes of the output have left, which makes room for further writes. */
+  record Taken(long connection, int bytes) implements Input {}
+}

@@ -1,0 +1,21 @@
+package dev.troupe.vmft.machine;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** Turns a program's file into code that runs. Safe for all threads. */
+@InternalApi
+public interface Loader {
+  /**
+   * Reads the file without compiling it.
+   *
+   * @throws IllegalArgumentException if it cannot run here; names the cause
+   */
+  void check(byte[] file);
+
+  /**
+   * Compiles the file, which may take many seconds.
+   *
+   * @throws IllegalArgumentException if it cannot run here; names the cause
+   */
+  Program load(byte[] file);
+}

@@ -1,0 +1,48 @@
+package dev.troupe.vmft.machine;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A deterministic machine (§2.1): equal states, inputs and answers of {@link Chance} give equal
+ * outputs and states. Its state is its pages and its registers. One thread at a time may call it,
+ * except for {@link #halt}.
+ */
+@InternalApi
+public interface Machine {
+  /** The size of a page. */
+  int PAGE_BYTES = 64 << 10;
+
+  /**
+   * Takes the inputs, and runs until the guest would block, has ended or has had its share of
+   * system calls. It may be called at any time and without inputs, also before a timer is due.
+   * Inputs for a connection that the guest has closed are ignored. What {@code chance} throws
+   * passes through, and leaves the machine useless.
+   */
+  Step run(List<Input> inputs, Chance chance);
+
+  /** The system calls so far, which stand in for the paper's count of instructions. */
+  long position();
+
+  /** The received bytes that the guest has not read; 0 for a connection that it does not have. */
+  int unread(long connection);
+
+  /** The size of the memory. It never shrinks. */
+  int pages();
+
+  /** A page, from position to limit, for reading until the next {@link #run}. */
+  ByteBuffer page(int number);
+
+  /** Overwrites a page, and lets the memory grow to contain it. */
+  void writePage(int number, byte[] bytes);
+
+  /** The state outside the memory, sockets included. Equal states give equal bytes. */
+  byte[] registers();
+
+  /** Takes the registers of another machine, after all of its pages. */
+  void writeRegisters(byte[] registers);
+
+  /** Ends a {@link #run} that is under way, and frees what the machine holds. From any thread. */
+  void halt();
+}

@@ -1,0 +1,21 @@
+package dev.troupe.vmft.machine;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** What a guest does to the world. Its arrays belong to the receiver. */
+@InternalApi
+public sealed interface Output {
+  /** The next bytes for a client. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Send(long connection, byte[] bytes) implements Output {}
+
+  /** The guest sends no more, but may still read. */
+  record Shutdown(long connection) implements Output {}
+
+  /** The guest neither sends nor reads any more. */
+  record Close(long connection) implements Output {}
+
+  /** Bytes of the standard output or of the standard error. */
+  @SuppressWarnings("ArrayRecordComponent")
+  record Console(byte[] bytes) implements Output {}
+}

@@ -1,0 +1,16 @@
+package dev.troupe.vmft.machine;
+
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/** A compiled program. Safe for all threads. */
+@InternalApi
+public interface Program {
+  /**
+   * A machine that has run nothing yet. Its state may be overwritten by that of another.
+   *
+   * @param arguments the program's name comes first
+   * @param environment each as {@code NAME=VALUE}
+   */
+  Machine boot(List<String> arguments, List<String> environment);
+}
