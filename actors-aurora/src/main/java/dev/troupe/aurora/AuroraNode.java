@@ -1,0 +1,95 @@
+package dev.troupe.aurora;
+
+import dev.troupe.aurora.volume.Volume;
+import dev.troupe.aurora.volume.VolumeAdmin;
+import dev.troupe.aurora.volume.VolumeCounters;
+import dev.troupe.aurora.volume.VolumeNode;
+import dev.troupe.cluster.NodeExtensionId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Aurora on one member of a Pekko cluster. The manager runs on the voter that leads the masters'
+ * group, so every voter calls {@link #get} or {@link #standBy} at its start.
+ */
+public final class AuroraNode implements Extension {
+  /** Its role in the cluster's directory, and the name of its folder. */
+  public static final String ROLE = VolumeNode.ROLE;
+
+  private static final NodeExtensionId<AuroraNode> ID = new NodeExtensionId<>(AuroraNode::new);
+
+  private final VolumeNode volume;
+  private final List<String> actors = new ArrayList<>();
+
+  private AuroraNode(ActorSystem<?> system) {
+    volume = VolumeNode.start(system);
+    actors.addAll(volume.actors());
+  }
+
+  /**
+   * The one of this ActorSystem; the first call starts it.
+   *
+   * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
+   */
+  public static AuroraNode get(ClassicActorSystemProvider system) {
+    return ID.of(system);
+  }
+
+  /**
+   * Lets a voter that runs no database run the manager when its turn comes.
+   *
+   * @return the actors below {@code /system} that must never end
+   */
+  public static List<String> standBy(ClassicActorSystemProvider system) {
+    return VolumeNode.standBy(system);
+  }
+
+  /** Shows the volume, and moves its segments. */
+  public VolumeAdmin admin() {
+    return volume.admin();
+  }
+
+  /** Whether this node is the open writer, or a replica that follows. */
+  public boolean isReady() {
+    Volume.State state = volume().role().state();
+    return state == Volume.State.OPEN || state == Volume.State.FOLLOWING;
+  }
+
+  /** The node that has the manager, where known. */
+  public Optional<String> managerNode() {
+    return volume.managerNode();
+  }
+
+  /** The pages below the SQL. */
+  @InternalApi
+  public Volume volume() {
+    return volume.volume();
+  }
+
+  /** What this node's part of the volume has done, without a message. */
+  @InternalApi
+  public VolumeCounters counters() {
+    return volume.counters();
+  }
+
+  /**
+   * For benchmarks: one segment of each group on this node holds each write back for so long. Zero
+   * ends that. The setting {@code troupe.aurora.volume.slow-segment} does the same from the start.
+   */
+  @InternalApi
+  public void slowSegment(Duration delay) {
+    volume.slowSegment(delay);
+  }
+
+  /** The actors below {@code /system} that must never end. */
+  @InternalApi
+  public List<String> actors() {
+    return List.copyOf(actors);
+  }
+}
