@@ -1,0 +1,277 @@
+package dev.troupe.vmft.wasm;
+
+import static java.lang.invoke.MethodHandles.byteArrayViewVarHandle;
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import run.endive.runtime.ConstantEvaluators;
+import run.endive.runtime.Instance;
+import run.endive.runtime.Memory;
+import run.endive.wasm.types.ActiveDataSegment;
+import run.endive.wasm.types.DataSegment;
+
+/**
+ * A guest's memory, as one array. Unlike Endive's own, it asks the node's share of the heap before
+ * it grows, shows its pages without a copy, and has room behind its end for a saved stack.
+ */
+@SuppressWarnings("removal") // the interface still demands its methods for threads
+final class GuestMemory implements Memory {
+  /** The room behind the end. */
+  static final int SPARE_BYTES = 256 << 10;
+
+  private static final VarHandle SHORTS = byteArrayViewVarHandle(short[].class, LITTLE_ENDIAN);
+  private static final VarHandle INTS = byteArrayViewVarHandle(int[].class, LITTLE_ENDIAN);
+  private static final VarHandle LONGS = byteArrayViewVarHandle(long[].class, LITTLE_ENDIAN);
+
+  private final HeapShare.Account heap;
+  private final int initialPages;
+  private int maximumPages;
+  private DataSegment[] segments = {};
+  private byte[] bytes = {};
+  private int pages;
+  private int end;
+
+  GuestMemory(int initialPages, int maximumPages, HeapShare share) {
+    this.heap = share.open(this);
+    this.initialPages = initialPages;
+    this.maximumPages = maximumPages;
+    growTo(initialPages);
+  }
+
+  @Override
+  public void initialize(Instance instance, DataSegment[] all) {
+    segments = all;
+    for (DataSegment segment : all) {
+      if (segment instanceof ActiveDataSegment active) {
+        long[] address =
+            ConstantEvaluators.computeConstantValue(instance, active.offsetInstructions());
+        write((int) address[0], active.data());
+      }
+    }
+  }
+
+  /** Fails at the guest's own limit, and so on both copies. A full node throws instead. */
+  @Override
+  public int grow(int more) {
+    int before = pages;
+    if (more < 0 || more > maximumPages - before) {
+      return -1;
+    }
+    growTo(before + more);
+    return before;
+  }
+
+  void growTo(int wanted) {
+    if (wanted * PAGE_SIZE + SPARE_BYTES > bytes.length) {
+      // With a quarter to spare, as malloc grows by single pages.
+      int capacity = Math.max(wanted, Math.min(maximumPages, pages + pages / 4)) * PAGE_SIZE;
+      heap.add(capacity + SPARE_BYTES);
+      heap.add(-bytes.length);
+      bytes = Arrays.copyOf(bytes, capacity + SPARE_BYTES);
+    }
+    if (wanted > pages) {
+      Arrays.fill(bytes, pages * PAGE_SIZE, pages * PAGE_SIZE + SPARE_BYTES, (byte) 0);
+      pages = wanted;
+      end = pages * PAGE_SIZE;
+    }
+  }
+
+  void limitTo(int most) {
+    maximumPages = most;
+  }
+
+  /** Makes the room behind the end accessible, and gives its address. */
+  int openSpare() {
+    end = pages * PAGE_SIZE + SPARE_BYTES;
+    return pages * PAGE_SIZE;
+  }
+
+  void closeSpare() {
+    end = pages * PAGE_SIZE;
+  }
+
+  ByteBuffer page(int number) {
+    return ByteBuffer.wrap(bytes, at(number * PAGE_SIZE, PAGE_SIZE), PAGE_SIZE).slice();
+  }
+
+  void release() {
+    heap.close();
+  }
+
+  /** Checks a pointer and a length that the guest has given, and returns the pointer. */
+  int range(int address, int length) {
+    if (length < 0) {
+      throw outside(address);
+    }
+    return at(address, length);
+  }
+
+  private int at(int address, int length) {
+    if (address < 0 || address > end - length) {
+      throw outside(address);
+    }
+    return address;
+  }
+
+  private Trap outside(int address) {
+    return new Trap(
+        "a bad pointer: the access at 0x%x leaves the memory, which ends at 0x%x"
+            .formatted(address, pages * PAGE_SIZE));
+  }
+
+  private static Trap refused() {
+    return new Trap("an instruction that the check of its program should have refused");
+  }
+
+  @Override
+  public byte read(int address) {
+    return bytes[at(address, 1)];
+  }
+
+  @Override
+  public short readShort(int address) {
+    return (short) SHORTS.get(bytes, at(address, 2));
+  }
+
+  @Override
+  public long readU16(int address) {
+    return readShort(address) & 0xffff;
+  }
+
+  @Override
+  public int readInt(int address) {
+    return (int) INTS.get(bytes, at(address, 4));
+  }
+
+  @Override
+  public long readLong(int address) {
+    return (long) LONGS.get(bytes, at(address, 8));
+  }
+
+  @Override
+  public long readF32(int address) {
+    return readInt(address);
+  }
+
+  @Override
+  public long readF64(int address) {
+    return readLong(address);
+  }
+
+  @Override
+  public float readFloat(int address) {
+    return Float.intBitsToFloat(readInt(address));
+  }
+
+  @Override
+  public double readDouble(int address) {
+    return Double.longBitsToDouble(readLong(address));
+  }
+
+  @Override
+  public byte[] readBytes(int address, int length) {
+    return Arrays.copyOfRange(bytes, range(address, length), address + length);
+  }
+
+  @Override
+  public void writeByte(int address, byte value) {
+    bytes[at(address, 1)] = value;
+  }
+
+  @Override
+  public void writeShort(int address, short value) {
+    SHORTS.set(bytes, at(address, 2), value);
+  }
+
+  @Override
+  public void writeI32(int address, int value) {
+    INTS.set(bytes, at(address, 4), value);
+  }
+
+  @Override
+  public void writeLong(int address, long value) {
+    LONGS.set(bytes, at(address, 8), value);
+  }
+
+  @Override
+  public void writeF32(int address, float value) {
+    writeI32(address, Float.floatToRawIntBits(value));
+  }
+
+  @Override
+  public void writeF64(int address, double value) {
+    writeLong(address, Double.doubleToRawLongBits(value));
+  }
+
+  @Override
+  public void write(int address, byte[] source, int offset, int length) {
+    System.arraycopy(source, offset, bytes, range(address, length), length);
+  }
+
+  @Override
+  public void fill(byte value, int from, int to) {
+    Arrays.fill(bytes, range(from, to - from), to, value);
+  }
+
+  @Override
+  public void copy(int to, int from, int length) {
+    System.arraycopy(bytes, range(from, length), bytes, range(to, length), length);
+  }
+
+  @Override
+  public void zero() {
+    fill((byte) 0, 0, end);
+  }
+
+  @Override
+  public int pages() {
+    return pages;
+  }
+
+  @Override
+  public int initialPages() {
+    return initialPages;
+  }
+
+  @Override
+  public int maximumPages() {
+    return maximumPages;
+  }
+
+  @Override
+  public boolean shared() {
+    return false;
+  }
+
+  @Override
+  public void initPassiveSegment(int segment, int address, int offset, int length) {
+    write(address, segments[segment].data(), offset, length);
+  }
+
+  @Override
+  public void drop(int segment) {
+    throw refused();
+  }
+
+  @Override
+  public Object lock(int address) {
+    throw refused();
+  }
+
+  @Override
+  public int waitOn(int address, int expected, long timeout) {
+    throw refused();
+  }
+
+  @Override
+  public int waitOn(int address, long expected, long timeout) {
+    throw refused();
+  }
+
+  @Override
+  public int notify(int address, int threads) {
+    throw refused();
+  }
+}
