@@ -1,0 +1,52 @@
+package dev.troupe.aurora.hrana;
+
+import static io.netty.handler.codec.http.HttpResponseStatus.FORBIDDEN;
+import static io.netty.handler.codec.http.HttpResponseStatus.UNAUTHORIZED;
+import static io.netty.handler.codec.http.HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Who may send statements. It judges by a request's headers, before the body is read. */
+final class Access {
+  private static final String BEARER = "Bearer ";
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)(localhost|127(\\.[0-9]{1,3}){3}|\\[::1])(:[0-9]+)?");
+
+  /** What a page may post anywhere, without the browser asking the server first. */
+  private static final Pattern FORM =
+      Pattern.compile("(?i)(text/plain|multipart/|application/x-www-form-urlencoded).*");
+
+  private Access() {}
+
+  static void check(HttpHeaders headers, Optional<String> token) {
+    if (token.isPresent()) {
+      String shown = headers.get(HttpHeaderNames.AUTHORIZATION, "");
+      if (!shown.regionMatches(true, 0, BEARER, 0, BEARER.length())
+          || !MessageDigest.isEqual(
+              shown.substring(BEARER.length()).strip().getBytes(UTF_8),
+              token.get().getBytes(UTF_8))) {
+        throw new Refusal(UNAUTHORIZED, "UNAUTHORIZED", "the token is missing or wrong");
+      }
+      return;
+    }
+    // Without a token all on this machine are let in, but not a web page in its user's browser.
+    // The host's name gives away a page whose own name has been pointed at loopback.
+    if (headers.contains(HttpHeaderNames.ORIGIN)
+        || headers.contains("sec-fetch-site")
+        || !LOOPBACK.matcher(headers.get(HttpHeaderNames.HOST, "")).matches()) {
+      throw new Refusal(
+          FORBIDDEN,
+          "FORBIDDEN",
+          "without a token this port serves no browser, and only at localhost or 127.0.0.1");
+    }
+    if (FORM.matcher(headers.get(HttpHeaderNames.CONTENT_TYPE, "")).matches()) {
+      throw new Refusal(
+          UNSUPPORTED_MEDIA_TYPE, "PROTOCOL_ERROR", "send Content-Type: application/json");
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.troupe.aurora.port;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The memory of a port's clients. Beyond the limit the one that holds most pays, not the one that
+ * happens to come last.
+ */
+@InternalApi
+public final class Budget {
+  private static final Logger LOG = LoggerFactory.getLogger(Budget.class);
+
+  private final Set<Share> shares = new HashSet<>();
+  private final long limit;
+  private long total;
+
+  public Budget(long limit) {
+    this.limit = limit;
+  }
+
+  /**
+   * Begins to count a client's memory.
+   *
+   * @param abort ends the client; called on any thread, and must not block
+   */
+  public synchronized Share open(Object client, Runnable abort) {
+    Share share = new Share(client, abort);
+    shares.add(share);
+    return share;
+  }
+
+  public synchronized long bytes() {
+    return total;
+  }
+
+  /** Roughly what these rows take on the heap. */
+  public static long weigh(List<List<Object>> rows) {
+    long bytes = 0;
+    for (List<Object> row : rows) {
+      bytes += 32 + 24L * row.size();
+      for (Object value : row) {
+        bytes += value instanceof String s ? s.length() : value instanceof byte[] b ? b.length : 0;
+      }
+    }
+    return bytes;
+  }
+
+  /** One client's part. */
+  @InternalApi
+  public final class Share {
+    private final Object client;
+    private final Runnable abort;
+    private long held;
+
+    private Share(Object client, Runnable abort) {
+      this.client = client;
+      this.abort = abort;
+    }
+
+    /** Says how much the client holds now. */
+    public void hold(long bytes) {
+      synchronized (Budget.this) {
+        if (!shares.contains(this)) {
+          return;
+        }
+        total += bytes - held;
+        held = bytes;
+        while (total > limit) {
+          Share largest = Collections.max(shares, Comparator.comparingLong(it -> it.held));
+          LOG.warn(
+              "closing {}: {}.max-buffer-bytes is reached", largest.client, PortSettings.SECTION);
+          largest.close();
+          largest.abort.run();
+        }
+      }
+    }
+
+    public void close() {
+      synchronized (Budget.this) {
+        if (shares.remove(this)) {
+          total -= held;
+        }
+      }
+    }
+  }
+}

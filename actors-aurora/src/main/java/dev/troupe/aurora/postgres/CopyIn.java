@@ -1,0 +1,103 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.SqlSession;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** One COPY FROM STDIN within its transaction. It inserts the rows in batches. */
+final class CopyIn {
+  private static final int BATCH_ROWS = 1_000;
+  private static final int BATCH_BYTES = 256 << 10;
+
+  /** Of a long message so much is read at a time, as its rows take many times its size. */
+  private static final int PIECE_BYTES = 8 << 10;
+
+  private final SqlSession session;
+  private final Steps steps;
+  private final List<ColumnType> types = new ArrayList<>();
+  private final String insert;
+  private final CopyRows reader;
+  private List<List<Object>> batch = new ArrayList<>();
+  private int batchBytes;
+  private int messageBytes;
+  private long count;
+
+  CopyIn(
+      Command.Copy copy, List<SqlColumn> columns, SqlSession session, Steps steps, int maxLine) {
+    this.session = session;
+    this.steps = steps;
+    columns.forEach(column -> types.add(ColumnType.declared(column.declaredType())));
+    insert =
+        "INSERT INTO %s (%s) VALUES (%s)"
+            .formatted(
+                copy.table(),
+                columns.stream()
+                    .map(column -> '"' + column.name().replace("\"", "\"\"") + '"')
+                    .collect(Collectors.joining(", ")),
+                String.join(", ", Collections.nCopies(columns.size(), "?")));
+    reader = new CopyRows(copy.format(), maxLine, this::row);
+  }
+
+  long count() {
+    return count;
+  }
+
+  long heldBytes() {
+    return (long) messageBytes + batchBytes + reader.heldBytes();
+  }
+
+  void add(byte[] data, int from) {
+    int to = Math.min(data.length, from + PIECE_BYTES);
+    reading(() -> reader.add(data, from, to));
+    batchBytes += to - from;
+    messageBytes = to < data.length ? data.length : 0;
+    if (to < data.length) {
+      steps.next(() -> add(data, to));
+    }
+    if (batch.size() >= BATCH_ROWS || batchBytes >= BATCH_BYTES) {
+      insert();
+    }
+  }
+
+  void finish() {
+    reading(reader::finish);
+    insert();
+  }
+
+  private void reading(Runnable read) {
+    try {
+      read.run();
+    } catch (PgError e) {
+      throw new PgError(e.state, "COPY, line " + reader.lineNumber() + ": " + e.getMessage());
+    }
+  }
+
+  private void row(List<String> fields) {
+    if (fields.size() != types.size()) {
+      throw new PgError("22P04", fields.size() + " values for " + types.size() + " columns");
+    }
+    List<Object> row = new ArrayList<>(fields.size());
+    for (int i = 0; i < fields.size(); i++) {
+      row.add(fields.get(i) == null ? null : value(types.get(i), fields.get(i)));
+    }
+    batch.add(row);
+  }
+
+  /** Numbers are left to the column's affinity. */
+  private static Object value(ColumnType type, String text) {
+    return type == ColumnType.BOOL || type == ColumnType.BYTEA
+        ? Parameters.ofText(type.oid, text)
+        : text;
+  }
+
+  private void insert() {
+    batchBytes = 0;
+    if (!batch.isEmpty()) {
+      steps.await(session.executeMany(insert, batch), results -> count += results.size());
+      batch = new ArrayList<>();
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package dev.troupe.aurora.postgres;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** Turns the values that a client sends into SQLite's: Long, Double, String or bytes. */
+final class Parameters {
+  static final int UNSPECIFIED = 0;
+  static final int BOOL = 16;
+  static final int BYTEA = 17;
+  static final int INT8 = 20;
+  static final int TEXT = 25;
+  static final int FLOAT8 = 701;
+
+  private static final int NAME = 19;
+  private static final int INT2 = 21;
+  private static final int INT4 = 23;
+  private static final int OID = 26;
+  private static final int JSON = 114;
+  private static final int FLOAT4 = 700;
+  private static final int BPCHAR = 1042;
+  private static final int VARCHAR = 1043;
+  private static final int NUMERIC = 1700;
+  private static final int UUID_TYPE = 2950;
+
+  /** Numbers that SQLite writes in just this way again, if it stores them as text. */
+  private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
+
+  private static final Pattern DECIMAL =
+      Pattern.compile("-?(?=.{3,16}$)(?!0\\.0000)(0|[1-9][0-9]*)\\.[0-9]*[1-9]");
+
+  private Parameters() {}
+
+  static Object decode(int type, boolean binary, byte[] bytes) {
+    try {
+      return binary ? ofBinary(type, bytes) : ofText(type, Message.text(bytes, 0, bytes.length));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new PgError("22P03", "incorrect binary data for the type with OID " + type);
+    }
+  }
+
+  static Object ofText(int type, String text) {
+    try {
+      return parse(type, text);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      String shown = text.length() > 40 ? text.substring(0, 40) + "..." : text;
+      throw new PgError("22P02", "invalid input for the type with OID " + type + ": " + shown);
+    }
+  }
+
+  private static Object parse(int type, String text) {
+    return switch (type) {
+      case UNSPECIFIED -> guess(text);
+      case BOOL -> truth(text);
+      case BYTEA -> bytea(text);
+      case INT2, INT4, INT8, OID -> Long.valueOf(text.strip());
+      case FLOAT4, FLOAT8 -> Double.valueOf(text);
+      case NUMERIC -> number(text.strip());
+      default -> text;
+    };
+  }
+
+  /**
+   * PostgreSQL would take the type from the statement. As text, the 5 of {@code count(*) > $1}
+   * would be greater than every number.
+   */
+  private static Object guess(String text) {
+    if (INTEGER.matcher(text).matches()) {
+      return Long.valueOf(text);
+    }
+    return DECIMAL.matcher(text).matches() ? Double.valueOf(text) : text;
+  }
+
+  private static Object number(String text) {
+    try {
+      return Long.valueOf(text);
+    } catch (NumberFormatException notWhole) {
+      return Double.valueOf(text);
+    }
+  }
+
+  private static Long truth(String text) {
+    return switch (text.strip().toLowerCase(Locale.ROOT)) {
+      case "t", "true", "y", "yes", "on", "1" -> 1L;
+      case "f", "false", "n", "no", "off", "0" -> 0L;
+      default -> throw new IllegalArgumentException("no truth value");
+    };
+  }
+
+  private static byte[] bytea(String text) {
+    if (text.startsWith("\\x")) {
+      return HexFormat.of().parseHex(text, 2, text.length());
+    }
+    String bytes = new String(text.getBytes(UTF_8), ISO_8859_1);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (int at = 0; at < bytes.length(); at++) {
+      if (bytes.charAt(at) != '\\' || bytes.charAt(++at) == '\\') {
+        out.write(bytes.charAt(at));
+      } else {
+        out.write(Integer.parseInt(bytes, at, at + 3, 8));
+        at += 2;
+      }
+    }
+    return out.toByteArray();
+  }
+
+  private static Object ofBinary(int type, byte[] bytes) {
+    return switch (type) {
+      case UNSPECIFIED, BYTEA -> bytes;
+      case TEXT, VARCHAR, BPCHAR, NAME, JSON -> Message.text(bytes, 0, bytes.length);
+      case BOOL -> sized(bytes, 1).get() == 0 ? 0L : 1L;
+      case INT2 -> (long) sized(bytes, 2).getShort();
+      case INT4 -> (long) sized(bytes, 4).getInt();
+      case OID -> Integer.toUnsignedLong(sized(bytes, 4).getInt());
+      case INT8 -> sized(bytes, 8).getLong();
+      // By its digits, or 0.1 would become 0.10000000149.
+      case FLOAT4 -> Double.valueOf(Float.toString(sized(bytes, 4).getFloat()));
+      case FLOAT8 -> sized(bytes, 8).getDouble();
+      case NUMERIC -> numeric(bytes);
+      case UUID_TYPE -> new UUID(sized(bytes, 16).getLong(), sized(bytes, 16).getLong(8)) + "";
+      default -> throw PgError.unsupported("the binary form of the type with OID " + type);
+    };
+  }
+
+  /** Count, weight, sign and scale, and then digits to the base of 10,000. */
+  private static Object numeric(byte[] bytes) {
+    int count = ByteBuffer.wrap(bytes).getChar(0);
+    ByteBuffer in = sized(bytes, 8 + 2 * count);
+    int sign = in.getChar(4);
+    if (sign != 0 && sign != 0x4000) {
+      throw new IllegalArgumentException("not finite");
+    }
+    StringBuilder digits = new StringBuilder(sign == 0 ? "0" : "-0");
+    int kept = Math.min(count, 10); // more than a double has
+    for (int i = 0; i < kept; i++) {
+      digits.append(String.valueOf(10_000 + in.getChar(8 + 2 * i)), 1, 5);
+    }
+    BigDecimal value = new BigDecimal(digits + "E" + 4 * (in.getShort(2) + 1 - kept));
+    if (in.getShort(6) == 0 && Math.abs(in.getShort(2)) < 5) {
+      return number(value.setScale(0, RoundingMode.DOWN).toPlainString());
+    }
+    return value.doubleValue();
+  }
+
+  private static ByteBuffer sized(byte[] bytes, int size) {
+    if (bytes.length != size) {
+      throw new IllegalArgumentException("not " + size + " bytes");
+    }
+    return ByteBuffer.wrap(bytes);
+  }
+}

@@ -1,0 +1,155 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.port.Budget;
+import java.util.List;
+
+/** A statement with its arguments, and later with the rows that the client has yet to fetch. */
+final class Portal {
+  /** A parsed statement, with what the client was last told about its columns. */
+  static final class Statement {
+    final String text;
+    final Command command;
+    final int[] parameterTypes;
+    boolean toldParameters;
+    private List<SqlColumn> columns;
+    private ColumnType[] types;
+
+    Statement(String text, Command command, int[] parameterTypes) {
+      this.text = text == null ? "" : text;
+      this.command = command;
+      this.parameterTypes = parameterTypes;
+    }
+
+    long bytes() {
+      return 512 + 4L * text.length() + 4L * parameterTypes.length;
+    }
+
+    void learn(List<SqlColumn> columns, List<List<Object>> rows) {
+      this.columns = columns;
+      types = new ColumnType[columns.size()];
+      for (int i = 0; i < types.length; i++) {
+        types[i] = ColumnType.of(columns.get(i).declaredType(), rows, i);
+      }
+    }
+
+    void describe(Formats formats, Replies replies) {
+      if (columns.isEmpty()) {
+        replies.empty('n');
+      } else {
+        formats.check(types.length);
+        replies.rowDescription(columns, types, formats);
+      }
+    }
+
+    /** Whether a client relies on types that it was told earlier. */
+    boolean hasPromisedRows() {
+      return columns != null && !columns.isEmpty();
+    }
+  }
+
+  final Statement statement;
+  final List<Object> arguments;
+  final Formats formats;
+  private final long argumentBytes;
+  private List<List<Object>> rows = List.of();
+  private List<SqlColumn> columns = List.of();
+  private ColumnType[] types = {};
+  private long rowBytes;
+  private long changes;
+  private int sent;
+
+  /** Null until it has run. */
+  private String tag;
+
+  Portal(Statement statement, List<Object> arguments, Formats formats, int argumentBytes) {
+    this.statement = statement;
+    this.arguments = arguments;
+    this.formats = formats;
+    this.argumentBytes = argumentBytes + 24L * arguments.size();
+  }
+
+  long bytes() {
+    return statement.bytes() + argumentBytes + rowBytes;
+  }
+
+  boolean hasRun() {
+    return tag != null;
+  }
+
+  void ran(String tag) {
+    this.tag = tag;
+  }
+
+  /**
+   * Keeps a result.
+   *
+   * @param describing whether the client is about to be told the types; otherwise the values must
+   *     fit those that it knows
+   */
+  void ran(String tag, SqlResult result, boolean describing) {
+    if (describing || statement.columns == null) {
+      statement.learn(result.columns(), result.rows());
+    } else if (!statement.columns.equals(result.columns())) {
+      throw PgError.staleDescription("the columns have changed");
+    }
+    columns = statement.columns;
+    types = statement.types;
+    for (int i = 0; i < types.length; i++) {
+      if (!types[i].holdsAll(result.rows(), i)) {
+        throw PgError.staleDescription(
+            "\"%s\" was %s, and now has another value; CAST it to one type"
+                .formatted(result.columns().get(i).name(), types[i]));
+      }
+    }
+    if (types.length > 0) {
+      formats.check(types.length);
+    }
+    this.tag = tag;
+    rows = result.rows();
+    rowBytes = Budget.weigh(rows);
+    changes = result.changes();
+  }
+
+  /** After it has run; {@code noData} if the client also wants to hear that there are no rows. */
+  void describe(Replies replies, boolean noData) {
+    if (types.length > 0) {
+      replies.rowDescription(columns, types, formats);
+    } else if (noData) {
+      replies.empty('n');
+    }
+  }
+
+  /** Sends up to so many rows, or all for 0, in steps between which the socket may fill. */
+  void send(int most, Replies replies, Steps steps) {
+    int end = most <= 0 ? rows.size() : (int) Math.min(rows.size(), (long) sent + most);
+    sendUpTo(end, end - sent, replies, steps);
+  }
+
+  private void sendUpTo(int end, int count, Replies replies, Steps steps) {
+    while (sent < end && !replies.isFull()) {
+      replies.row(rows.get(sent++), types, formats);
+    }
+    if (sent < end) {
+      steps.next(() -> sendUpTo(end, count, replies, steps));
+    } else if (sent < rows.size()) {
+      replies.empty('s');
+    } else {
+      complete(count, replies);
+      rows = List.of();
+      rowBytes = 0;
+      sent = 0;
+    }
+  }
+
+  private void complete(int count, Replies replies) {
+    switch (tag) {
+      case "" -> replies.empty('I');
+      case "SELECT" -> replies.complete("SELECT " + count);
+      case "INSERT" -> replies.complete("INSERT 0 " + changes);
+      case "UPDATE", "DELETE" -> replies.complete(tag + " " + changes);
+      default -> replies.complete(tag);
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.Aurora;
+import dev.troupe.aurora.AuroraNode;
+import dev.troupe.aurora.port.Listener;
+import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.cluster.ClusterNode;
+import java.io.IOException;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+
+/**
+ * A port that speaks PostgreSQL's protocol and SQLite's dialect. A client that names the database
+ * {@code replica} reads at a replica.
+ */
+public final class PostgresPort implements AutoCloseable {
+  private final Shared shared;
+  private final Listener listener;
+
+  /**
+   * Starts the system's {@link AuroraNode} if need be, and listens as {@code troupe.aurora.clients}
+   * says. The port closes with the system, or earlier by {@link #close}.
+   *
+   * @param port 0 for any free one
+   * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
+   */
+  public static PostgresPort bind(ClassicActorSystemProvider system, int port) throws IOException {
+    PortSettings settings = PortSettings.of(system.classicSystem().settings().config());
+    PostgresPort bound = new PostgresPort(AuroraNode.get(system).client(), settings, port);
+    ClusterNode.get(system).atStop(bound);
+    return bound;
+  }
+
+  PostgresPort(Aurora aurora, PortSettings settings, int port) throws IOException {
+    shared = Shared.of(aurora, settings);
+    listener =
+        new Listener(
+            "sql",
+            settings,
+            port,
+            (channel, admitted) ->
+                channel.pipeline().addLast(new Connection(channel, shared, admitted)));
+  }
+
+  /** The port that it listens at. */
+  public int port() {
+    return listener.port();
+  }
+
+  /** How many clients are connected. */
+  public long connections() {
+    return listener.connections();
+  }
+
+  /** The memory that their requests, statements and answers take. */
+  public long bufferedBytes() {
+    return shared.budget().bytes();
+  }
+
+  /** Ends all connections, and rolls their transactions back. */
+  @Override
+  public void close() {
+    listener.close();
+  }
+}

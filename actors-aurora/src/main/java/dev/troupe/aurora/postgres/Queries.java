@@ -1,0 +1,276 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.port.Tokens;
+import dev.troupe.aurora.postgres.Portal.Statement;
+import dev.troupe.aurora.postgres.Runner.Describe;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Simple queries, extended queries and COPY of a client that has logged in.
+ *
+ * <p>Describe and Execute of a portal wait for the message after them. If Execute follows Describe,
+ * the values can tell the types of expressions. If Sync follows Execute, the statement commits by
+ * itself, without BEGIN and COMMIT. A client cannot tell, as it is owed no answer before its Flush
+ * or Sync.
+ */
+final class Queries {
+  private static final String DIALECT =
+      "The dialect is SQLite's, without PostgreSQL's catalogue."
+          + " SELECT name, sql FROM sqlite_schema lists the tables.";
+
+  private final Prepared prepared = new Prepared();
+  private final Steps steps;
+  private final Replies replies;
+  private final Transaction transaction;
+  private final Runner runner;
+
+  /** The rest of a simple query, while one runs. */
+  private Tokens script;
+
+  private int scriptBytes;
+  private boolean asksCatalogue;
+  private Portal toDescribe;
+  private Portal toExecute;
+  private int rowsWanted;
+  private boolean skippingToSync;
+
+  Queries(SqlSession session, Steps steps, Replies replies, Variables variables, int maxLineBytes) {
+    this.steps = steps;
+    this.replies = replies;
+    transaction = new Transaction(session, steps, replies, variables);
+    runner = new Runner(session, steps, replies, variables, transaction, prepared, maxLineBytes);
+  }
+
+  long heldBytes() {
+    return prepared.bytes() + scriptBytes + runner.heldBytes();
+  }
+
+  /** False if something that waited for this message comes first; then it is offered again. */
+  boolean receive(Message message) {
+    if (toExecute != null) {
+      run(toExecute, toDescribe == null ? Describe.NO : Describe.ALWAYS, rowsWanted, message.type == 'S');
+      toExecute = null;
+      toDescribe = null;
+      return false;
+    }
+    if (toDescribe != null
+        && (message.type != 'E' || !toDescribe.equals(prepared.portal(message.peekString())))) {
+      describe(toDescribe);
+      toDescribe = null;
+      return false;
+    }
+    steps.next(runner.isCopying() ? () -> whileCopying(message) : () -> handle(message));
+    return true;
+  }
+
+  private void handle(Message message) {
+    if (skippingToSync && "QPBDECH".indexOf(message.type) >= 0) {
+      return;
+    }
+    switch (message.type) {
+      case 'Q' -> query(message);
+      case 'P' -> parse(message);
+      case 'B' -> bind(message);
+      case 'D' -> describe(message);
+      case 'E' -> execute(message);
+      case 'C' -> close(message);
+      case 'H' -> replies.flush();
+      case 'S' -> sync();
+      case 'd', 'c', 'f' -> {} // the rest of a COPY that has failed
+      default -> throw PgError.violation("invalid frontend message type " + (int) message.type);
+    }
+  }
+
+  /** Tells the client, and ends what the error ends. */
+  void failed(PgError error) {
+    replies.error(error, asksCatalogue ? DIALECT : "");
+    runner.dropCopy();
+    toDescribe = null;
+    toExecute = null;
+    skippingToSync = script == null;
+    if (script != null) {
+      steps.next(this::ready);
+    }
+    transaction.failed();
+  }
+
+  private void sync() {
+    skippingToSync = false;
+    // Like the end of a simple query: ReadyForQuery also follows a commit that fails.
+    script = new Tokens("");
+    continueScript();
+  }
+
+  private void ready() {
+    script = null;
+    scriptBytes = 0;
+    asksCatalogue = false;
+    if (transaction.status() == 'I') {
+      prepared.closePortals();
+    }
+    replies.ready(transaction.status());
+  }
+
+  private void query(Message message) {
+    script = new Tokens(""); // so that bad text is answered as a simple query's error
+    script = new Tokens(message.string());
+    message.end();
+    scriptBytes = message.size();
+    if (!script.hasStatement()) {
+      replies.empty('I');
+    }
+    continueScript();
+  }
+
+  private void continueScript() {
+    if (script == null || runner.isCopying()) {
+      return;
+    }
+    String text = script.takeStatement();
+    if (text == null) {
+      steps.next(transaction::commitImplicit, this::ready);
+      return;
+    }
+    steps.next(this::continueScript);
+    Statement statement = new Statement(text, Translation.of(text), new int[0]);
+    Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
+    prepared.add("", portal);
+    run(portal, Describe.ROWS, 0, !script.hasStatement());
+  }
+
+  private void run(Portal portal, Describe describe, int rows, boolean last) {
+    asksCatalogue = portal.statement.text.contains("pg_catalog");
+    runner.run(portal, describe, rows, last);
+  }
+
+  private void whileCopying(Message message) {
+    switch (message.type) {
+      case 'd' -> runner.copyData(message.rest());
+      case 'c' -> {
+        steps.next(this::continueScript);
+        runner.copyDone(script != null && !script.hasStatement());
+      }
+      case 'f' -> throw new PgError("57014", "COPY from stdin failed: " + message.string());
+      case 'H', 'S' -> {} // sent by a client that could not know that its statement is a COPY
+      default -> throw PgError.violation("unexpected message during COPY: " + (int) message.type);
+    }
+  }
+
+  private void parse(Message message) {
+    String name = message.string();
+    Tokens sql = new Tokens(message.string());
+    int[] types = new int[message.int16()];
+    Arrays.setAll(types, i -> message.int32());
+    message.end();
+    if (name.isEmpty()) {
+      prepared.closeStatement(name);
+    }
+    String text = sql.takeStatement();
+    if (sql.hasStatement()) {
+      throw PgError.syntax("cannot insert multiple commands into a prepared statement");
+    }
+    Command command = Translation.of(text);
+    int count = Math.max(types.length, parameters(command));
+    prepared.add(name, new Statement(text, command, Arrays.copyOf(types, count)));
+    replies.empty('1');
+  }
+
+  private static int parameters(Command command) {
+    return command instanceof Command.Sql sql ? sql.parameters() : 0;
+  }
+
+  private void bind(Message message) {
+    String name = message.string();
+    Statement statement = prepared.statement(message.string());
+    Formats formats = Formats.read(message);
+    int count = message.int16();
+    if (count != statement.parameterTypes.length) {
+      throw new PgError(
+          "08P01",
+          "bind message supplies %s parameters, but the statement requires %s"
+              .formatted(count, statement.parameterTypes.length));
+    }
+    formats.check(count);
+    List<Object> arguments = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      int length = message.int32();
+      int type = statement.parameterTypes[i];
+      boolean binary = formats.isBinary(i);
+      // A client that was told "text" for a parameter without a type sends no blob for it.
+      type = binary && statement.toldParameters ? told(type) : type;
+      arguments.add(length == -1 ? null : Parameters.decode(type, binary, message.bytes(length)));
+    }
+    List<Object> used = arguments.subList(0, parameters(statement.command));
+    Portal portal = new Portal(statement, used, Formats.read(message), message.size());
+    message.end();
+    prepared.add(name, portal);
+    replies.empty('2');
+  }
+
+  private static int told(int type) {
+    return type == Parameters.UNSPECIFIED ? Parameters.TEXT : type;
+  }
+
+  private void describe(Message message) {
+    boolean ofPortal = isOfPortal(message);
+    String name = message.string();
+    message.end();
+    if (ofPortal) {
+      toDescribe = prepared.portal(name);
+      return;
+    }
+    Statement statement = prepared.statement(name);
+    runner.columns(
+        statement.command,
+        columns -> {
+          statement.toldParameters = true;
+          replies.parameterDescription(
+              Arrays.stream(statement.parameterTypes).map(Queries::told).toArray());
+          statement.learn(columns, List.of());
+          statement.describe(Formats.TEXT, replies);
+        });
+  }
+
+  private void describe(Portal portal) {
+    if (portal.hasRun()) {
+      portal.describe(replies, true);
+      return;
+    }
+    runner.columns(
+        portal.statement.command,
+        columns -> {
+          portal.statement.learn(columns, List.of());
+          portal.statement.describe(portal.formats, replies);
+        });
+  }
+
+  private void execute(Message message) {
+    String name = message.string();
+    rowsWanted = message.int32();
+    message.end();
+    toExecute = prepared.portal(name);
+  }
+
+  private void close(Message message) {
+    boolean ofPortal = isOfPortal(message);
+    String name = message.string();
+    message.end();
+    if (ofPortal) {
+      prepared.closePortal(name);
+    } else {
+      prepared.closeStatement(name);
+    }
+    replies.empty('3');
+  }
+
+  private static boolean isOfPortal(Message message) {
+    int kind = message.int8();
+    if (kind != 'P' && kind != 'S') {
+      throw PgError.violation("invalid message subtype " + kind);
+    }
+    return kind == 'P';
+  }
+}

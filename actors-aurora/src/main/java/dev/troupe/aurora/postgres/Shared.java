@@ -1,0 +1,52 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.Aurora;
+import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.port.Budget;
+import dev.troupe.aurora.port.Listener;
+import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.net.tls.ClientPortTls;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What all connections of a port have in common.
+ *
+ * @param sessions by the secret key with which a client cancels from another connection
+ */
+record Shared(
+    Aurora aurora,
+    PortSettings settings,
+    Optional<ClientPortTls> tls,
+    Optional<Scram> scram,
+    Budget budget,
+    Map<Long, SqlSession> sessions) {
+
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  static Shared of(Aurora aurora, PortSettings settings) throws IOException {
+    return new Shared(
+        aurora,
+        settings,
+        Listener.tls("sql", settings),
+        settings.password().map(Scram::new),
+        new Budget(settings.maxBufferBytes()),
+        new ConcurrentHashMap<>());
+  }
+
+  /** Returns its key. Clients show the first half as a process's number, so it is positive. */
+  long register(SqlSession session) {
+    long key;
+    do {
+      key = RANDOM.nextLong() >>> 1;
+    } while (sessions.putIfAbsent(key, session) != null);
+    return key;
+  }
+
+  void cancel(long key) {
+    Optional.ofNullable(sessions.get(key)).ifPresent(SqlSession::cancel);
+  }
+}

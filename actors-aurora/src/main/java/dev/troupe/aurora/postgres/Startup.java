@@ -1,0 +1,119 @@
+package dev.troupe.aurora.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.aurora.port.PortSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A connection until its client has logged in: TLS, the first message, and the password. */
+final class Startup {
+  static final int VERSION_3 = 3 << 16;
+
+  /** Nobody who has not logged in makes the port hold more. */
+  static final int MAX_BYTES = 10_000;
+
+  private static final int CANCEL_REQUEST = 80877102;
+  private static final int SSL_REQUEST = 80877103;
+  private static final int GSS_REQUEST = 80877104;
+  private static final int AUTHENTICATED = 0;
+  private static final int SASL = 10;
+  private static final int SASL_CONTINUE = 11;
+  private static final int SASL_FINAL = 12;
+  private static final Pattern OPTION = Pattern.compile("(?:-c *|--)([A-Za-z_]+)=(\\S*)");
+
+  private final Connection connection;
+  private final Shared shared;
+  private final Replies replies;
+  private final boolean admitted;
+  private boolean encrypted;
+
+  /** Of the first message; null before it. */
+  private Map<String, String> wanted;
+
+  private Scram.Exchange exchange;
+
+  Startup(Connection connection, Shared shared, Replies replies, boolean admitted) {
+    this.connection = connection;
+    this.shared = shared;
+    this.replies = replies;
+    this.admitted = admitted;
+  }
+
+  /** The first messages have no byte for their type. */
+  boolean expectsType() {
+    return wanted != null;
+  }
+
+  void receive(Message message) {
+    if (wanted != null) {
+      password(message);
+      return;
+    }
+    int code = message.int32();
+    if (code == CANCEL_REQUEST) {
+      shared.cancel(((long) message.int32() << 32) | Integer.toUnsignedLong(message.int32()));
+      connection.end();
+    } else if (code == SSL_REQUEST && shared.tls().isPresent() && !encrypted) {
+      encrypted = true;
+      connection.encrypt(shared.tls().get());
+    } else if (code == SSL_REQUEST || code == GSS_REQUEST) {
+      replies.oneByte('N');
+    } else if (code >> 16 == VERSION_3 >> 16) {
+      start(message, code);
+    } else {
+      throw PgError.fatal("0A000", "unsupported frontend protocol: the server speaks 3.0");
+    }
+  }
+
+  private void start(Message message, int version) {
+    wanted = new HashMap<>();
+    for (String name = message.string(); !name.isEmpty(); name = message.string()) {
+      wanted.put(name.toLowerCase(Locale.ROOT), message.string());
+    }
+    message.end();
+    for (Matcher it = OPTION.matcher(wanted.getOrDefault("options", "")); it.find(); ) {
+      wanted.put(it.group(1).toLowerCase(Locale.ROOT), it.group(2));
+    }
+    if (!admitted) {
+      throw PgError.fatal(
+          "53300", "too many clients already: see " + PortSettings.SECTION + ".max-connections");
+    }
+    if (shared.tls().isPresent() && !encrypted && !connection.isOfThisMachine()) {
+      throw PgError.fatal("28000", "this port demands TLS: connect with sslmode=verify-full");
+    }
+    List<String> extensions = wanted.keySet().stream().filter(it -> it.startsWith("_pq_.")).toList();
+    if (version != VERSION_3 || !extensions.isEmpty()) {
+      replies.negotiateVersion(extensions);
+    }
+    if (shared.scram().isPresent()) {
+      replies.authentication(SASL, Scram.MECHANISM + "\0\0");
+    } else {
+      logIn();
+    }
+  }
+
+  private void password(Message message) {
+    if (message.type != 'p' || (exchange == null && !message.string().equals(Scram.MECHANISM))) {
+      throw PgError.violation("expected a message of " + Scram.MECHANISM);
+    }
+    if (exchange == null) {
+      String first = new String(message.bytes(message.int32()), UTF_8);
+      exchange = shared.scram().orElseThrow().begin(first);
+      replies.authentication(SASL_CONTINUE, exchange.serverFirst);
+    } else {
+      String last = new String(message.rest(), UTF_8);
+      replies.authentication(SASL_FINAL, exchange.serverFinal(last));
+      logIn();
+    }
+  }
+
+  private void logIn() {
+    replies.authentication(AUTHENTICATED, "");
+    connection.loggedIn(wanted);
+  }
+}

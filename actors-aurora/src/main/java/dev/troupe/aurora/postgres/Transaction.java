@@ -1,0 +1,165 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.postgres.Command.Kind;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * PostgreSQL's rules for transactions over SQLite's. The statements of one query, or of one Sync,
+ * are one implicit transaction; and after an error a transaction can only be rolled back.
+ */
+final class Transaction {
+  private enum State {
+    IDLE,
+    IMPLICIT,
+    EXPLICIT,
+    FAILED
+  }
+
+  private final SqlSession session;
+  private final Steps steps;
+  private final Replies replies;
+  private final Variables variables;
+  private State state = State.IDLE;
+
+  /** Null where the session's default counts. */
+  private Boolean readOnly;
+
+  Transaction(SqlSession session, Steps steps, Replies replies, Variables variables) {
+    this.session = session;
+    this.steps = steps;
+    this.replies = replies;
+    this.variables = variables;
+  }
+
+  /** As ReadyForQuery tells it. */
+  char status() {
+    return state == State.IDLE ? 'I' : state == State.FAILED ? 'E' : 'T';
+  }
+
+  /** Refuses what may not run in this state. */
+  void admit(Command command) {
+    if (state == State.FAILED
+        && !(command instanceof Command.Commit
+            || command instanceof Command.Rollback
+            || command instanceof Command.RollbackTo
+            || command instanceof Command.Empty)) {
+      throw new PgError(
+          "25P02",
+          "current transaction is aborted, commands ignored until end of transaction block");
+    }
+  }
+
+  /** Comes before statements for SQLite; {@code alone} if they need no transaction of ours. */
+  void enter(Kind kind, boolean alone) {
+    if (kind == Kind.WRITE && (readOnly == null ? variables.readOnly() : readOnly)) {
+      throw new PgError("25006", "cannot write in a read-only transaction");
+    }
+    if (state == State.IDLE && !alone && kind != Kind.OTHER) {
+      call(kind == Kind.WRITE ? "BEGIN IMMEDIATE" : "BEGIN", () -> state = State.IMPLICIT);
+    }
+  }
+
+  void execute(String sql, List<Object> arguments, Consumer<SqlResult> then) {
+    CompletionStage<SqlResult> call = session.execute(sql, arguments);
+    if (variables.timeoutMillis() > 0) {
+      steps.unlessDone(call, variables.timeoutMillis(), session::cancel);
+    }
+    steps.await(
+        call,
+        result -> {
+          // SAVEPOINT may begin a transaction, and RELEASE end it.
+          if (!isOpen()) {
+            ended();
+          } else if (state == State.IDLE) {
+            state = State.EXPLICIT;
+          }
+          then.accept(result);
+        });
+  }
+
+  void begin(Command.Begin begin) {
+    if (state == State.EXPLICIT) {
+      replies.warning("25001", "there is already a transaction in progress");
+    } else if (state == State.IMPLICIT) {
+      state = State.EXPLICIT;
+    } else {
+      call(begin.sql(), () -> { state = State.EXPLICIT; setReadOnly(begin.readOnly()); });
+    }
+    setReadOnly(begin.readOnly());
+  }
+
+  void setReadOnly(Boolean wanted) {
+    if (wanted != null && state != State.IDLE) {
+      readOnly = wanted;
+    }
+  }
+
+  /** Returns the tag, which tells a client that its COMMIT was none. */
+  String end(boolean commit) {
+    String verb = commit && state != State.FAILED ? "COMMIT" : "ROLLBACK";
+    if (state == State.IDLE) {
+      replies.warning("25P01", "there is no transaction in progress");
+    } else if (verb.equals("COMMIT")) {
+      // If it fails, as on a deferred constraint, it is rolled back like an implicit one.
+      state = State.IMPLICIT;
+      commitImplicit();
+    } else {
+      rollBack();
+    }
+    return verb;
+  }
+
+  void rollBackTo(Command.RollbackTo savepoint) {
+    // The session would take it for the end of a transaction that it has lost.
+    if (session.transaction() != SqlSession.Transaction.OPEN && state != State.IDLE) {
+      throw new PgError("40001", "the whole transaction was rolled back, with its savepoints");
+    }
+    call(savepoint.sql(), () -> state = state == State.FAILED ? State.EXPLICIT : state);
+  }
+
+  void commitImplicit() {
+    if (state == State.IMPLICIT) {
+      call("COMMIT", this::ended);
+    }
+  }
+
+  /** Comes after every error. */
+  void failed() {
+    if (state == State.IMPLICIT) {
+      rollBack();
+    } else if (state == State.EXPLICIT) {
+      state = State.FAILED;
+    }
+  }
+
+  private void rollBack() {
+    ended();
+    if (isOpen()) {
+      // A writer that is gone has rolled back too. But later statements must not join the old one.
+      steps.await(
+          session.execute("ROLLBACK", List.of()).handle((result, failure) -> failure),
+          failure -> {
+            if (isOpen()) {
+              throw PgError.fatal("08006", "the transaction cannot be ended: " + failure);
+            }
+          });
+    }
+  }
+
+  private boolean isOpen() {
+    return session.transaction() != SqlSession.Transaction.NONE;
+  }
+
+  private void ended() {
+    state = State.IDLE;
+    readOnly = null;
+  }
+
+  private void call(String sql, Runnable then) {
+    steps.await(session.execute(sql, List.of()), result -> then.run());
+  }
+}

@@ -1,0 +1,133 @@
+package dev.troupe.aurora.postgres;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What SET changes and SHOW tells. Most are only kept, because drivers set them unasked. */
+final class Variables {
+  static final String READ_ONLY = "default_transaction_read_only";
+
+  private static final String TIMEOUT = "statement_timeout";
+  private static final int MAX_LENGTH = 256;
+  private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}) ?(ms|s|min|)");
+
+  /**
+   * @param reported whether the client hears its value at the start and after each change
+   * @param allowed the values that SET takes
+   */
+  private record Variable(String name, String initial, boolean reported, String allowed) {}
+
+  private static final Map<String, Variable> KNOWN = new LinkedHashMap<>();
+
+  static {
+    List.of(
+            // Clients choose their messages by it.
+            new Variable("server_version", "15.0 (Troupe, with SQLite's dialect)", true, null),
+            new Variable("server_version_num", "150000", false, null),
+            new Variable("server_encoding", "UTF8", true, null),
+            new Variable("integer_datetimes", "on", true, null),
+            new Variable("in_hot_standby", "off", true, null),
+            new Variable("transaction_isolation", "serializable", false, null),
+            new Variable("standard_conforming_strings", "on", true, "on"),
+            new Variable("client_encoding", "UTF8", true, "'?(UTF-?8|UNICODE|SQL_ASCII)'?"),
+            new Variable(READ_ONLY, "off", true, "on|off"),
+            new Variable(TIMEOUT, "0", false, DURATION.pattern()),
+            new Variable("application_name", "", true, ".*"),
+            new Variable("DateStyle", "ISO, MDY", true, "ISO.*"),
+            new Variable("TimeZone", "UTC", true, ".*"),
+            new Variable("IntervalStyle", "postgres", false, ".*"),
+            new Variable("extra_float_digits", "1", false, ".*"),
+            new Variable("client_min_messages", "notice", false, ".*"),
+            new Variable("search_path", "public", false, ".*"))
+        .forEach(it -> KNOWN.put(it.name().toLowerCase(Locale.ROOT), it));
+  }
+
+  private final Map<String, String> values = new HashMap<>();
+  private final Replies replies;
+
+  /** What the client chose when it connected, and what RESET returns to. */
+  private Map<String, String> atStart;
+
+  private long timeoutMillis;
+
+  Variables(Replies replies) {
+    this.replies = replies;
+  }
+
+  /** Takes what it knows of a client's first message, and reports all. */
+  void start(Map<String, String> wanted) {
+    wanted.forEach(
+        (name, value) -> {
+          if (KNOWN.containsKey(name)) {
+            values.put(name, checked(KNOWN.get(name), value));
+          }
+        });
+    atStart = Map.copyOf(values);
+    KNOWN.keySet().forEach(this::changed);
+  }
+
+  String get(String name) {
+    return values.getOrDefault(name, known(name).initial());
+  }
+
+  void set(Command.SetVariable set) {
+    for (String name : set.name() == null ? List.copyOf(values.keySet()) : List.of(set.name())) {
+      Variable variable = known(name);
+      values.put(
+          name,
+          set.value() == null
+              ? atStart.getOrDefault(name, variable.initial())
+              : checked(variable, set.value()));
+      changed(name);
+    }
+  }
+
+  boolean readOnly() {
+    return "on".equalsIgnoreCase(values.get(READ_ONLY));
+  }
+
+  /** Zero for none. */
+  long timeoutMillis() {
+    return timeoutMillis;
+  }
+
+  private void changed(String name) {
+    if (known(name).reported()) {
+      replies.parameterStatus(known(name).name(), get(name));
+    }
+    Matcher time = DURATION.matcher(get(TIMEOUT).toLowerCase(Locale.ROOT));
+    if (time.matches()) {
+      long unit = Map.of("s", 1_000, "min", 60_000).getOrDefault(time.group(2), 1);
+      timeoutMillis = Long.parseLong(time.group(1)) * unit;
+    }
+  }
+
+  private static String checked(Variable variable, String value) {
+    if (variable.allowed() == null) {
+      throw new PgError("55P02", "parameter \"" + variable.name() + "\" cannot be changed");
+    }
+    if (value.length() > MAX_LENGTH || !value.matches("(?is)" + variable.allowed())) {
+      throw new PgError(
+          "22023",
+          "parameter \"%s\" takes up to %s characters that match %s"
+              .formatted(variable.name(), MAX_LENGTH, variable.allowed()));
+    }
+    // Drivers compare these two with what they expect.
+    return List.of("client_encoding", "DateStyle").contains(variable.name())
+        ? variable.initial()
+        : value;
+  }
+
+  private static Variable known(String name) {
+    Variable variable = KNOWN.get(name);
+    if (variable == null) {
+      throw new PgError("42704", "unrecognized configuration parameter \"" + name + "\"");
+    }
+    return variable;
+  }
+}
