@@ -50,6 +50,11 @@ public final class AuroraNode implements Extension {
     return VolumeNode.standBy(system);
   }
 
+  /** The database, for this process. */
+  public Aurora client() {
+    throw new UnsupportedOperationException("the sessions have no engine yet");
+  }
+
   /** Shows the volume, and moves its segments. */
   public VolumeAdmin admin() {
     return volume.admin();

@@ -171,7 +171,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
       throw new Refusal(
           NOT_FOUND, "NOT_FOUND", "this port speaks Hrana over HTTP with JSON: POST /v3/pipeline");
     }
-    HttpMethod due = path.group(2) == null && path.group(3) == null ? HttpMethod.GET : HttpMethod.POST;
+    HttpMethod due =
+        path.group(2) == null && path.group(3) == null ? HttpMethod.GET : HttpMethod.POST;
     if (!request.method().equals(due)) {
       throw new Refusal(METHOD_NOT_ALLOWED, "PROTOCOL_ERROR", "this path takes " + due);
     }

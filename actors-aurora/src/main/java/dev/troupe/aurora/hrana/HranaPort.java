@@ -7,7 +7,8 @@ import dev.troupe.aurora.port.Listener;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.net.tls.ClientPortTls;
-import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -49,7 +50,8 @@ public final class HranaPort implements AutoCloseable {
               channel
                   .pipeline()
                   .addLast(
-                      new HttpServerCodec(),
+                      new HttpRequestDecoder(),
+                      new HttpResponseEncoder(),
                       new Connection(channel, settings, streams, budget, admitted));
             });
   }

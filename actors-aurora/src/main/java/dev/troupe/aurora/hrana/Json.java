@@ -95,7 +95,8 @@ final class Json {
         default -> throw Refusal.malformed("a value has an unknown type");
       };
     } catch (IllegalArgumentException e) {
-      throw Refusal.malformed("an integer has more than 64 bits or is none, or a blob is no Base64");
+      throw Refusal.malformed(
+          "an integer has more than 64 bits or is none, or a blob is no Base64");
     }
   }
 
@@ -113,7 +114,8 @@ final class Json {
       } else if (value instanceof String text) {
         out.put("type", "text").put("value", text);
       } else if (value instanceof byte[] blob) {
-        out.put("type", "blob").put("base64", Base64.getEncoder().withoutPadding().encodeToString(blob));
+        out.put("type", "blob")
+            .put("base64", Base64.getEncoder().withoutPadding().encodeToString(blob));
       } else {
         out.put("type", "null");
       }

@@ -255,7 +255,8 @@ final class Pipeline {
         .thenCompose(Supplier::get)
         .handleAsync(
             (value, failure) -> {
-              Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
               if (cause == null) {
                 return new Outcome<>(value, null);
               } else if (cause instanceof Refusal || cause instanceof SqlException) {

@@ -42,7 +42,9 @@ enum ColumnType {
     } else if (name.startsWith("BOOL")) {
       return BOOL;
     }
-    return Stream.of("REAL", "FLOA", "DOUB", "NUMERIC", "DECIMAL").anyMatch(name::contains) ? FLOAT8 : null;
+    return Stream.of("REAL", "FLOA", "DOUB", "NUMERIC", "DECIMAL").anyMatch(name::contains)
+        ? FLOAT8
+        : null;
   }
 
   static ColumnType of(String declaration, List<List<Object>> rows, int column) {

@@ -25,8 +25,7 @@ final class CopyIn {
   private int messageBytes;
   private long count;
 
-  CopyIn(
-      Command.Copy copy, List<SqlColumn> columns, SqlSession session, Steps steps, int maxLine) {
+  CopyIn(Command.Copy copy, List<SqlColumn> columns, SqlSession session, Steps steps, int maxLine) {
     this.session = session;
     this.steps = steps;
     columns.forEach(column -> types.add(ColumnType.declared(column.declaredType())));

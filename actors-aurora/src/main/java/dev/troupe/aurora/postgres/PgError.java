@@ -2,7 +2,9 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlException;
 
-/** What a client gets as an ErrorResponse, with its SQLSTATE (Appendix A of PostgreSQL's manual). */
+/**
+ * What a client gets as an ErrorResponse, with its SQLSTATE (Appendix A of PostgreSQL's manual).
+ */
 final class PgError extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -51,7 +51,11 @@ final class Queries {
   /** False if something that waited for this message comes first; then it is offered again. */
   boolean receive(Message message) {
     if (toExecute != null) {
-      run(toExecute, toDescribe == null ? Describe.NO : Describe.ALWAYS, rowsWanted, message.type == 'S');
+      run(
+          toExecute,
+          toDescribe == null ? Describe.NO : Describe.ALWAYS,
+          rowsWanted,
+          message.type == 'S');
       toExecute = null;
       toDescribe = null;
       return false;

@@ -86,7 +86,8 @@ final class Startup {
     if (shared.tls().isPresent() && !encrypted && !connection.isOfThisMachine()) {
       throw PgError.fatal("28000", "this port demands TLS: connect with sslmode=verify-full");
     }
-    List<String> extensions = wanted.keySet().stream().filter(it -> it.startsWith("_pq_.")).toList();
+    List<String> extensions =
+        wanted.keySet().stream().filter(it -> it.startsWith("_pq_.")).toList();
     if (version != VERSION_3 || !extensions.isEmpty()) {
       replies.negotiateVersion(extensions);
     }

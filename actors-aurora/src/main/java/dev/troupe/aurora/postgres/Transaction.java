@@ -87,7 +87,12 @@ final class Transaction {
     } else if (state == State.IMPLICIT) {
       state = State.EXPLICIT;
     } else {
-      call(begin.sql(), () -> { state = State.EXPLICIT; setReadOnly(begin.readOnly()); });
+      call(
+          begin.sql(),
+          () -> {
+            state = State.EXPLICIT;
+            setReadOnly(begin.readOnly());
+          });
     }
     setReadOnly(begin.readOnly());
   }
