@@ -6,12 +6,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.objectweb.asm.MethodTooLargeException;
 import run.endive.compiler.InterpreterFallback;
 import run.endive.compiler.MachineFactoryCompiler;
 import run.endive.runtime.CompiledModule;
 import run.endive.runtime.HostFunction;
 import run.endive.runtime.ImportValues;
 import run.endive.runtime.Instance;
+import run.endive.wasm.WasmEngineException;
 import run.endive.wasm.WasmModule;
 import run.endive.wasm.types.CodeSection;
 import run.endive.wasm.types.FunctionBody;
@@ -20,14 +22,8 @@ import run.endive.wasm.types.MemoryLimits;
 
 /** A module as JVM classes. */
 final class WasmProgram implements Program {
-  /**
-   * A function with more instructions may not fit into a JVM method, and is then interpreted.
-   * Endive finds that out by itself, but compiles the whole module anew for each such function.
-   */
-  private static final int SURELY_TOO_LARGE = 16_000;
-
-  /** A function with fewer instructions and operands than this always fits. */
-  private static final int SURELY_SMALL = 4_000;
+  /** A function with more instructions will hardly fit into a JVM method, and is interpreted. */
+  private static final int MOST_INSTRUCTIONS = 20_000;
 
   private static final int FUNCTIONS_PER_CLASS = 512;
   private static final FunctionBody COMPILED = new FunctionBody(List.of(), List.of());
@@ -46,8 +42,9 @@ final class WasmProgram implements Program {
 
   WasmProgram(WasmLoader.Checked checked, WasmSettings settings, HeapShare share) {
     WasmModule whole = checked.module();
-    this.code = compile(whole);
-    this.module = withoutCompiledBodies(whole);
+    Compiled compiled = compile(whole, MOST_INSTRUCTIONS);
+    this.code = compiled.code();
+    this.module = withOnlyBodies(whole, compiled.interpreted());
     this.stacks = checked.stacks();
     this.calls =
         whole.importSection().stream().map(each -> SystemCall.of(each).orElseThrow()).toList();
@@ -58,31 +55,40 @@ final class WasmProgram implements Program {
     share.open(this).add(checked.outline().heapToKeep());
   }
 
-  private static Function<Instance, run.endive.runtime.Machine> compile(WasmModule module) {
+  private record Compiled(
+      Function<Instance, run.endive.runtime.Machine> code, Set<Integer> interpreted) {}
+
+  /** Endive can find large functions by itself, but begins anew after each, which takes seconds. */
+  private static Compiled compile(WasmModule module, int mostInstructions) {
     Set<Integer> interpreted = new HashSet<>();
     for (int i = 0; i < module.codeSection().functionBodyCount(); i++) {
-      if (module.codeSection().getFunctionBody(i).instructions().size() > SURELY_TOO_LARGE) {
+      if (module.codeSection().getFunctionBody(i).instructions().size() > mostInstructions) {
         interpreted.add(module.importSection().importCount() + i);
       }
     }
     var compiler =
         MachineFactoryCompiler.builder(module)
-            .withInterpreterFallback(InterpreterFallback.SILENT)
+            .withInterpreterFallback(InterpreterFallback.FAIL)
             .withInterpretedFunctions(interpreted)
             .withMaxFunctionsPerClass(FUNCTIONS_PER_CLASS);
-    return ((CompiledModule) compiler.compile()).machineFactory();
+    try {
+      return new Compiled(((CompiledModule) compiler.compile()).machineFactory(), interpreted);
+    } catch (WasmEngineException e) {
+      if (e.getCause() instanceof MethodTooLargeException && mostInstructions > 0) {
+        return compile(module, mostInstructions / 2);
+      }
+      throw e;
+    }
   }
 
   /**
    * Parsed instructions fill 200 MB for a web server in Go, and only the interpreter needs them.
    */
-  private static WasmModule withoutCompiledBodies(WasmModule whole) {
+  private static WasmModule withOnlyBodies(WasmModule whole, Set<Integer> kept) {
     CodeSection.Builder bodies = CodeSection.builder();
+    int function = whole.importSection().importCount();
     for (FunctionBody body : whole.codeSection().functionBodies()) {
-      int size =
-          body.localTypes().size()
-              + body.instructions().stream().mapToInt(each -> 1 + each.operandCount()).sum();
-      bodies.addFunctionBody(size < SURELY_SMALL ? COMPILED : body);
+      bodies.addFunctionBody(kept.contains(function++) ? body : COMPILED);
     }
     return WasmModule.builder()
         .withValidation(false)
