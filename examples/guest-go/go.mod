@@ -1,3 +1,0 @@
-module example.com/counters
-
-go 1.22
