@@ -1,0 +1,229 @@
+package dev.troupe.vmft;
+
+import dev.troupe.net.MastersJournal;
+import dev.troupe.vmft.Guest.CopyId;
+import dev.troupe.vmft.Guest.Phase;
+import dev.troupe.vmft.Table.Changed;
+import dev.troupe.vmft.Table.Event;
+import dev.troupe.vmft.Table.Removed;
+import dev.troupe.vmft.VmMessage.Claim;
+import dev.troupe.vmft.VmMessage.Described;
+import dev.troupe.vmft.VmMessage.Heartbeat;
+import dev.troupe.vmft.VmMessage.Order;
+import dev.troupe.vmft.VmMessage.Petition;
+import dev.troupe.vmft.VmMessage.ReadLog;
+import dev.troupe.vmft.VmMessage.Records;
+import dev.troupe.vmft.VmMessage.Refused;
+import dev.troupe.vmft.VmMessage.ToArbiter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One of the cluster's masters. Its journal stands in for the paper's shared disk, on which the
+ * test-and-set is done (§2.3), and it chooses the nodes of new copies (§3.1). No input or output
+ * passes it, so guests serve while it is away.
+ */
+final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
+  static final String NAME = "vm-arbiter";
+  private static final Logger LOG = LoggerFactory.getLogger(Arbiter.class);
+  private static final int SNAPSHOT_EVENTS = 100;
+
+  interface Input {}
+
+  private enum Signal implements Input {
+    TICK
+  }
+
+  private final ActorContext<Input> context;
+  private final TimerScheduler<Input> timers;
+  private final Host host;
+  private final MastersJournal journal;
+  private final Nodes nodes;
+
+  private Arbiter(
+      ActorContext<Input> context,
+      TimerScheduler<Input> timers,
+      Host host,
+      Predicate<String> isSuspected) {
+    super(
+        PersistenceId.ofUniqueId(NAME),
+        SupervisorStrategy.restartWithBackoff(Duration.ofMillis(100), Duration.ofSeconds(1), 0));
+    this.context = context;
+    this.timers = timers;
+    this.host = host;
+    this.journal = MastersJournal.of(context.getSystem());
+    this.nodes = new Nodes(host.settings(), isSuspected);
+  }
+
+  /** The cluster's failure detector only steers new copies away from a node. */
+  static Behavior<Input> create(Host host, Predicate<String> isSuspected) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new Arbiter(context, timers, host, isSuspected)));
+  }
+
+  @Override
+  public Table emptyState() {
+    return Table.EMPTY;
+  }
+
+  @Override
+  public EventHandler<Table, Event> eventHandler() {
+    return Table::after;
+  }
+
+  @Override
+  public String journalPluginId() {
+    return journal.journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return journal.snapshotPluginId();
+  }
+
+  @Override
+  public RetentionCriteria retentionCriteria() {
+    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVENTS, 1).withDeleteEventsOnSnapshot();
+  }
+
+  @Override
+  public SignalHandler<Table> signalHandler() {
+    return newSignalHandlerBuilder()
+        .onSignal(
+            RecoveryCompleted.instance(),
+            table -> {
+              host.network().register(NAME, ToArbiter.class, context.getSelf());
+              timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+            })
+        .build();
+  }
+
+  @Override
+  public CommandHandler<Input, Event, Table> commandHandler() {
+    return (table, input) -> {
+      ArbiterRules rules = new ArbiterRules(host.settings(), table, nodes);
+      if (input instanceof Petition petition) {
+        return change(table, rules.onPetition(petition), isFailure(petition));
+      }
+      if (input instanceof Order order) {
+        return nodes.hasHeardAll() ? onOrder(rules, order) : Effect().none(); // it is repeated
+      }
+      if (input instanceof Heartbeat beat) {
+        nodes.hear(beat);
+        tellIfBehind(beat, table);
+      } else {
+        nodes.tick(table);
+      }
+      return change(
+          table,
+          table.guests().stream().flatMap(it -> rules.repair(it).stream()).findFirst(),
+          true);
+    };
+  }
+
+  private static boolean isFailure(Petition petition) {
+    return !(petition instanceof Claim claim) || claim.suspects();
+  }
+
+  private Effect<Event, Table> change(Table table, Optional<Guest> changed, boolean isFailure) {
+    if (changed.isEmpty()) {
+      return Effect().none();
+    }
+    Guest after = changed.get();
+    Guest before = table.guest(after.id()).orElseThrow();
+    if (isFailure && after.epoch() > before.epoch()) {
+      before.copies().stream()
+          .filter(copy -> !after.copies().contains(copy))
+          .forEach(copy -> nodes.blame(after, copy.node()));
+    }
+    return persist(new Changed(after, Table.NO_ORDER));
+  }
+
+  private EffectBuilder<Event, Table> persist(Event event) {
+    return Effect()
+        .persist(event)
+        .thenRun(
+            (Table now) -> {
+              log(event);
+              nodes.up().forEach(node -> tellIfBehind(node, now));
+            });
+  }
+
+  private static void log(Event event) {
+    Guest guest = event.guest();
+    if (event instanceof Removed) {
+      LOG.info("Guest {} is removed", guest.name());
+    } else if (guest.hasEnded()) {
+      LOG.warn("Guest {} has ended: {}", guest.name(), guest.course().reason());
+    } else {
+      LOG.info(
+          "Guest {} is {} in epoch {}, with copies on {}",
+          guest.name(),
+          guest.is(Phase.RUNNING) ? "running" : "stopped",
+          guest.epoch(),
+          guest.copies().stream().map(CopyId::node).toList());
+    }
+  }
+
+  private void tellIfBehind(Heartbeat node, Table table) {
+    if (node.version() < table.version()) {
+      host.send(
+          node.node(), Hypervisor.NAME, new Records(node.life(), table.version(), table.guests()));
+    }
+  }
+
+  private Effect<Event, Table> onOrder(ArbiterRules rules, Order order) {
+    Table table = rules.table();
+    if (order.kind() == Order.Kind.LIST) {
+      return answer(order, table.guests());
+    }
+    if (table.orders().contains(order.id())) {
+      return answer(order, table.named(order.name()).stream().toList());
+    }
+    Guest guest;
+    try {
+      guest = rules.onOrder(order);
+    } catch (VmException e) {
+      host.send(order.caller(), Client.NAME, new Refused(order.id(), e.reason(), e.getMessage()));
+      return Effect().none();
+    }
+    if (order.kind() == Order.Kind.LOGS) {
+      host.send(guest.pair().primary().node(), Hypervisor.NAME, new ReadLog(guest.id(), order));
+      return Effect().none();
+    }
+    if (order.kind() == Order.Kind.STATUS) {
+      return answer(order, List.of(guest));
+    }
+    boolean removes = order.kind() == Order.Kind.REMOVE;
+    return persist(removes ? new Removed(guest, order.id()) : new Changed(guest, order.id()))
+        .thenRun(() -> describe(order, List.of(guest)));
+  }
+
+  private Effect<Event, Table> answer(Order order, List<Guest> guests) {
+    describe(order, guests);
+    return Effect().none();
+  }
+
+  private void describe(Order order, List<Guest> guests) {
+    List<GuestStatus> statuses = guests.stream().map(new StatusRules(nodes)::status).toList();
+    host.send(order.caller(), Client.NAME, new Described(order.id(), statuses));
+  }
+}

@@ -1,0 +1,126 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.VmException.Reason;
+import dev.troupe.vmft.VmMessage.Answer;
+import dev.troupe.vmft.VmMessage.Order;
+import dev.troupe.vmft.VmMessage.Refused;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/** Carries one node's calls to the arbiter, and repeats each until it is answered. */
+final class Client extends AbstractBehavior<Client.Input> {
+  static final String NAME = "vm-client";
+  private static final int REPEAT_TICKS = 2;
+  private static final int MOST_CALLS = 1024;
+
+  interface Input {}
+
+  /**
+   * One call.
+   *
+   * @param isFinal an answer for which it says false is asked for again
+   * @param late the message when the limit has passed
+   */
+  record Call(
+      Order order,
+      Duration limit,
+      Predicate<Answer> isFinal,
+      Supplier<String> late,
+      CompletableFuture<Answer> answer)
+      implements Input {}
+
+  private enum Signal implements Input {
+    TICK
+  }
+
+  private record Open(Call call, long since) {}
+
+  private final Host host;
+  private final Runnable onTick;
+  private final Map<Long, Open> calls = new LinkedHashMap<>();
+  private long ticks;
+
+  private Client(ActorContext<Input> context, Host host, Runnable onTick) {
+    super(context);
+    this.host = host;
+    this.onTick = onTick;
+    host.network().register(NAME, Answer.class, context.getSelf());
+  }
+
+  static Behavior<Input> create(Host host, Runnable onTick) {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+          return Behaviors.setup(context -> new Client(context, host, onTick));
+        });
+  }
+
+  @Override
+  public Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Call.class, this::onCall)
+        .onMessage(Answer.class, this::onAnswer)
+        .onMessageEquals(Signal.TICK, this::onTick)
+        .build();
+  }
+
+  private Behavior<Input> onCall(Call call) {
+    if (calls.size() >= MOST_CALLS) {
+      fail(call, Reason.REFUSED, MOST_CALLS + " calls are waiting on this node");
+    } else {
+      calls.put(call.order().id(), new Open(call, ticks));
+      host.sendToArbiter(call.order());
+    }
+    return this;
+  }
+
+  private Behavior<Input> onAnswer(Answer answer) {
+    Open open = calls.get(answer.order());
+    if (open == null) {
+      return this;
+    }
+    Call call = open.call();
+    try {
+      if (answer instanceof Refused refused) {
+        fail(call, refused.reason(), refused.message());
+      } else if (call.isFinal().test(answer)) {
+        call.answer().complete(answer);
+      }
+    } catch (RuntimeException e) { // of a user's condition
+      call.answer().completeExceptionally(e);
+    }
+    if (call.answer().isDone()) {
+      calls.remove(answer.order());
+    }
+    return this;
+  }
+
+  private Behavior<Input> onTick() {
+    ticks++;
+    for (Open open : List.copyOf(calls.values())) {
+      long age = ticks - open.since();
+      if (age > host.settings().ticks(open.call().limit())) {
+        calls.remove(open.call().order().id());
+        fail(open.call(), Reason.UNAVAILABLE, open.call().late().get());
+      } else if (age % REPEAT_TICKS == 0) {
+        host.sendToArbiter(open.call().order());
+      }
+    }
+    onTick.run();
+    return this;
+  }
+
+  private static void fail(Call call, Reason reason, String message) {
+    call.answer().completeExceptionally(new VmException(reason, message));
+  }
+}

@@ -1,0 +1,126 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.Guest.CopyId;
+import dev.troupe.vmft.GuestStatus.Figures;
+import dev.troupe.vmft.VmMessage.Report;
+import dev.troupe.vmft.VmMessage.Stage;
+import dev.troupe.vmft.VmMessage.ToCopy;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/** The actor of one copy of a guest: what all of its {@link CopyState}s share. */
+final class Copy {
+  interface Input {}
+
+  enum Signal implements Input {
+    TICK,
+    WAKE,
+    /** The node stops in order. */
+    LEAVE
+  }
+
+  /** The arbiter's newest record. */
+  record Decided(Guest guest) implements Input {}
+
+  /** A job is done; only the state that asked for it takes the result. */
+  record Done(CopyState owner, Supplier<Behavior<Input>> then) implements Input {}
+
+  record Failed(Throwable cause) implements Input {}
+
+  /** What a node gives to its copies. */
+  record Means(
+      Host host,
+      Checkpoints checkpoints,
+      ActorRef<Library.Input> library,
+      ActorRef<? super Report> hypervisor) {}
+
+  final ActorContext<Input> context;
+  final TimerScheduler<Input> timers;
+  final Means means;
+  final Host host;
+  final CopyId id;
+  Guest guest;
+  long epoch;
+  boolean isLeaving;
+
+  /** Null until the program is compiled. */
+  volatile Vm vm;
+
+  private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
+
+  private Copy(
+      ActorContext<Input> context,
+      TimerScheduler<Input> timers,
+      Means means,
+      Guest guest,
+      CopyId id) {
+    this.context = context;
+    this.timers = timers;
+    this.means = means;
+    this.host = means.host();
+    this.guest = guest;
+    this.id = id;
+  }
+
+  static String name(long guest) {
+    return "vm-copy-" + Long.toHexString(guest);
+  }
+
+  static Behavior<Input> create(Means means, Guest guest, CopyId id, Console console) {
+    return Behaviors.setup(
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  means
+                      .host()
+                      .network()
+                      .register(name(guest.id()), ToCopy.class, context.getSelf());
+                  timers.startTimerWithFixedDelay(
+                      Signal.TICK, Duration.ZERO, means.host().settings().tick());
+                  return new Starting(new Copy(context, timers, means, guest, id), console);
+                }));
+  }
+
+  /**
+   * Runs a job on the machine, after all earlier ones and apart from the actor, which so keeps up
+   * its heartbeats however long the guest computes. After a failure no further job runs.
+   */
+  <T> void submit(CopyState owner, Supplier<T> job, Function<T, Behavior<Input>> then) {
+    ActorRef<Input> self = context.getSelf();
+    lastJob =
+        lastJob.thenRunAsync(
+            () -> {
+              try {
+                T result = job.get();
+                self.tell(new Done(owner, () -> then.apply(result)));
+              } catch (RuntimeException | VirtualMachineError | LinkageError e) {
+                self.tell(new Failed(e));
+                throw e;
+              }
+            },
+            host.executor());
+  }
+
+  /** Ends the machine, also one that a job is still booting. */
+  void halt() {
+    Runnable halt = () -> Optional.ofNullable(vm).ifPresent(Vm::halt);
+    halt.run();
+    var unused = lastJob.whenComplete((done, failure) -> halt.run());
+  }
+
+  void sendToCopy(CopyId other, ToCopy message) {
+    host.send(other.node(), name(guest.id()), message);
+  }
+
+  void report(Stage stage, String detail, Figures figures) {
+    means.hypervisor().tell(new Report(guest.id(), id, epoch, stage, detail, figures));
+  }
+}

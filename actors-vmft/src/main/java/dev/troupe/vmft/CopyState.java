@@ -1,0 +1,96 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.Copy.Decided;
+import dev.troupe.vmft.Copy.Done;
+import dev.troupe.vmft.Copy.Failed;
+import dev.troupe.vmft.Copy.Input;
+import dev.troupe.vmft.Copy.Signal;
+import dev.troupe.vmft.Guest.Phase;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a copy does in every state: it follows the arbiter, and halts when it has lost. */
+abstract class CopyState extends AbstractBehavior<Input> {
+  static final Logger LOG = LoggerFactory.getLogger(Copy.class);
+
+  final Copy copy;
+  final Host host;
+
+  CopyState(Copy copy) {
+    super(copy.context);
+    this.copy = copy;
+    this.host = copy.host;
+  }
+
+  @Override
+  public final Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Done.class, done -> equals(done.owner()) ? done.then().get() : this)
+        .onMessage(Decided.class, this::onDecided)
+        .onMessage(Failed.class, failed -> onFailed(failed.cause()))
+        .onMessageEquals(Signal.TICK, this::onTick)
+        .onMessageEquals(Signal.LEAVE, this::onLeave)
+        .onAnyMessage(this::onMessage)
+        .onSignal(PostStop.class, stop -> onStop())
+        .build();
+  }
+
+  abstract Behavior<Input> onTick();
+
+  /** The record still names this copy, and the guest is to run. */
+  Behavior<Input> onRecord() {
+    return this;
+  }
+
+  Behavior<Input> onMessage(Input message) {
+    return this;
+  }
+
+  /** The guest or the node stops in order. */
+  Behavior<Input> suspend() {
+    return new Suspending(copy);
+  }
+
+  Behavior<Input> onFailed(Throwable cause) {
+    if (cause instanceof Divergence) {
+      return new Differing(copy, cause.getMessage());
+    }
+    LOG.error("The copy of guest {} has failed", copy.guest.name(), cause);
+    return Behaviors.stopped();
+  }
+
+  /** Acts on the newest record. */
+  final Behavior<Input> follow() {
+    if (CopyRules.mustHalt(copy.guest, copy.id)) {
+      return halted(copy.guest.hasEnded() ? "the guest has ended" : "the other copy goes on");
+    }
+    return copy.isLeaving || copy.guest.is(Phase.STOPPED) ? suspend() : onRecord();
+  }
+
+  /** The last state of a copy is the end of its actor. */
+  final Behavior<Input> halted(String why) {
+    LOG.info("The copy of guest {} in epoch {} halts: {}", copy.guest.name(), copy.epoch, why);
+    return Behaviors.stopped();
+  }
+
+  private Behavior<Input> onDecided(Decided decided) {
+    copy.guest = decided.guest();
+    return follow();
+  }
+
+  private Behavior<Input> onLeave() {
+    copy.isLeaving = true;
+    return follow();
+  }
+
+  private Behavior<Input> onStop() {
+    host.network().unregister(Copy.name(copy.guest.id()));
+    copy.halt();
+    return this;
+  }
+}

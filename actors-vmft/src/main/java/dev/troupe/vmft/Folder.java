@@ -1,0 +1,83 @@
+package dev.troupe.vmft;
+
+import dev.troupe.journal.Disk;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A node's files: on its disk, or a simulation's. All calls may block. */
+interface Folder {
+  interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  List<String> list() throws IOException;
+
+  InputStream open(String name) throws IOException;
+
+  /** The file appears whole and durably, or not at all. */
+  void write(String name, Content content) throws IOException;
+
+  /** Also succeeds if an earlier call has done it. Durable on return. */
+  void rename(String from, String to) throws IOException;
+
+  void delete(String name) throws IOException;
+
+  /** A folder on the disk, which is made if need be. */
+  record Real(Path path) implements Folder {
+    private static final String UNFINISHED = ".new";
+
+    static Real open(Path path) throws IOException {
+      Disk.real().createFolders(path);
+      Real folder = new Real(path);
+      for (String name : folder.list()) {
+        if (name.endsWith(UNFINISHED)) {
+          folder.delete(name);
+        }
+      }
+      return folder;
+    }
+
+    @Override
+    public List<String> list() throws IOException {
+      return Disk.real().list(path).stream().map(file -> file.getFileName().toString()).toList();
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+      return Files.newInputStream(path.resolve(name));
+    }
+
+    @Override
+    public void write(String name, Content content) throws IOException {
+      try (FileOutputStream file = new FileOutputStream(path.resolve(name + UNFINISHED).toFile())) {
+        OutputStream out = new BufferedOutputStream(file, 256 << 10);
+        content.writeTo(out);
+        out.flush();
+        file.getFD().sync();
+      } catch (IOException e) {
+        delete(name + UNFINISHED);
+        throw e;
+      }
+      rename(name + UNFINISHED, name);
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+      if (Files.exists(path.resolve(from)) || !Files.exists(path.resolve(to))) {
+        Disk.real().rename(path.resolve(from), path.resolve(to));
+      }
+      Disk.real().syncFolder(path);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+      Disk.real().delete(path.resolve(name));
+    }
+  }
+}

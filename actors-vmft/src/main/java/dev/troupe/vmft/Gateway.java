@@ -1,0 +1,239 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.Guest.Phase;
+import dev.troupe.vmft.GuestStatus.Endpoint;
+import dev.troupe.vmft.Packet.Kind;
+import dev.troupe.vmft.VmMessage.Detached;
+import dev.troupe.vmft.VmMessage.Segment;
+import dev.troupe.vmft.VmMessage.ToCopy;
+import dev.troupe.vmft.VmMessage.ToGateway;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * A guest's port on one node. It holds the clients' sockets over a takeover, as the network does in
+ * the paper (§2.2): it keeps input until that is acknowledged, and drops output that it has seen.
+ */
+final class Gateway extends AbstractBehavior<Gateway.Input> {
+  /** With so much input waiting for a primary, new clients are turned away. */
+  private static final int BACKLOG_BYTES = 8 << 20;
+
+  interface Input {}
+
+  record Decided(Guest guest) implements Input {}
+
+  record Listening(Endpoint endpoint) implements Input {}
+
+  record Accepted(long connection, Ports.Socket socket) implements Input {}
+
+  record FromClient(Packet packet) implements Input {}
+
+  private enum Signal implements Input {
+    TICK,
+    FLUSH
+  }
+
+  private enum State {
+    /** The guest does not run, and the port is closed. */
+    CLOSED,
+    /** It looks for the primary of the newest epoch, and keeps the clients' input. */
+    SWITCHING,
+    CONNECTED
+  }
+
+  private final Host host;
+  private final Ports ports;
+  private final ActorRef<Hypervisor.Input> hypervisor;
+  private final SortedMap<Long, Ports.Socket> sockets = new TreeMap<>();
+  private State state = State.CLOSED;
+  private Guest guest;
+  private Link link;
+  private Runnable closePort = () -> {};
+  private boolean isFlushDue;
+
+  private Gateway(
+      ActorContext<Input> context,
+      Host host,
+      Ports ports,
+      ActorRef<Hypervisor.Input> hypervisor,
+      Guest guest) {
+    super(context);
+    this.host = host;
+    this.ports = ports;
+    this.hypervisor = hypervisor;
+    this.guest = guest;
+    beginSession();
+    host.network().register(name(guest.id()), ToGateway.class, context.getSelf());
+  }
+
+  static String name(long guest) {
+    return "vm-gateway-" + Long.toHexString(guest);
+  }
+
+  static Behavior<Input> create(
+      Host host, Ports ports, ActorRef<Hypervisor.Input> hypervisor, Guest guest) {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+          return Behaviors.setup(context -> new Gateway(context, host, ports, hypervisor, guest));
+        });
+  }
+
+  @Override
+  public Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(FromClient.class, this::onFromClient)
+        .onMessage(Segment.class, this::onSegment)
+        .onMessageEquals(Signal.FLUSH, this::flush)
+        .onMessage(Accepted.class, this::onAccepted)
+        .onMessageEquals(Signal.TICK, this::onTick)
+        .onMessage(Detached.class, this::onDetached)
+        .onMessage(Decided.class, decided -> onRecord(decided.guest()))
+        .onMessage(Listening.class, this::onListening)
+        .onSignal(PostStop.class, stop -> onStop())
+        .build();
+  }
+
+  private Behavior<Input> onRecord(Guest now) {
+    Guest before = guest;
+    guest = now;
+    if (!now.is(Phase.RUNNING)) {
+      close();
+    } else if (state == State.CLOSED) {
+      closePort = ports.listen(now.spec(), getContext().getSelf());
+      state = State.SWITCHING;
+    } else if (now.epoch() > before.epoch()) {
+      if (now.course().boot() > before.course().boot()) {
+        beginSession(); // the guest has lost its memory, and knows none of these clients
+      }
+      state = State.SWITCHING;
+      sendHeartbeat();
+    }
+    return this;
+  }
+
+  private Behavior<Input> onListening(Listening listening) {
+    hypervisor.tell(new Hypervisor.Listening(guest.id(), listening.endpoint()));
+    return this;
+  }
+
+  private Behavior<Input> onAccepted(Accepted accepted) {
+    if (state == State.CLOSED || link.out.backlog() > BACKLOG_BYTES) {
+      accepted.socket().deliver(Packet.of(Kind.CLOSE, accepted.connection()));
+      return this;
+    }
+    sockets.put(accepted.connection(), accepted.socket());
+    boolean isFirst = link.out.end() == 0;
+    forward(Packet.of(Kind.OPEN, accepted.connection()));
+    if (isFirst) {
+      sendHeartbeat();
+    }
+    return this;
+  }
+
+  private Behavior<Input> onFromClient(FromClient message) {
+    Packet packet = message.packet();
+    if (socketFor(packet) != null) {
+      forward(packet);
+    }
+    return this;
+  }
+
+  private Ports.Socket socketFor(Packet packet) {
+    return packet.kind() == Kind.CLOSE
+        ? sockets.remove(packet.connection())
+        : sockets.get(packet.connection());
+  }
+
+  /** What waits in the mailbox leaves in the same segment. */
+  private void forward(Packet packet) {
+    link.out.add(packet);
+    if (!isFlushDue) {
+      isFlushDue = true;
+      getContext().getSelf().tell(Signal.FLUSH);
+    }
+  }
+
+  private Behavior<Input> flush() {
+    isFlushDue = false;
+    link.releaseAll();
+    if (state == State.CONNECTED) {
+      link.flush(guest.epoch(), host.node(), this::send);
+    }
+    return this;
+  }
+
+  private Behavior<Input> onSegment(Segment segment) {
+    if (state == State.CLOSED || segment.epoch() != guest.epoch()) {
+      return this;
+    }
+    if (segment.session() != link.session) {
+      send(new Detached(guest.epoch(), segment.session()));
+      return this;
+    }
+    for (Packet packet : link.receive(segment)) {
+      Ports.Socket socket = socketFor(packet);
+      if (socket != null) {
+        socket.deliver(packet);
+      }
+    }
+    if (state == State.SWITCHING) {
+      state = State.CONNECTED;
+      link.out.rewind();
+    }
+    return flush();
+  }
+
+  private Behavior<Input> onDetached(Detached detached) {
+    if (detached.epoch() == guest.epoch() && detached.session() == link.session) {
+      beginSession();
+    }
+    return this;
+  }
+
+  private Behavior<Input> onTick() {
+    if (link.tick() > host.settings().patience() && state == State.CONNECTED) {
+      state = State.SWITCHING;
+    }
+    sendHeartbeat();
+    return flush();
+  }
+
+  /** A gateway that never had a client costs the primary nothing. */
+  private void sendHeartbeat() {
+    if (link.out.end() > 0) {
+      send(link.heartbeat(guest.epoch(), host.node()));
+    }
+  }
+
+  private void send(ToCopy message) {
+    host.send(guest.pair().primary().node(), Copy.name(guest.id()), message);
+  }
+
+  private void beginSession() {
+    sockets.forEach((connection, socket) -> socket.deliver(Packet.of(Kind.CLOSE, connection)));
+    sockets.clear();
+    link = new Link(host.random().nextLong(), 0, 0);
+  }
+
+  private void close() {
+    if (state != State.CLOSED) {
+      state = State.CLOSED;
+      closePort.run();
+      beginSession();
+    }
+  }
+
+  private Behavior<Input> onStop() {
+    host.network().unregister(name(guest.id()));
+    close();
+    return this;
+  }
+}

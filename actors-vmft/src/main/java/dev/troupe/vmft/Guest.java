@@ -1,0 +1,129 @@
+package dev.troupe.vmft;
+
+import dev.troupe.kryo.KryoMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The arbiter's record of a guest.
+ *
+ * @param id never given twice, unlike a name
+ * @param program the SHA-256 of its file
+ */
+record Guest(long id, GuestSpec spec, String program, Course course, Pair pair)
+    implements KryoMessage {
+
+  enum Phase {
+    RUNNING,
+    STOPPED,
+    EXITED,
+    CRASHED,
+    LOST
+  }
+
+  /**
+   * Where the guest is in its life.
+   *
+   * @param reason why it has ended
+   * @param origin the epoch in which it last began with an empty memory
+   * @param boot the epoch in which it last began without a copy, perhaps from a checkpoint
+   */
+  record Course(Phase phase, String reason, long origin, long boot) implements KryoMessage {}
+
+  /**
+   * One copy, for as long as its state lasts, in memory or in a checkpoint.
+   *
+   * @param life that of the node which alone may create the copy
+   * @param since the epoch in which it was chosen
+   */
+  record CopyId(String node, long life, long since) implements KryoMessage {}
+
+  /**
+   * The copies. An epoch has one primary and at most one backup.
+   *
+   * @param moveTo where an operator wants the primary
+   */
+  record Pair(
+      long epoch,
+      CopyId primary,
+      Optional<CopyId> backup,
+      Optional<String> moveTo,
+      long takeovers,
+      long divergences)
+      implements KryoMessage {}
+
+  String name() {
+    return spec.name();
+  }
+
+  long epoch() {
+    return pair.epoch;
+  }
+
+  boolean is(Phase phase) {
+    return course.phase == phase;
+  }
+
+  boolean hasEnded() {
+    return !is(Phase.RUNNING) && !is(Phase.STOPPED);
+  }
+
+  /** A first primary also claims, so until then it can be replaced without loss. */
+  boolean hasServed() {
+    return pair.epoch > course.boot;
+  }
+
+  List<CopyId> copies() {
+    return hasEnded()
+        ? List.of()
+        : Stream.concat(Stream.of(pair.primary), pair.backup.stream()).toList();
+  }
+
+  Guest in(Phase phase, String reason) {
+    return new Guest(
+        id, spec, program, new Course(phase, reason, course.origin, course.boot), pair);
+  }
+
+  /** The next epoch, in which this copy is alone. */
+  Guest wonBy(CopyId winner) {
+    long takeovers = pair.takeovers + (winner.equals(pair.primary) ? 0 : 1);
+    Optional<String> moveTo = pair.moveTo.filter(node -> !node.equals(winner.node));
+    return with(
+        new Pair(pair.epoch + 1, winner, Optional.empty(), moveTo, takeovers, pair.divergences));
+  }
+
+  /** The next epoch, with a new primary that begins with an empty memory or from a checkpoint. */
+  Guest bootedOn(String node, long life, boolean isEmpty) {
+    long next = pair.epoch + 1;
+    CopyId first = new CopyId(node, life, next);
+    return new Guest(
+        id,
+        spec,
+        program,
+        new Course(Phase.RUNNING, "", isEmpty ? next : course.origin, next),
+        new Pair(
+            next, first, Optional.empty(), Optional.empty(), pair.takeovers, pair.divergences));
+  }
+
+  Guest withBackup(String node, long life) {
+    Optional<CopyId> backup = Optional.of(new CopyId(node, life, pair.epoch));
+    return with(
+        new Pair(pair.epoch, pair.primary, backup, pair.moveTo, pair.takeovers, pair.divergences));
+  }
+
+  Guest movingTo(Optional<String> node) {
+    return with(
+        new Pair(pair.epoch, pair.primary, pair.backup, node, pair.takeovers, pair.divergences));
+  }
+
+  Guest withDivergence() {
+    long count = pair.divergences + 1;
+    return with(
+        new Pair(pair.epoch, pair.primary, pair.backup, pair.moveTo, pair.takeovers, count));
+  }
+
+  private Guest with(Pair other) {
+    return new Guest(id, spec, program, course, other);
+  }
+}

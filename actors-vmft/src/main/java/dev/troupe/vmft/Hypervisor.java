@@ -1,0 +1,268 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.Checkpoints.Checkpoint;
+import dev.troupe.vmft.Guest.CopyId;
+import dev.troupe.vmft.Guest.Phase;
+import dev.troupe.vmft.GuestStatus.Endpoint;
+import dev.troupe.vmft.GuestStatus.Figures;
+import dev.troupe.vmft.VmMessage.Heartbeat;
+import dev.troupe.vmft.VmMessage.Logged;
+import dev.troupe.vmft.VmMessage.Order;
+import dev.troupe.vmft.VmMessage.ReadLog;
+import dev.troupe.vmft.VmMessage.Records;
+import dev.troupe.vmft.VmMessage.Report;
+import dev.troupe.vmft.VmMessage.Stage;
+import dev.troupe.vmft.VmMessage.ToHypervisor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * One on each node. It starts the copies and gateways that the arbiter's records call for, hands
+ * each new record on to them, and reports on them in its heartbeats.
+ */
+final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
+  static final String NAME = "vm-hypervisor";
+
+  interface Input {}
+
+  record Listening(long guest, Endpoint endpoint) implements Input {}
+
+  /** The node stops in order; completes when its copies have written their checkpoints. */
+  record Leave(CompletableFuture<Void> left) implements Input {}
+
+  private record CopyEnded(long guest) implements Input {}
+
+  private enum Signal implements Input {
+    TICK
+  }
+
+  /** What the node has of one guest. */
+  private static final class Slot {
+    final ActorRef<Gateway.Input> gateway;
+    Guest guest;
+    Optional<Endpoint> endpoint = Optional.empty();
+    Optional<ActorRef<Copy.Input>> copy = Optional.empty();
+    Optional<Report> report = Optional.empty();
+    Optional<Console> console = Optional.empty();
+
+    /** The epoch of the last copy that was created here. None is created twice. */
+    long lastCreated;
+
+    Slot(ActorRef<Gateway.Input> gateway) {
+      this.gateway = gateway;
+    }
+  }
+
+  private final Host host;
+  private final Ports ports;
+  private final Copy.Means means;
+  private final Runnable onRecords;
+  private final SortedMap<Long, Slot> slots = new TreeMap<>();
+  private Optional<CompletableFuture<Void>> leaving = Optional.empty();
+  private long version = -1;
+  private long ticks;
+
+  private Hypervisor(
+      ActorContext<Input> context, Copy.Means means, Ports ports, Runnable onRecords) {
+    super(context);
+    this.host = means.host();
+    this.means = means;
+    this.ports = ports;
+    this.onRecords = onRecords;
+    host.network().register(NAME, ToHypervisor.class, context.getSelf());
+  }
+
+  static Behavior<Input> create(
+      Host host,
+      Ports ports,
+      Checkpoints checkpoints,
+      ActorRef<Library.Input> library,
+      Runnable onRecords) {
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+          return Behaviors.setup(
+              context -> {
+                Copy.Means means = new Copy.Means(host, checkpoints, library, context.getSelf());
+                return new Hypervisor(context, means, ports, onRecords);
+              });
+        });
+  }
+
+  @Override
+  public Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Report.class, this::onReport)
+        .onMessageEquals(Signal.TICK, this::onTick)
+        .onMessage(Records.class, this::onRecords)
+        .onMessage(CopyEnded.class, this::onCopyEnded)
+        .onMessage(Listening.class, this::onListening)
+        .onMessage(ReadLog.class, this::onReadLog)
+        .onMessage(Leave.class, this::onLeave)
+        .build();
+  }
+
+  /** Records that were meant for an earlier life may be older than the checkpoints. */
+  private Behavior<Input> onRecords(Records records) {
+    if (records.life() != host.life() || records.version() <= version || leaving.isPresent()) {
+      return this;
+    }
+    version = records.version();
+    Set<Long> ids = records.guests().stream().map(Guest::id).collect(Collectors.toSet());
+    for (long id : List.copyOf(slots.keySet())) {
+      if (!ids.contains(id)) {
+        Slot removed = slots.remove(id);
+        getContext().stop(removed.gateway);
+        removed.copy.ifPresent(getContext()::stop);
+      }
+    }
+    means.library().tell(new Library.Needed(records.guests()));
+    records.guests().forEach(this::follow);
+    onRecords.run();
+    sendHeartbeat();
+    return this;
+  }
+
+  private void follow(Guest guest) {
+    Slot slot = slots.computeIfAbsent(guest.id(), id -> new Slot(spawnGateway(guest)));
+    if (!guest.equals(slot.guest)) {
+      slot.guest = guest;
+      slot.endpoint = slot.endpoint.filter(open -> guest.is(Phase.RUNNING));
+      slot.gateway.tell(new Gateway.Decided(guest));
+      slot.copy.ifPresent(copy -> copy.tell(new Copy.Decided(guest)));
+      startCopyIfDue(slot);
+    }
+  }
+
+  private ActorRef<Gateway.Input> spawnGateway(Guest guest) {
+    return getContext()
+        .spawn(
+            Gateway.create(host, ports, getContext().getSelf(), guest), Gateway.name(guest.id()));
+  }
+
+  private void startCopyIfDue(Slot slot) {
+    Guest guest = slot.guest;
+    Optional<CopyId> named =
+        guest.copies().stream().filter(copy -> copy.node().equals(host.node())).findFirst();
+    if (slot.copy.isPresent() || leaving.isPresent()) {
+      return;
+    }
+    slot.report = Optional.empty();
+    if (named.isEmpty()) {
+      return;
+    }
+    CopyId id = named.get();
+    boolean isNew = id.life() == host.life() && id.since() > slot.lastCreated;
+    boolean isSuspended = means.checkpoints().suspended(guest.id(), id).isPresent();
+    slot.lastCreated = Math.max(slot.lastCreated, id.since());
+    Stage stage = isSuspended ? Stage.SUSPENDED : Stage.GONE;
+    if (guest.is(Phase.RUNNING) && (isNew || isSuspended)) {
+      Console console = new Console();
+      ActorRef<Copy.Input> copy =
+          getContext().spawn(Copy.create(means, guest, id, console), Copy.name(guest.id()));
+      getContext().watchWith(copy, new CopyEnded(guest.id()));
+      slot.copy = Optional.of(copy);
+      slot.console = Optional.of(console);
+      stage = Stage.STARTING;
+    }
+    slot.report = Optional.of(new Report(guest.id(), id, id.since(), stage, "", Figures.NONE));
+  }
+
+  private Behavior<Input> onCopyEnded(CopyEnded ended) {
+    Slot slot = slots.get(ended.guest());
+    if (slot != null) {
+      slot.copy = Optional.empty();
+      startCopyIfDue(slot);
+      sendHeartbeat();
+    }
+    return leaveIfDone();
+  }
+
+  private Behavior<Input> onReport(Report report) {
+    Slot slot = slots.get(report.guest());
+    if (slot != null) {
+      boolean isNews = slot.report.filter(old -> old.stage() == report.stage()).isEmpty();
+      slot.report = Optional.of(report);
+      if (isNews) {
+        sendHeartbeat();
+      }
+    }
+    return this;
+  }
+
+  private Behavior<Input> onListening(Listening listening) {
+    Slot slot = slots.get(listening.guest());
+    if (slot != null && slot.guest.is(Phase.RUNNING)) {
+      slot.endpoint = Optional.of(listening.endpoint());
+      sendHeartbeat();
+    }
+    return this;
+  }
+
+  private Behavior<Input> onTick() {
+    if (++ticks % 2 == 0) {
+      sendHeartbeat();
+    }
+    if (ticks % 10 == 0 && version >= 0) {
+      Set<Long> ids = Set.copyOf(slots.keySet());
+      List<Checkpoint> unused = means.checkpoints().matching(one -> !ids.contains(one.guest()));
+      if (!unused.isEmpty()) {
+        host.executor().execute(() -> means.checkpoints().delete(unused));
+      }
+    }
+    return this;
+  }
+
+  private void sendHeartbeat() {
+    if (leaving.isPresent()) {
+      return;
+    }
+    List<Report> reports = new ArrayList<>();
+    SortedMap<Long, Endpoint> gateways = new TreeMap<>();
+    SortedMap<Long, Long> checkpoints = new TreeMap<>();
+    slots.forEach(
+        (id, slot) -> {
+          slot.report.ifPresent(reports::add);
+          slot.endpoint.ifPresent(endpoint -> gateways.put(id, endpoint));
+          means.checkpoints().newest(slot.guest).ifPresent(it -> checkpoints.put(id, it.epoch()));
+        });
+    host.sendToArbiter(
+        new Heartbeat(host.node(), host.life(), version, reports, gateways, checkpoints));
+  }
+
+  private Behavior<Input> onReadLog(ReadLog read) {
+    Order order = read.order();
+    GuestLog log =
+        Optional.ofNullable(slots.get(read.guest()))
+            .flatMap(slot -> slot.console)
+            .map(console -> console.read(order.from()))
+            .orElse(new GuestLog("", 0, 0));
+    host.send(order.caller(), Client.NAME, new Logged(order.id(), log));
+    return this;
+  }
+
+  private Behavior<Input> onLeave(Leave leave) {
+    leaving = Optional.of(leave.left());
+    slots.values().forEach(slot -> slot.copy.ifPresent(copy -> copy.tell(Copy.Signal.LEAVE)));
+    return leaveIfDone();
+  }
+
+  private Behavior<Input> leaveIfDone() {
+    if (slots.values().stream().allMatch(slot -> slot.copy.isEmpty())) {
+      leaving.ifPresent(left -> left.complete(null));
+    }
+    return this;
+  }
+}

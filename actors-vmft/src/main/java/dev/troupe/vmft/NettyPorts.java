@@ -1,0 +1,263 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.GuestStatus.Endpoint;
+import dev.troupe.vmft.Packet.Kind;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetSocketAddress;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gateways' real sockets. One thread serves them all, and does nothing but move bytes. */
+final class NettyPorts implements Ports, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NettyPorts.class);
+
+  /** After a node's death all its clients come at once. */
+  private static final int BACKLOG = 4096;
+
+  /** A guest that has just been removed may hold the port for a moment. */
+  private static final int ATTEMPTS = 3;
+
+  private static final long RETRY_MILLIS = 50;
+
+  /** How long a closed connection waits for a client that does not take the last bytes. */
+  private static final long LINGER_SECONDS = 30;
+
+  private final VmSettings settings;
+  private final String node;
+  private final String shownHost;
+  private final EventLoopGroup loop =
+      new MultiThreadIoEventLoopGroup(
+          1, new DefaultThreadFactory("troupe-vm-gateway", true), NioIoHandler.newFactory());
+  private long lastConnection;
+
+  /** With the host by which others know the node, for ports that listen at all interfaces. */
+  NettyPorts(VmSettings settings, String node, String nodeHost) {
+    this.settings = settings;
+    this.node = node;
+    this.shownHost =
+        settings.host().isAnyLocalAddress() ? nodeHost : settings.host().getHostAddress();
+  }
+
+  @Override
+  public Runnable listen(GuestSpec spec, ActorRef<Gateway.Input> gateway) {
+    Listener listener = new Listener(spec.name(), gateway);
+    int port = spec.port() == 0 ? 0 : spec.port() + settings.portOffset();
+    onLoop(
+        () -> {
+          if (port > 65_535) {
+            listener.bind(0, 1, "there is no port " + port);
+          } else {
+            listener.bind(port, ATTEMPTS, "");
+          }
+        });
+    return () -> onLoop(listener::close);
+  }
+
+  private void onLoop(Runnable work) {
+    try {
+      loop.execute(work);
+    } catch (RejectedExecutionException closed) {
+      LOG.debug("The gateways' sockets are closed already", closed);
+    }
+  }
+
+  @Override
+  public void close() {
+    var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
+  }
+
+  private final class Listener extends ChannelInitializer<SocketChannel> {
+    private final String guest;
+    private final ActorRef<Gateway.Input> gateway;
+    private Channel server;
+    private boolean isClosed;
+    private int connections;
+
+    Listener(String guest, ActorRef<Gateway.Input> gateway) {
+      this.guest = guest;
+      this.gateway = gateway;
+    }
+
+    void bind(int port, int attempts, String problem) {
+      if (isClosed) {
+        return;
+      }
+      ChannelFuture bound =
+          new ServerBootstrap()
+              .group(loop)
+              .channel(NioServerSocketChannel.class)
+              .option(ChannelOption.SO_BACKLOG, BACKLOG)
+              .option(ChannelOption.SO_REUSEADDR, true)
+              .childOption(ChannelOption.TCP_NODELAY, true)
+              .childOption(ChannelOption.SO_KEEPALIVE, true)
+              .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+              .childHandler(this)
+              .bind(settings.host(), port);
+      server = bound.channel();
+      var unused =
+          bound.addListener(
+              done -> {
+                if (done.isSuccess()) {
+                  tell(((InetSocketAddress) bound.channel().localAddress()).getPort(), problem);
+                } else {
+                  onRefused(port, attempts, done.cause());
+                }
+              });
+    }
+
+    private void onRefused(int port, int attempts, Throwable cause) {
+      String problem = "cannot listen at port " + port + ": " + cause.getMessage();
+      if (port == 0) {
+        tell(0, problem);
+      } else if (attempts == 1) {
+        bind(0, 1, problem);
+      } else {
+        var unused =
+            loop.schedule(() -> bind(port, attempts - 1, ""), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    }
+
+    private void tell(int port, String problem) {
+      if (!problem.isEmpty()) {
+        LOG.warn("The gateway of guest {} has port {}: {}", guest, port, problem);
+      }
+      gateway.tell(new Gateway.Listening(new Endpoint(node, shownHost, port, problem)));
+    }
+
+    void close() {
+      isClosed = true;
+      if (server != null) {
+        var unused = server.close();
+      }
+    }
+
+    @Override
+    protected void initChannel(SocketChannel channel) {
+      boolean isAllowed =
+          settings
+              .allowedNetworks()
+              .admit(channel.remoteAddress().getAddress(), channel.localAddress().getAddress());
+      if (!isAllowed || connections >= settings.maxConnections()) {
+        var unused = channel.close();
+        return;
+      }
+      connections++;
+      var unused = channel.closeFuture().addListener(closed -> connections--);
+      channel.pipeline().addLast(new Connection(++lastConnection, channel, gateway));
+    }
+  }
+
+  private final class Connection extends SimpleChannelInboundHandler<ByteBuf> implements Socket {
+    private final long number;
+    private final SocketChannel channel;
+    private final ActorRef<Gateway.Input> gateway;
+    private ChannelFuture lastWrite;
+    private boolean isClosing;
+    private int uncredited;
+    private int taken;
+
+    Connection(long number, SocketChannel channel, ActorRef<Gateway.Input> gateway) {
+      this.number = number;
+      this.channel = channel;
+      this.gateway = gateway;
+      this.lastWrite = channel.newSucceededFuture();
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+      gateway.tell(new Gateway.Accepted(number, this));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+      if (!isClosing) {
+        uncredited += bytes.readableBytes();
+        channel.config().setAutoRead(uncredited < Packet.WINDOW);
+        tell(Packet.data(number, ByteBufUtil.getBytes(bytes)));
+      }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      if (event instanceof ChannelInputShutdownEvent) {
+        tell(Packet.of(Kind.FINISH, number));
+      }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      tell(Packet.of(Kind.CLOSE, number));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      LOG.debug("A client's connection has failed", cause);
+      var unused = channel.close();
+    }
+
+    private void tell(Packet packet) {
+      gateway.tell(new Gateway.FromClient(packet));
+    }
+
+    @Override
+    public void deliver(Packet packet) {
+      onLoop(() -> carryOut(packet));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
+    private void carryOut(Packet packet) {
+      switch (packet.kind()) {
+        case DATA -> {
+          lastWrite = channel.writeAndFlush(Unpooled.wrappedBuffer(packet.bytes()));
+          lastWrite.addListener(done -> onWritten(done.isSuccess(), packet.bytes().length));
+        }
+        case CREDIT -> {
+          uncredited -= packet.count();
+          channel.config().setAutoRead(uncredited < Packet.WINDOW);
+        }
+        case FINISH -> lastWrite.addListener(done -> channel.shutdownOutput());
+        case CLOSE -> {
+          isClosing = true;
+          channel.config().setAutoRead(true);
+          lastWrite.addListener(done -> channel.close());
+          if (!lastWrite.isDone()) {
+            Future<?> limit =
+                loop.schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().addListener(closed -> limit.cancel(false));
+          }
+        }
+        case OPEN -> throw new IllegalArgumentException("guests open no connections");
+      }
+    }
+
+    private void onWritten(boolean isSuccess, int bytes) {
+      taken += bytes;
+      if (!isSuccess) {
+        var unused = channel.close();
+      } else if (taken >= Packet.LEAST_CREDIT) {
+        tell(Packet.credit(number, taken));
+        taken = 0;
+      }
+    }
+  }
+}

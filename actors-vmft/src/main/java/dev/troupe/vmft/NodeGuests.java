@@ -1,0 +1,236 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.GuestStatus.State;
+import dev.troupe.vmft.VmException.Reason;
+import dev.troupe.vmft.VmMessage.Answer;
+import dev.troupe.vmft.VmMessage.Described;
+import dev.troupe.vmft.VmMessage.Logged;
+import dev.troupe.vmft.VmMessage.Order;
+import dev.troupe.vmft.VmMessage.Order.Kind;
+import dev.troupe.vmft.machine.Loader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** Starts a node's actors, and turns calls from any thread into their messages. */
+final class NodeGuests implements Guests {
+
+  private static final int REFRESH_TICKS = 10;
+
+  interface Spawner {
+    <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
+  }
+
+  private record Hosting(ActorRef<Library.Input> library, ActorRef<Hypervisor.Input> hypervisor) {}
+
+  private final Host host;
+  private final Spawner spawner;
+  private final ActorRef<Client.Input> client;
+  private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+  private volatile Optional<Hosting> hosting = Optional.empty();
+  private volatile List<GuestStatus> lastHeard = List.of();
+  private volatile boolean isReady;
+  private volatile boolean isClosed;
+  private volatile boolean isRefreshing;
+  private long ticks;
+
+  NodeGuests(Host host, Spawner spawner) {
+    this.host = host;
+    this.spawner = spawner;
+    this.client = spawner.spawn(Client.create(host, this::refresh), Client.NAME);
+  }
+
+  /** Lets the node have copies and gateways; with the nodes that may have programs. */
+  void hostGuests(Folder folder, Loader loader, Ports ports, Supplier<List<String>> nodes)
+      throws IOException {
+    Checkpoints checkpoints = new Checkpoints(folder);
+    ActorRef<Library.Input> library =
+        spawner.spawn(Library.create(host, folder, loader, nodes), Library.NAME);
+    Behavior<Hypervisor.Input> hypervisor =
+        Hypervisor.create(host, ports, checkpoints, library, () -> isReady = true);
+    hosting = Optional.of(new Hosting(library, spawner.spawn(hypervisor, Hypervisor.NAME)));
+  }
+
+  private void refresh() {
+    if (++ticks % REFRESH_TICKS == 0 && isReady && !isRefreshing) {
+      isRefreshing = true;
+      var unused =
+          list()
+              .whenComplete(
+                  (guests, failure) -> {
+                    lastHeard = failure == null ? guests : lastHeard;
+                    isRefreshing = false;
+                  });
+    }
+  }
+
+  List<GuestStatus> lastHeard() {
+    return lastHeard;
+  }
+
+  boolean isReady() {
+    return isReady;
+  }
+
+  /** Ends all calls, and completes when the copies have written their checkpoints. */
+  CompletableFuture<Void> leave() {
+    isClosed = true;
+    open.forEach(NodeGuests::failAsClosed);
+    CompletableFuture<Void> left = new CompletableFuture<>();
+    hosting.ifPresentOrElse(
+        own -> own.hypervisor().tell(new Hypervisor.Leave(left)), () -> left.complete(null));
+    return left;
+  }
+
+  private static void failAsClosed(CompletableFuture<?> call) {
+    call.completeExceptionally(new VmException(Reason.UNAVAILABLE, "this node has stopped"));
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> run(GuestSpec spec, byte[] program) {
+    if (hosting.isEmpty()) {
+      return CompletableFuture.failedFuture(
+          new VmException(Reason.REFUSED, "this node runs no guests"));
+    }
+    int most = host.settings().maxProgramBytes();
+    if (program.length > most) {
+      String why = "the program has %s bytes, and troupe.vm.max-program-bytes is %s";
+      return CompletableFuture.failedFuture(
+          new VmException(Reason.BAD_PROGRAM, why.formatted(program.length, most)));
+    }
+    CompletableFuture<String> stored = opened();
+    hosting.orElseThrow().library().tell(new Library.Store(program.clone(), stored));
+    return offActor(stored)
+        .thenCompose(hash -> one(order(Kind.RUN, spec.name(), Optional.of(spec), hash, 0)));
+  }
+
+  @Override
+  public CompletionStage<List<GuestStatus>> list() {
+    return call(order(Kind.LIST, "")).thenApply(answer -> ((Described) answer).guests());
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> status(String name) {
+    return one(order(Kind.STATUS, name));
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> await(
+      String name, Predicate<GuestStatus> condition, Duration limit) {
+    AtomicReference<String> last = new AtomicReference<>("the arbiter does not answer");
+    Predicate<Answer> isMet =
+        answer -> {
+          GuestStatus status = only(answer);
+          if (condition.test(status)) {
+            return true;
+          }
+          String state = status.state().name().toLowerCase(Locale.ROOT);
+          last.set("the guest %s is %s".formatted(name, state) + suffix(status.detail()));
+          if (status.state() == State.EXITED || status.state() == State.FAILED) {
+            throw new VmException(
+                Reason.ENDED, "the guest " + name + " has ended: " + status.detail());
+          }
+          return false;
+        };
+    Supplier<String> late = () -> "after " + limit.toSeconds() + " s " + last.get();
+    return call(order(Kind.STATUS, name), limit, isMet, late).thenApply(NodeGuests::only);
+  }
+
+  private static String suffix(String detail) {
+    return detail.isEmpty() ? "" : " (" + detail + ")";
+  }
+
+  @Override
+  public CompletionStage<GuestLog> logs(String name, long from) {
+    return call(order(Kind.LOGS, name, Optional.empty(), "", from))
+        .thenApply(answer -> ((Logged) answer).log());
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> move(String name, Optional<String> node) {
+    return one(order(Kind.MOVE, name, Optional.empty(), cut(node.orElse("")), 0));
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> stop(String name) {
+    return one(order(Kind.STOP, name));
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> start(String name) {
+    return one(order(Kind.START, name));
+  }
+
+  /** Asks for the status first, as the answer to a repeated order no longer has it. */
+  @Override
+  public CompletionStage<GuestStatus> remove(String name) {
+    return status(name)
+        .thenCompose(last -> call(order(Kind.REMOVE, name)).thenApply(answer -> last));
+  }
+
+  private Order order(Kind kind, String name) {
+    return order(kind, name, Optional.empty(), "", 0);
+  }
+
+  private Order order(Kind kind, String name, Optional<GuestSpec> spec, String text, long from) {
+    long id = host.random().nextLong(1, Long.MAX_VALUE);
+    return new Order(id, host.node(), kind, cut(name), spec, text, from);
+  }
+
+  /** No guest or node has so long a name, and a message must stay small. */
+  private static String cut(String name) {
+    return name.substring(0, Math.min(name.length(), 256));
+  }
+
+  private CompletionStage<GuestStatus> one(Order order) {
+    return call(order).thenApply(NodeGuests::only);
+  }
+
+  private static GuestStatus only(Answer answer) {
+    return ((Described) answer)
+        .guests().stream()
+            .findFirst()
+            .orElseThrow(() -> new VmException(Reason.NOT_FOUND, "the guest was removed"));
+  }
+
+  private CompletionStage<Answer> call(Order order) {
+    Duration limit = host.settings().callTimeout();
+    String who = order.kind() == Kind.LOGS ? "the primary's node" : "the arbiter";
+    Supplier<String> late =
+        () -> "%s has not answered in %s s; is a majority up?".formatted(who, limit.toSeconds());
+    return call(order, limit, answer -> true, late);
+  }
+
+  private CompletionStage<Answer> call(
+      Order order, Duration limit, Predicate<Answer> isFinal, Supplier<String> late) {
+    CompletableFuture<Answer> answer = opened();
+    client.tell(new Client.Call(order, limit, isFinal, late, answer));
+    return offActor(answer);
+  }
+
+  private <T> CompletableFuture<T> opened() {
+    CompletableFuture<T> call = new CompletableFuture<>();
+    open.add(call);
+    var unused = call.whenComplete((result, failure) -> open.remove(call));
+    if (isClosed) {
+      failAsClosed(call);
+    }
+    return call;
+  }
+
+  /** A user's callback may block. */
+  private <T> CompletionStage<T> offActor(CompletableFuture<T> call) {
+    return call.whenCompleteAsync((result, failure) -> {}, host.executor());
+  }
+}

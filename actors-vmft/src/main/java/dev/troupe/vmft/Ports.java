@@ -1,0 +1,19 @@
+package dev.troupe.vmft;
+
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** A node's listening sockets: real ones, or a simulation's. */
+interface Ports {
+  /** A client's socket. It takes no more than {@link Packet#WINDOW} bytes without credit. */
+  interface Socket {
+    /** Never blocks. A close comes after the bytes before it. */
+    void deliver(Packet packet);
+  }
+
+  /**
+   * Begins to listen, and tells the gateway where, and of each connection.
+   *
+   * @return stops the listening
+   */
+  Runnable listen(GuestSpec spec, ActorRef<Gateway.Input> gateway);
+}

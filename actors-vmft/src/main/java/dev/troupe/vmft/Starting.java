@@ -1,0 +1,116 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.Checkpoints.Checkpoint;
+import dev.troupe.vmft.Copy.Input;
+import dev.troupe.vmft.Guest.Phase;
+import dev.troupe.vmft.GuestStatus.Figures;
+import dev.troupe.vmft.VmMessage.Ack;
+import dev.troupe.vmft.VmMessage.Ended;
+import dev.troupe.vmft.VmMessage.Stage;
+import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Program;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** A copy waits for its compiled program, and then reads its checkpoint, if it has one. */
+final class Starting extends CopyState {
+  private static final int RETRY_TICKS = 10;
+
+  private final Console console;
+  private final Optional<Checkpoint> checkpoint;
+  private final boolean isNewBackup;
+  private boolean isBooting;
+  private int retryIn;
+  private String detail = "";
+
+  Starting(Copy copy, Console console) {
+    super(copy);
+    this.console = console;
+    Checkpoints checkpoints = copy.means.checkpoints();
+    Optional<Checkpoint> own = checkpoints.suspended(copy.guest.id(), copy.id);
+    isNewBackup = own.isEmpty() && !copy.guest.pair().primary().equals(copy.id);
+    checkpoint = own.isPresent() || isNewBackup ? own : checkpoints.newest(copy.guest);
+    copy.epoch = own.map(Checkpoint::epoch).orElse(copy.id.since());
+  }
+
+  @Override
+  Behavior<Input> onTick() {
+    if (isNewBackup) {
+      copy.sendToCopy(copy.guest.pair().primary(), new Ack(copy.epoch, Stage.STARTING, 0, 0, true));
+    }
+    if (!isBooting && --retryIn <= 0) {
+      copy.means.library().tell(new Library.Load(copy.guest.program(), copy.context.getSelf()));
+    }
+    copy.report(Stage.STARTING, detail, Figures.NONE);
+    return this;
+  }
+
+  @Override
+  Behavior<Input> onMessage(Input message) {
+    if (isBooting) {
+      return this;
+    }
+    if (message instanceof Library.Loading loading) {
+      detail = loading.progress();
+    } else if (message instanceof Library.Unfit unfit) {
+      return cannotBoot(unfit.reason());
+    } else if (message instanceof Library.Loaded loaded) {
+      isBooting = true;
+      detail = checkpoint.isPresent() ? "reading the checkpoint" : detail;
+      GuestSpec spec = copy.guest.spec();
+      copy.submit(this, () -> boot(loaded.program(), spec), this::onBooted);
+    }
+    return this;
+  }
+
+  private Optional<Exception> boot(Program program, GuestSpec spec) {
+    List<String> arguments = new ArrayList<>(spec.arguments());
+    arguments.add(0, spec.name());
+    Vm vm = null;
+    try {
+      Machine machine = program.boot(arguments, spec.environment());
+      vm = new Vm(machine, console, host.settings().maxConnections());
+      if (checkpoint.isPresent()) {
+        copy.means.checkpoints().resume(checkpoint.get(), vm);
+      }
+      copy.vm = vm;
+      return Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      Optional.ofNullable(vm).ifPresent(Vm::halt);
+      return Optional.of(e);
+    }
+  }
+
+  private Behavior<Input> onBooted(Optional<Exception> failure) {
+    isBooting = false;
+    if (failure.orElse(null) instanceof Checkpoints.Damaged damaged) {
+      LOG.error("Guest {}: {}", copy.guest.name(), damaged.getMessage());
+      return halted("its checkpoint is damaged");
+    }
+    if (failure.isPresent()) {
+      var unused = cannotBoot(String.valueOf(failure.get().getMessage()));
+      return follow();
+    }
+
+    return (isNewBackup ? new Backup(copy) : new Claiming(copy, false)).follow();
+  }
+
+  /** A guest with a state waits for better days, and only one without any is given up. */
+  private Behavior<Input> cannotBoot(String reason) {
+    detail = "cannot start: " + reason;
+    retryIn = RETRY_TICKS;
+    if (!isNewBackup && checkpoint.isEmpty()) {
+      host.sendToArbiter(new Ended(copy.guest.id(), copy.id, copy.epoch, Phase.CRASHED, detail));
+    }
+    return this;
+  }
+
+  /** A checkpoint that is being resumed must be written again, so that job is awaited. */
+  @Override
+  Behavior<Input> suspend() {
+    return isBooting ? this : halted("it was stopped before it ran");
+  }
+}

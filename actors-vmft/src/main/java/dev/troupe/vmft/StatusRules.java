@@ -1,0 +1,90 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.Guest.CopyId;
+import dev.troupe.vmft.Guest.Pair;
+import dev.troupe.vmft.Guest.Phase;
+import dev.troupe.vmft.GuestStatus.Endpoint;
+import dev.troupe.vmft.GuestStatus.Figures;
+import dev.troupe.vmft.GuestStatus.State;
+import dev.troupe.vmft.VmMessage.Report;
+import dev.troupe.vmft.VmMessage.Stage;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What users are told of a guest. */
+record StatusRules(Nodes nodes) {
+  private record Told(State state, String detail) {}
+
+  GuestStatus status(Guest guest) {
+    Pair pair = guest.pair();
+    Optional<Report> primary = nodes.report(guest, pair.primary());
+    Told told =
+        switch (guest.course().phase()) {
+          case RUNNING -> running(guest, primary);
+          case STOPPED -> stopped(guest);
+          case EXITED -> new Told(State.EXITED, guest.course().reason());
+          case CRASHED, LOST -> new Told(State.FAILED, guest.course().reason());
+        };
+    boolean runs = guest.is(Phase.RUNNING);
+    List<Endpoint> gateways =
+        nodes.up().stream()
+            .flatMap(node -> Stream.ofNullable(runs ? node.gateways().get(guest.id()) : null))
+            .toList();
+    return new GuestStatus(
+        guest.spec(),
+        guest.program(),
+        told.state(),
+        pair.epoch(),
+        Optional.of(pair.primary().node()).filter(node -> !guest.hasEnded()),
+        pair.backup().map(CopyId::node).filter(node -> !guest.hasEnded()),
+        told.detail(),
+        gateways,
+        primary.filter(report -> runs).map(Report::figures).orElse(Figures.NONE),
+        pair.takeovers(),
+        pair.divergences());
+  }
+
+  private Told running(Guest guest, Optional<Report> reported) {
+    Pair pair = guest.pair();
+    String node = pair.primary().node();
+    if (nodes.up(node).isEmpty()) {
+      return new Told(State.UNAVAILABLE, "the primary's node " + node + " is silent");
+    }
+    Stage stage = reported.map(Report::stage).orElse(Stage.STARTING);
+    String detail = reported.map(StatusRules::detail).orElse("");
+    if (!guest.hasServed() || stage == Stage.STARTING || stage == Stage.SUSPENDED) {
+      return new Told(State.STARTING, detail);
+    }
+    boolean serves = stage == Stage.ALONE || stage == Stage.COPYING || stage == Stage.PROTECTED;
+    if (!serves || reported.orElseThrow().epoch() != pair.epoch()) {
+      return new Told(State.UNAVAILABLE, detail.isEmpty() ? "a copy is going live" : detail);
+    }
+    String moving = pair.moveTo().map(target -> "moving to " + target).orElse("");
+    if (pair.backup().isEmpty()) {
+      boolean lacksNode = guest.spec().hasBackup() && nodes.up().size() < 2;
+      return new Told(State.ALONE, lacksNode ? "no other node is up for a backup" : moving);
+    }
+    if (stage == Stage.PROTECTED) {
+      return new Told(State.PROTECTED, moving);
+    }
+    Optional<Report> backup = nodes.report(guest, pair.backup().get());
+    return new Told(
+        State.COPYING, detail.isEmpty() ? backup.map(StatusRules::detail).orElse("") : detail);
+  }
+
+  private Told stopped(Guest guest) {
+    for (CopyId copy : guest.copies()) {
+      Optional<Report> report = nodes.report(guest, copy);
+      Stage stage = report.map(Report::stage).orElse(Stage.STARTING);
+      if (nodes.up(copy.node()).isPresent() && stage != Stage.SUSPENDED && stage != Stage.GONE) {
+        return new Told(State.STOPPING, report.map(StatusRules::detail).orElse(""));
+      }
+    }
+    return new Told(State.STOPPED, "");
+  }
+
+  private static String detail(Report report) {
+    return report.detail().isEmpty() ? "" : report.copy().node() + ": " + report.detail();
+  }
+}

@@ -1,0 +1,224 @@
+package dev.troupe.vmft;
+
+import dev.troupe.vmft.Entry.Arrival;
+import dev.troupe.vmft.Entry.Executed;
+import dev.troupe.vmft.Entry.Hashed;
+import dev.troupe.vmft.Entry.Page;
+import dev.troupe.vmft.Entry.Rest;
+import dev.troupe.vmft.Guest.Phase;
+import dev.troupe.vmft.NetworkCard.Traffic;
+import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Output;
+import dev.troupe.vmft.machine.Step;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+
+/**
+ * All that the two copies keep equal: the machine, its network card, its console and its clock.
+ * Only the jobs of one {@link Copy} touch it, one at a time.
+ */
+final class Vm {
+  private static final byte[] NOTHING = {};
+
+  /** How a guest has ended by itself. */
+  record End(Phase phase, String reason) {}
+
+  /** What the primary needs to know between steps. */
+  record View(
+      List<Traffic> traffic,
+      long time,
+      long wakeAt,
+      Optional<End> end,
+      int pages,
+      int connections) {}
+
+  /** A step of the primary. One that has crashed has no entry, and no output. */
+  record Recorded(Optional<Executed> entry, View view) {}
+
+  final NetworkCard card;
+  private final Machine machine;
+  private final Console console;
+  private ByteArrayOutputStream rest = new ByteArrayOutputStream();
+  private long time;
+  private long wakeAt = Step.Waiting.AT_ONCE;
+  private Optional<End> end = Optional.empty();
+
+  Vm(Machine machine, Console console, int maxConnections) {
+    this.machine = machine;
+    this.console = console;
+    this.card = new NetworkCard(maxConnections);
+  }
+
+  /** Executes a step as the primary. */
+  Recorded record(List<Arrival> arrivals, LongSupplier clock, RandomGenerator random) {
+    long position = machine.position();
+    Readings.Recording readings = new Readings.Recording(machine, time, clock, random);
+    List<Traffic> traffic = execute(arrivals, readings);
+    Executed entry = new Executed(position, arrivals, readings.taken);
+    return new Recorded(hasCrashed() ? Optional.empty() : Optional.of(entry), view(traffic));
+  }
+
+  /**
+   * Executes an entry as the backup, whose output stays in the network card (§2).
+   *
+   * @throws Divergence if the outcome differs from the primary's
+   */
+  void replay(Entry entry) {
+    if (entry instanceof Executed step) {
+      require(step.position() == machine.position(), "it has made other system calls");
+      Readings.Replaying readings = new Readings.Replaying(machine, time, step.readings());
+      var unused = execute(step.arrivals(), readings);
+      if (hasCrashed()) {
+        throw new Divergence("it alone has crashed: " + end.orElseThrow().reason());
+      }
+      require(!readings.logged.hasNext(), "it has left readings of the log unused");
+    } else if (entry instanceof Hashed hashed) {
+      require(hashed.hash() == hash(), "its memory has another hash");
+    } else if (entry instanceof Page page) {
+      machine.writePage(page.number(), page.bytes());
+    } else if (entry instanceof Rest piece) {
+      rest.writeBytes(piece.bytes());
+      if (piece.isLast()) {
+        restore(rest.toByteArray());
+        rest = new ByteArrayOutputStream();
+      }
+    }
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new Divergence(otherwise);
+    }
+  }
+
+  private List<Traffic> execute(List<Arrival> arrivals, Readings readings) {
+    List<Input> inputs = new ArrayList<>();
+    arrivals.forEach(arrival -> card.receive(arrival, inputs));
+    Step step = machine.run(inputs, readings);
+    time = readings.time;
+    wakeAt = step.outcome() instanceof Step.Waiting waiting ? waiting.wakeAt() : Step.Waiting.NEVER;
+    if (step.outcome() instanceof Step.Exited exited) {
+      end = Optional.of(new End(Phase.EXITED, "exited with code " + exited.code()));
+    } else if (step.outcome() instanceof Step.Crashed crashed) {
+      String reason = crashed.reason().substring(0, Math.min(500, crashed.reason().length()));
+      end = Optional.of(new End(Phase.CRASHED, "crashed: " + reason));
+    }
+    step.outputs().forEach(this::put);
+    return hasCrashed() ? List.of() : card.finishStep(machine);
+  }
+
+  private void put(Output output) {
+    if (output instanceof Output.Console written) {
+      console.append(written.bytes());
+    } else if (hasCrashed()) {
+      return; // no log leads to this output
+    } else if (output instanceof Output.Send send) {
+      card.send(send.connection(), Packet.Kind.DATA, send.bytes());
+    } else if (output instanceof Output.Shutdown shutdown) {
+      card.send(shutdown.connection(), Packet.Kind.FINISH, NOTHING);
+    } else if (output instanceof Output.Close close) {
+      card.send(close.connection(), Packet.Kind.CLOSE, NOTHING);
+    }
+  }
+
+  /** The machine then stands in the midst of a step, and its state means nothing. */
+  boolean hasCrashed() {
+    return end.isPresent() && end.get().phase() == Phase.CRASHED;
+  }
+
+  View view(List<Traffic> traffic) {
+    return new View(traffic, time, wakeAt, end, pages(), card.connections());
+  }
+
+  int pages() {
+    return hasCrashed() ? 0 : machine.pages();
+  }
+
+  Page page(int number) {
+    byte[] bytes = new byte[Machine.PAGE_BYTES];
+    machine.page(number).get(bytes);
+    return new Page(number, bytes);
+  }
+
+  long hashOfPage(int number) {
+    return hash(machine.page(number));
+  }
+
+  long hash() {
+    long hash = hash(ByteBuffer.wrap(rest()));
+    for (int number = 0; number < pages(); number++) {
+      hash = hash * 1_000_003 + hashOfPage(number);
+    }
+    return hash;
+  }
+
+  /** Two checksums that processors compute by themselves, because one has only 32 bits. */
+  private static long hash(ByteBuffer bytes) {
+    CRC32C high = new CRC32C();
+    CRC32 low = new CRC32();
+    high.update(bytes.duplicate());
+    low.update(bytes.duplicate());
+    return (high.getValue() << 32) | low.getValue();
+  }
+
+  /** The state outside the memory. */
+  byte[] rest() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.writeLong(time);
+      out.writeLong(wakeAt);
+      out.writeUTF(end.map(how -> how.phase().name()).orElse(""));
+      out.writeUTF(end.map(End::reason).orElse(""));
+      card.save(out);
+      console.save(out);
+      writeBytes(out, hasCrashed() ? NOTHING : machine.registers());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private void restore(byte[] bytes) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      time = in.readLong();
+      wakeAt = in.readLong();
+      String phase = in.readUTF();
+      String reason = in.readUTF();
+      end = phase.isEmpty() ? Optional.empty() : Optional.of(new End(Phase.valueOf(phase), reason));
+      card.restore(in);
+      console.restore(in);
+      if (!hasCrashed()) {
+        machine.writeRegisters(readBytes(in));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  static byte[] readBytes(DataInputStream in) throws IOException {
+    return in.readNBytes(in.readInt());
+  }
+
+  /** From any thread. */
+  void halt() {
+    machine.halt();
+  }
+}

@@ -1,0 +1,208 @@
+package dev.troupe.vmft;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Masters;
+import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.net.NodeClock;
+import dev.troupe.vmft.machine.Loader;
+import dev.troupe.vmft.wasm.WasmLoader;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fault-tolerant guests on one member of a Pekko cluster. The arbiter runs on the voter that leads
+ * the masters' group, so every voter calls {@link #get} or {@link #standBy} at its start.
+ */
+public final class VmNode implements Extension {
+  /** Its role in the cluster's directory, and the name of its folder. */
+  public static final String ROLE = "vm";
+
+  private static final Logger LOG = LoggerFactory.getLogger(VmNode.class);
+
+  /** Where the masters are pinned, the arbiter lives with the master of GFS. */
+  private static final String MASTERS_ROLE = "gfs";
+
+  /** Within the time that the coordinated shutdown gives all systems together. */
+  private static final long CHECKPOINT_SECONDS = 10;
+
+  /** The same on all nodes, so that both copies have room for the same calls. */
+  private static final long STACK_BYTES = 32 << 20;
+
+  private static final NodeExtensionId<StandBy> STAND_BY = new NodeExtensionId<>(StandBy::of);
+  private static final NodeExtensionId<VmNode> ID = new NodeExtensionId<>(VmNode::new);
+
+  /** What a node needs without guests of its own: the arbiter, and the calls. */
+  private record StandBy(Host host, NodeGuests guests, List<String> actors) implements Extension {
+    static StandBy of(ActorSystem<?> system) {
+      VmSettings settings = VmSettings.of(system.settings().config());
+      ClusterNode node = ClusterNode.get(system);
+      Directory directory = node.directory();
+      Masters masters = node.masters();
+      SecureRandom random = new SecureRandom();
+      Host host =
+          new Host(
+              node.name(),
+              random.nextLong(1, Long.MAX_VALUE),
+              settings,
+              node.network(),
+              NodeClock.system(),
+              random,
+              threads(),
+              name -> directory.nodes().containsKey(name),
+              () -> masters.node(MASTERS_ROLE));
+      Predicate<String> isSuspected =
+          name ->
+              Optional.ofNullable(directory.nodes().get(name))
+                  .filter(Directory.Node::reachable)
+                  .isEmpty();
+      List<String> actors = new ArrayList<>(List.of(Client.NAME));
+      actors.addAll(
+          masters.host(
+              MASTERS_ROLE,
+              Arbiter.NAME,
+              run -> Arbiter.create(host.on(run.network()), isSuspected)));
+      NodeGuests guests =
+          new NodeGuests(
+              host,
+              new NodeGuests.Spawner() {
+                @Override
+                public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {
+                  return system.systemActorOf(behavior, name, Props.empty());
+                }
+              });
+      system.classicSystem().registerOnTermination(guests::leave);
+      return new StandBy(host, guests, List.copyOf(actors));
+    }
+  }
+
+  private final StandBy standBy;
+  private final NodeGuests guests;
+
+  private VmNode(ActorSystem<?> system) throws IOException {
+    Loader loader = WasmLoader.of(system.settings().config());
+    standBy = STAND_BY.of(system);
+    ClusterNode node = ClusterNode.get(system);
+    NettyPorts ports =
+        new NettyPorts(standBy.host().settings(), node.name(), node.address("").host());
+    node.atStop(ports);
+    guests = standBy.guests();
+    guests.hostGuests(
+        Folder.Real.open(node.folder(ROLE)),
+        loader,
+        ports,
+        () -> node.directory().playing(ROLE).stream().map(Directory.Node::name).toList());
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseServiceStop(),
+            "troupe-vm-checkpoints",
+            this::writeCheckpoints);
+    node.announce(ROLE);
+  }
+
+  private CompletionStage<Done> writeCheckpoints() {
+    return guests
+        .leave()
+        .orTimeout(CHECKPOINT_SECONDS, TimeUnit.SECONDS)
+        .handle(
+            (left, late) -> {
+              if (late != null) {
+                LOG.error("Not all guests have written a checkpoint in {} s", CHECKPOINT_SECONDS);
+              }
+              return Done.done();
+            });
+  }
+
+  /**
+   * A thread for each machine that computes, so that the operating system shares the processors
+   * among them. Idle threads end by themselves.
+   */
+  private static Executor threads() {
+    AtomicInteger count = new AtomicInteger();
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        10,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        work -> {
+          Thread thread =
+              new Thread(null, work, "troupe-vm-" + count.incrementAndGet(), STACK_BYTES);
+          thread.setDaemon(true);
+          return thread;
+        });
+  }
+
+  /**
+   * The one of this ActorSystem; the first call starts it.
+   *
+   * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
+   */
+  public static VmNode get(ClassicActorSystemProvider system) {
+    return ID.of(system);
+  }
+
+  /**
+   * Lets a voter that runs no guests have the arbiter when its turn comes.
+   *
+   * @return the actors below {@code /system} that must never end
+   */
+  public static List<String> standBy(ClassicActorSystemProvider system) {
+    return STAND_BY.of(system).actors();
+  }
+
+  /** The guests, from a node that need not run any. Such a node refuses {@link Guests#run}. */
+  public static Guests guestsOf(ClassicActorSystemProvider system) {
+    return STAND_BY.of(system).guests();
+  }
+
+  /** Runs, shows and moves the cluster's guests. Calls wait until the arbiter is there. */
+  public Guests guests() {
+    return guests;
+  }
+
+  /** All guests as the arbiter last described them, about a second ago; sends no message. */
+  @InternalApi
+  public List<GuestStatus> local() {
+    return guests.lastHeard();
+  }
+
+  /** Whether the arbiter knows this node, and the node the guests. */
+  public boolean isReady() {
+    return guests.isReady();
+  }
+
+  /** The node that has the arbiter, where known. */
+  public Optional<String> arbiterNode() {
+    return standBy.host().arbiter().get();
+  }
+
+  /** The actors below {@code /system} that must never end. */
+  @InternalApi
+  public List<String> actors() {
+    return Stream.concat(standBy.actors().stream(), Stream.of(Library.NAME, Hypervisor.NAME))
+        .toList();
+  }
+}

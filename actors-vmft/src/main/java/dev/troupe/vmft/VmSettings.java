@@ -1,0 +1,88 @@
+package dev.troupe.vmft;
+
+import com.typesafe.config.Config;
+import dev.troupe.net.CheckedConfig;
+import dev.troupe.net.IpNetworks;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The section {@code troupe.vm}; {@code reference.conf} explains each key. */
+@InternalApi
+public record VmSettings(
+    Duration failureTimeout,
+    Duration maxLag,
+    long maxLogBytes,
+    Duration hashEvery,
+    Duration callTimeout,
+    int maxGuests,
+    int maxProgramBytes,
+    InetAddress host,
+    IpNetworks allowedNetworks,
+    int portOffset,
+    int maxConnections,
+    Duration gatewayTimeout) {
+
+  private static final long MIB = 1 << 20;
+  private static final Duration LONGEST_TICK = Duration.ofMillis(100);
+
+  /**
+   * Reads the section from a whole configuration.
+   *
+   * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
+   */
+  public static VmSettings of(Config whole) {
+    CheckedConfig config = new CheckedConfig(whole, "troupe.vm");
+    Duration failureTimeout = config.duration("failure-timeout");
+    if (failureTimeout.toMillis() < 200) {
+      throw config.bad("failure-timeout", "must be at least 200 ms");
+    }
+    if (config.duration("gateway.timeout").compareTo(failureTimeout.multipliedBy(2)) < 0) {
+      throw config.bad("gateway.timeout", "must be at least twice failure-timeout");
+    }
+    IpNetworks allowed =
+        IpNetworks.parse(whole.getStringList("troupe.vm.gateway.allowed-networks"))
+            .orElseThrow(
+                () -> config.bad("gateway.allowed-networks", "must list " + IpNetworks.FORMS));
+    InetAddress host;
+    try {
+      host = InetAddress.getByName(config.text("gateway.host"));
+    } catch (UnknownHostException e) {
+      throw config.bad("gateway.host", "is unknown: " + e.getMessage());
+    }
+    if (!host.isLoopbackAddress() && allowed.isEmpty()) {
+      throw config.bad(
+          "gateway.host", "is beyond loopback, which demands troupe.vm.gateway.allowed-networks");
+    }
+    return new VmSettings(
+        failureTimeout,
+        config.duration("max-lag"),
+        config.bytes("max-log-bytes", 4096, 1024 * MIB),
+        config.duration("hash-every"),
+        config.duration("call-timeout"),
+        config.count("max-guests", 1, 64),
+        (int) config.bytes("max-program-bytes", 1024, 1024 * MIB),
+        host,
+        allowed,
+        config.count("gateway.port-offset", 0, 65_535),
+        config.count("gateway.max-connections", 1, 65_536),
+        config.duration("gateway.timeout"));
+  }
+
+  /** The pace of heartbeats. */
+  Duration tick() {
+    Duration part = failureTimeout.dividedBy(10);
+    return part.compareTo(LONGEST_TICK) < 0 ? part : LONGEST_TICK;
+  }
+
+  /** Waits are counted in ticks, so that a node does not hold its own pause against others. */
+  long ticks(Duration wait) {
+    return Math.max(1, wait.dividedBy(tick()));
+  }
+
+  /** The ticks after which a silent partner counts as failed. */
+  long patience() {
+    return ticks(failureTimeout);
+  }
+}

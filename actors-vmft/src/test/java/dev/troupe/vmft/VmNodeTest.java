@@ -1,0 +1,178 @@
+package dev.troupe.vmft;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.cluster.testkit.TroupeCluster;
+import dev.troupe.vmft.GuestStatus.State;
+import dev.troupe.vmft.VmException.Reason;
+import dev.troupe.vmft.wasm.WasmLoader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Real nodes with real sockets, and the built-in counter. */
+class VmNodeTest {
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final String NAME = "counter";
+  private static final GuestSpec SPEC = GuestSpec.of(NAME, 0);
+
+  private TroupeCluster cluster;
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void aConnectionOutlivesTwoPrimaries() throws IOException {
+    start(3, "");
+    join(guests("n1").run(SPEC, WasmLoader.counter()));
+    GuestStatus first = await("n1", now -> now.isReady() && now.gateways().size() == 3);
+    String primary = first.primary().orElseThrow();
+    String backup = first.backup().orElseThrow();
+    String third =
+        cluster.names().stream()
+            .filter(node -> !List.of(primary, backup).contains(node))
+            .findFirst()
+            .orElseThrow();
+    try (Visitor visitor = new Visitor(first.gateway(third).orElseThrow())) {
+      assertThat(visitor.visit()).isEqualTo(1);
+      cluster.crash(primary);
+      assertThat(visitor.visit()).isEqualTo(2);
+
+      cluster.restart(primary);
+      await(third, now -> now.isReady() && now.epoch() > first.epoch());
+      assertThat(visitor.visit()).isEqualTo(3);
+      cluster.crash(backup);
+      assertThat(visitor.visit()).isEqualTo(4);
+    }
+    assertThat(join(guests(third).logs(NAME, 0)).text()).isEqualTo("counting\n");
+    assertThat(join(guests(third).status(NAME)).divergences()).isZero();
+  }
+
+  @Test
+  void aGuestKeepsItsMemoryOverAStopAndARestartOfItsNode() throws IOException {
+    start(1, "");
+    join(guests("n1").run(SPEC, WasmLoader.counter()));
+    try (Visitor visitor = visitor()) {
+      assertThat(visitor.visit()).isEqualTo(1);
+      assertThat(join(guests("n1").status(NAME)).detail()).contains("no other node");
+      join(guests("n1").stop(NAME));
+      assertThat(visitor.next()).isEqualTo(-1);
+    }
+    await("n1", now -> now.state() == State.STOPPED);
+    join(guests("n1").start(NAME));
+    assertThat(visitOnce()).isEqualTo(2);
+
+    cluster.stop("n1");
+    cluster.restart("n1");
+    assertThat(visitOnce()).isEqualTo(3);
+
+    cluster.crash("n1");
+    cluster.restart("n1");
+    refused(guests("n1").await(NAME, GuestStatus::isServing, LIMIT), Reason.ENDED, "lost");
+    join(guests("n1").start(NAME));
+    assertThat(visitOnce()).as("from the checkpoint").isEqualTo(3);
+
+    join(guests("n1").remove(NAME));
+    assertThat(join(guests("n1").list())).isEmpty();
+  }
+
+  @Test
+  void aClientThatSendsWithoutReadingIsHeldBackAndLosesNothing() throws IOException {
+    start(2, "");
+    join(guests("n1").run(SPEC, WasmLoader.counter()));
+    int requests = 30_000; // the answers fill every window on the way many times
+    GuestStatus ready = await("n1", now -> now.isReady() && now.gateways().size() == 2);
+    try (Visitor visitor = new Visitor(ready.gateway("n2").orElseThrow())) {
+      visitor.socket.getOutputStream().write("\n".repeat(requests).getBytes(UTF_8));
+      visitor.socket.shutdownOutput();
+      for (int count = 1; count <= requests; count++) {
+        assertThat(visitor.next()).isEqualTo(count);
+        if (count == 100) {
+          join(guests("n1").move(NAME, ready.backup()));
+        }
+      }
+      assertThat(visitor.next()).isEqualTo(-1);
+    }
+    GuestStatus moved = await("n1", now -> now.isReady() && now.primary().equals(ready.backup()));
+    try (Visitor visitor = new Visitor(moved.gateway("n1").orElseThrow())) {
+      visitor.socket.getOutputStream().write(("x".repeat(1 << 20) + "\n\n").getBytes(UTF_8));
+      visitor.socket.shutdownOutput();
+      assertThat(new String(visitor.socket.getInputStream().readAllBytes(), UTF_8))
+          .contains("count=" + (requests + 1) + " ");
+    }
+  }
+
+  @Test
+  void whatDoesNotFitIsRefusedByName() throws IOException {
+    start(
+        1, "troupe.vm { max-guests = 2, max-program-bytes = 64 KiB, gateway.max-connections = 1 }");
+    Guests guests = guests("n1");
+    byte[] counter = WasmLoader.counter();
+    refused(guests.run(SPEC, "#!/bin/sh".getBytes(UTF_8)), Reason.BAD_PROGRAM, "WebAssembly");
+    refused(guests.run(SPEC, new byte[65 << 10]), Reason.BAD_PROGRAM, "max-program-bytes");
+    refused(guests.stop("nobody"), Reason.NOT_FOUND, "nobody");
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      int port = taken.getLocalPort();
+      join(guests.run(GuestSpec.of(NAME, port), counter));
+      refused(guests.run(SPEC, counter), Reason.REFUSED, "already");
+      refused(guests.run(GuestSpec.of("other", port), counter), Reason.REFUSED, "port " + port);
+      refused(guests.move(NAME, Optional.of("n9")), Reason.REFUSED, "n9");
+      join(guests.run(GuestSpec.of("second", 0), counter));
+      refused(guests.run(GuestSpec.of("third", 0), counter), Reason.REFUSED, "max-guests");
+
+      try (Visitor first = visitor()) {
+        assertThat(first.visit()).isEqualTo(1);
+        try (Visitor second = visitor()) {
+          assertThat(second.next()).isEqualTo(-1);
+        }
+      }
+      assertThat(join(guests.status(NAME)).gateways().get(0).problem()).contains("port " + port);
+    }
+  }
+
+  private void start(int nodes, String settings) {
+    cluster = TroupeCluster.ofVoters(nodes).config(settings).with(VmNode::get);
+    cluster.start();
+  }
+
+  private Guests guests(String node) {
+    return VmNode.get(cluster.system(node)).guests();
+  }
+
+  private GuestStatus await(String node, Predicate<GuestStatus> condition) {
+    return join(guests(node).await(NAME, condition, LIMIT));
+  }
+
+  private Visitor visitor() throws IOException {
+    return new Visitor(
+        await("n1", now -> now.isServing() && !now.gateways().isEmpty()).gateways().get(0));
+  }
+
+  private long visitOnce() throws IOException {
+    try (Visitor visitor = visitor()) {
+      return visitor.visit();
+    }
+  }
+
+  private static void refused(CompletionStage<?> call, Reason reason, String words) {
+    assertThatThrownBy(() -> join(call))
+        .cause()
+        .hasMessageContaining(words)
+        .isInstanceOfSatisfying(VmException.class, e -> assertThat(e.reason()).isEqualTo(reason));
+  }
+
+  private static <T> T join(CompletionStage<T> call) {
+    return call.toCompletableFuture().join();
+  }
+}
