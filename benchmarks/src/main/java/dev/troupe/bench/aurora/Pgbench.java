@@ -1,0 +1,133 @@
+package dev.troupe.bench.aurora;
+
+import dev.troupe.bench.launch.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+
+/**
+ * PostgreSQL's own benchmark, which logs each transaction.
+ *
+ * @param folder for its logs
+ */
+record Pgbench(Path program, Path folder, int clients) {
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  /** Its status when a client has given up, as after a commit whose outcome is unknown. */
+  private static final int CLIENT_ABORTED = 2;
+
+  /** One server, for libpq and for pgjdbc. */
+  record Server(String connectionString, String url) {
+    Connection connect() throws SQLException {
+      return DriverManager.getConnection(url);
+    }
+
+    /** The first row of a query. */
+    List<Long> numbers(String sql) throws SQLException {
+      try (Connection connection = connect();
+          Statement statement = connection.createStatement();
+          ResultSet row = statement.executeQuery(sql)) {
+        row.next();
+        List<Long> numbers = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+          numbers.add(row.getLong(i));
+        }
+        return numbers;
+      }
+    }
+
+    void execute(String sql) throws SQLException {
+      try (Connection connection = connect();
+          Statement statement = connection.createStatement()) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  void initialize(Server server, int scale) throws IOException, InterruptedException {
+    Program.run(
+        List.of(program.toString(), "-i", "-q", "-s", "" + scale, server.connectionString()),
+        LIMIT);
+  }
+
+  /** Returns how many transactions have committed. */
+  long run(Server server, List<String> options, int seconds, Histogram latencies)
+      throws IOException, InterruptedException {
+    try (Running running = start(server, options, seconds)) {
+      return running.await(latencies, false);
+    }
+  }
+
+  Running start(Server server, List<String> options, int seconds) throws IOException {
+    Path logs = Files.createTempDirectory(folder, "pgbench");
+    List<String> words = new ArrayList<>(List.of(program.toString(), "-n", "-c", "" + clients));
+    words.addAll(List.of("-T", "" + seconds, "-l", "--log-prefix=" + logs.resolve("log")));
+    words.addAll(options);
+    words.add(server.connectionString());
+    Process process =
+        new ProcessBuilder(words)
+            .redirectErrorStream(true)
+            .redirectOutput(logs.resolve("out").toFile())
+            .start();
+    return new Running(process, logs);
+  }
+
+  /** One that is under way. */
+  record Running(Process process, Path logs) implements AutoCloseable {
+    /** Returns how many transactions have committed. */
+    long await(Histogram latencies, boolean mayAbort) throws IOException, InterruptedException {
+      int status =
+          process.waitFor(2 * LIMIT.toSeconds(), TimeUnit.SECONDS) ? process.exitValue() : -1;
+      if (status != 0 && !(mayAbort && status == CLIENT_ABORTED)) {
+        throw new IOException("pgbench has failed: " + Files.readString(logs.resolve("out")));
+      }
+      try (Stream<String> lines = Files.lines(logs.resolve("log." + process.pid()))) {
+        return count(lines, latencies);
+      }
+    }
+
+    @Override
+    public void close() {
+      process.destroyForcibly();
+    }
+  }
+
+  /** A line's third word is the microseconds of a transaction, or says why it has failed. */
+  static long count(Stream<String> lines, Histogram latencies) {
+    long before = latencies.getTotalCount();
+    lines
+        .map(line -> line.split(" ", 4)[2])
+        .filter(time -> Character.isDigit(time.charAt(0)))
+        .forEach(time -> latencies.recordValue(Long.parseLong(time)));
+    return latencies.getTotalCount() - before;
+  }
+
+  /**
+   * Each transaction adds one amount to an account, a teller and a branch, and notes it.
+   *
+   * @return how many are noted
+   * @throws IOException if the four sums differ, or fewer are noted than have committed
+   */
+  static long checkSums(Server server, long committed) throws IOException, SQLException {
+    List<Long> found =
+        server.numbers(
+            "SELECT count(*), sum(delta), (SELECT sum(abalance) FROM pgbench_accounts),"
+                + " (SELECT sum(tbalance) FROM pgbench_tellers),"
+                + " (SELECT sum(bbalance) FROM pgbench_branches) FROM pgbench_history");
+    if (found.get(0) < committed || found.stream().skip(1).distinct().count() != 1) {
+      throw new IOException("after " + committed + " commits the count and the sums are " + found);
+    }
+    return found.get(0);
+  }
+}

@@ -1,0 +1,2 @@
+/** The SQL database beside PostgreSQL with two standbys, both under pgbench. */
+package dev.troupe.bench.aurora;
