@@ -5,7 +5,6 @@ import dev.troupe.aurora.volume.VolumeAdmin;
 import dev.troupe.aurora.volume.VolumeCounters;
 import dev.troupe.aurora.volume.VolumeNode;
 import dev.troupe.cluster.NodeExtensionId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +24,12 @@ public final class AuroraNode implements Extension {
   private static final NodeExtensionId<AuroraNode> ID = new NodeExtensionId<>(AuroraNode::new);
 
   private final VolumeNode volume;
+  private final VolumeAdmin admin;
   private final List<String> actors = new ArrayList<>();
 
   private AuroraNode(ActorSystem<?> system) {
     volume = VolumeNode.start(system);
+    admin = admin(system);
     actors.addAll(volume.actors());
   }
 
@@ -57,7 +58,12 @@ public final class AuroraNode implements Extension {
 
   /** Shows the volume, and moves its segments. */
   public VolumeAdmin admin() {
-    return volume.admin();
+    return admin;
+  }
+
+  /** The same on a member that runs no database. It includes {@link #standBy}. */
+  public static VolumeAdmin admin(ClassicActorSystemProvider system) {
+    return VolumeNode.admin(system);
   }
 
   /** Whether this node is the open writer, or a replica that follows. */
@@ -81,15 +87,6 @@ public final class AuroraNode implements Extension {
   @InternalApi
   public VolumeCounters counters() {
     return volume.counters();
-  }
-
-  /**
-   * For benchmarks: one segment of each group on this node holds each write back for so long. Zero
-   * ends that. The setting {@code troupe.aurora.volume.slow-segment} does the same from the start.
-   */
-  @InternalApi
-  public void slowSegment(Duration delay) {
-    volume.slowSegment(delay);
   }
 
   /** The actors below {@code /system} that must never end. */

@@ -1,34 +1,138 @@
 package dev.troupe.aurora.volume;
 
-import java.time.Duration;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.Masters;
+import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The volume's participants on one member of a Pekko cluster. */
+/** The volume's participants on one node. */
 @InternalApi
-public interface VolumeNode {
-  String ROLE = "aurora";
+public final class VolumeNode {
+  /** Its role in the cluster's directory, and the name of its folder. */
+  public static final String ROLE = "aurora";
 
-  static VolumeNode start(ActorSystem<?> system) {
-    throw new UnsupportedOperationException("the volume has no participants yet");
+  /** Where the masters are pinned, the manager lives with the master of GFS. */
+  private static final String MASTERS_ROLE = "gfs";
+
+  private static final NodeExtensionId<StandBy> STAND_BY = new NodeExtensionId<>(StandBy::of);
+
+  /** Starts an actor that is to live as long as the node. */
+  interface Spawner {
+    <M> ActorRef<M> spawn(Behavior<M> behavior, String name, Props props);
   }
 
-  static List<String> standBy(ClassicActorSystemProvider system) {
-    return List.of();
+  /** What a node has whether or not it also runs a database. */
+  private record StandBy(VolumeAdmin admin, List<String> actors) implements Extension {
+    static StandBy of(ActorSystem<?> system) {
+      ClusterNode node = ClusterNode.get(system);
+      VolumeSettings settings = VolumeSettings.of(system.settings().config());
+      List<String> actors = new ArrayList<>(List.of(AdminClient.NAME));
+      actors.addAll(
+          node.masters()
+              .host(
+                  MASTERS_ROLE,
+                  Manager.NAME,
+                  run -> Manager.create(host(node, settings, run.network()))));
+      return new StandBy(
+          new AdminClient(host(node, settings, node.network()), system::systemActorOf),
+          List.copyOf(actors));
+    }
   }
 
-  Volume volume();
+  private final Host host;
+  private final BufferPool pool;
+  private final ActorRef<Instance.Input> instance;
 
-  VolumeAdmin admin();
+  private final List<String> actors =
+      new ArrayList<>(List.of(Agent.NAME, Instance.NAME, StorageNode.NAME));
 
-  VolumeCounters counters();
+  VolumeNode(Host host, Supplier<Store> store, Spawner spawner) {
+    this.host = host;
+    pool = new BufferPool(host, this::tellInstance);
+    instance = spawner.spawn(Instance.create(host, pool), Instance.NAME, Props.empty());
+    ActorRef<StorageNode.Input> storage =
+        spawner.spawn(
+            StorageNode.create(host, store),
+            StorageNode.NAME,
+            DispatcherSelector.fromConfig(VolumeSettings.DISPATCHER));
+    Runnable onConfiguration =
+        () -> {
+          storage.tell(StorageNode.Signal.RECONFIGURED);
+          instance.tell(Instance.Signal.RECONFIGURED);
+        };
+    spawner.spawn(Agent.create(host, onConfiguration), Agent.NAME, Props.empty());
+  }
 
-  Optional<String> managerNode();
+  /** Starts them on a member of a Pekko cluster; once. */
+  public static VolumeNode start(ActorSystem<?> system) {
+    VolumeSettings settings = VolumeSettings.of(system.settings().config());
+    ClusterNode node = ClusterNode.get(system);
+    List<String> manager = standBy(system);
+    VolumeNode started =
+        new VolumeNode(
+            host(node, settings, node.network()),
+            () -> RocksStore.open(node.folder(ROLE).resolve("pages"), settings),
+            system::systemActorOf);
+    started.actors.addAll(manager);
+    node.announce(ROLE);
+    return started;
+  }
 
-  void slowSegment(Duration delay);
+  /** Lets a voter run the manager when its turn comes, and names the actors for that. */
+  public static List<String> standBy(ClassicActorSystemProvider system) {
+    return STAND_BY.of(system).actors();
+  }
 
-  List<String> actors();
+  /** The operator's calls, on any member. */
+  public static VolumeAdmin admin(ClassicActorSystemProvider system) {
+    return STAND_BY.of(system).admin();
+  }
+
+  private static Host host(ClusterNode node, VolumeSettings settings, Network network) {
+    Directory directory = node.directory();
+    Masters masters = node.masters();
+    return new Host(
+        node.name(),
+        settings,
+        network,
+        NodeClock.system(),
+        new SecureRandom(),
+        name -> directory.nodes().containsKey(name),
+        () -> masters.node(MASTERS_ROLE));
+  }
+
+  private void tellInstance(Instance.Input input) {
+    instance.tell(input);
+  }
+
+  public Volume volume() {
+    return pool;
+  }
+
+  public VolumeCounters counters() {
+    return host.meters.read(host.instance, host.segments.size());
+  }
+
+  public Optional<String> managerNode() {
+    return host.manager();
+  }
+
+  public List<String> actors() {
+    return List.copyOf(actors);
+  }
 }

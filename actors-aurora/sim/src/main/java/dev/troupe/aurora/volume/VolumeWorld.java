@@ -1,0 +1,308 @@
+package dev.troupe.aurora.volume;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.aurora.volume.Volume.State;
+import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
+import dev.troupe.aurora.volume.VolumeStatus.GroupStatus;
+import dev.troupe.aurora.volume.VolumeStatus.SegmentStatus;
+import dev.troupe.net.Address;
+import dev.troupe.net.sim.FilteredNetwork;
+import dev.troupe.net.sim.SimulatedNetwork;
+import dev.troupe.net.sim.WatchedNetwork;
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** The manager on the node m, and the nodes n1, n2 and so on, which take three zones in turn. */
+final class VolumeWorld implements AutoCloseable {
+  static final String MANAGER = "m";
+  static final Duration LIMIT = Duration.ofSeconds(60);
+  static final int ZONES = 3;
+
+  /** Short times, so that faults outlast them; small sizes, so that all limits are met. */
+  private static final String SMALL =
+      """
+      troupe.aurora.volume {
+        groups = 2, range-bytes = 8 KiB, journal-plugin = ""
+        writer-timeout = 500ms, replace-after = 1500ms, call-timeout = 2s
+        batch-bytes = 600, cache-bytes = 32 KiB, max-redo-bytes = 24 KiB
+        merge-bytes = 4 KiB, merge-every = 500ms, scrub-every = 700ms
+      }
+      """;
+
+  private static final Map<String, SimSettings> SETTINGS = new ConcurrentHashMap<>();
+
+  /** A message between two nodes. */
+  record Sent(String from, String to, VolumeMessage message) {
+    /** Without the envelope of a segment's message. */
+    Object content() {
+      return message instanceof ToStorage envelope ? envelope.request() : message;
+    }
+  }
+
+  final Sim sim;
+  final Invariants invariants;
+  final List<String> nodes = new ArrayList<>();
+
+  /** Sees each message; one for which it says false is lost. */
+  Predicate<Sent> carries = sent -> true;
+
+  /** How long a message waits before it leaves. */
+  Function<Sent, Duration> waits = sent -> Duration.ZERO;
+
+  private final Map<String, SimStore> stores = new HashMap<>();
+  private final Map<String, VolumeNode> running = new HashMap<>();
+  private final List<VolumeNode> lives = new ArrayList<>();
+  private final Map<String, Long> counts = new TreeMap<>();
+  private VolumeAdmin admin;
+
+  /**
+   * @param settings keys of {@code troupe.aurora.volume} in place of the small ones
+   */
+  VolumeWorld(long seed, String replay, int count, String settings) {
+    String all = SMALL + "troupe.aurora.volume {" + settings + "}";
+    SimSettings simulated = SETTINGS.computeIfAbsent(all, SimSettings.defaults()::withNodeConfig);
+    sim = Sim.seeded(seed, simulated.withReplayHint(replay));
+    invariants = new Invariants(sim, this::count);
+    add(MANAGER);
+    for (int i = 0; i < count; i++) {
+      addNode();
+    }
+  }
+
+  String addNode() {
+    String name = "n" + (nodes.size() + 1);
+    nodes.add(name);
+    stores.put(name, new SimStore());
+    add(name);
+    return name;
+  }
+
+  private void add(String name) {
+    sim.node(
+        name,
+        node ->
+            Behaviors.<Runnable>setup(
+                context -> {
+                  start(context, node);
+                  context.getChildren().forEach(context::watch); // else a crash would hide an end
+                  return Behaviors.receiveMessage(
+                      work -> {
+                        work.run();
+                        return Behaviors.same();
+                      });
+                }));
+  }
+
+  private void start(ActorContext<Runnable> root, SimNodeContext node) {
+    String name = node.nodeName();
+    Config zone = ConfigFactory.parseMap(Map.of("troupe.aurora.volume.zone", zoneOf(name)));
+    SimulatedNetwork network = new SimulatedNetwork(node);
+    Host host =
+        new Host(
+            name,
+            VolumeSettings.of(zone.withFallback(root.getSystem().settings().config())),
+            new WatchedNetwork(
+                new FilteredNetwork(network, leftToCarry -> false),
+                (to, message) -> carry(network, to, (VolumeMessage) message)),
+            network,
+            node.random(),
+            any -> true,
+            () -> Optional.of(MANAGER));
+    if (name.equals(MANAGER)) {
+      root.spawn(Manager.create(host), Manager.NAME);
+      admin = new AdminClient(host, root::spawn);
+    } else {
+      Supplier<Store> store = () -> stores.get(name).open(node, () -> onStorageFailed(name));
+      running.put(name, new VolumeNode(host, store, root::spawn));
+      lives.add(running.get(name));
+    }
+  }
+
+  String zoneOf(String node) {
+    return "z" + Math.floorMod(nodes.indexOf(node), ZONES);
+  }
+
+  List<String> zoneWith(String node) {
+    return nodes.stream().filter(other -> zoneOf(other).equals(zoneOf(node))).toList();
+  }
+
+  /** A node's segments start again after any exception, which would hide a bug. */
+  private void onStorageFailed(String node) {
+    count("storage nodes that a disk has stopped");
+    Duration since = sim.now().minusMillis(3_200); // the longest fault, a pause, and a slow sync
+    invariants.require(
+        sim.happened().stream()
+            .filter(event -> event.at().compareTo(since) > 0)
+            .anyMatch(event -> event.what().contains(" DISK " + node)),
+        "segments fail only with their disk",
+        node);
+  }
+
+  private void carry(SimulatedNetwork network, Address to, VolumeMessage message) {
+    if (Sim.isUnwinding()) {
+      return;
+    }
+    invariants.see(message);
+    Sent sent = new Sent(network.world().nodeName(), to.node(), message);
+    if (carries.test(sent)) {
+      Duration wait = waits.apply(sent);
+      if (wait.isZero()) {
+        network.send(to, message);
+      } else {
+        sim.schedule(wait, () -> network.send(to, message));
+      }
+    }
+  }
+
+  Configuration configuration() {
+    return invariants.configuration();
+  }
+
+  String writer() {
+    return configuration().writer();
+  }
+
+  /** Of the node's last life. */
+  State stateOf(String node) {
+    return running.containsKey(node) ? running.get(node).volume().role().state() : State.ATTACHING;
+  }
+
+  SimStore store(String node) {
+    return stores.get(node);
+  }
+
+  /** The node comes back without its pages, and with or without its journal. */
+  void loseStore(String node, boolean journalToo) {
+    sim.node(node).crash();
+    stores.put(node, new SimStore());
+    if (journalToo) {
+      sim.node(node).replaceDisk();
+    }
+    sim.node(node).restart();
+  }
+
+  /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */
+  <T> CompletableFuture<T> on(String node, Function<Volume, CompletionStage<T>> call) {
+    return task(node, () -> call.apply(running.get(node).volume()));
+  }
+
+  CompletableFuture<VolumeStatus> order(Function<VolumeAdmin, CompletionStage<VolumeStatus>> call) {
+    return task(MANAGER, () -> call.apply(admin));
+  }
+
+  private <T> CompletableFuture<T> task(String node, Supplier<CompletionStage<T>> call) {
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    CompletableFuture<T> result = begun.thenCompose(now -> call.get());
+    sim.node(node).tell((Runnable) () -> begun.complete(null));
+    return result;
+  }
+
+  /** Runs until the manager's status is a wanted one. */
+  VolumeStatus awaitStatus(String rule, Predicate<VolumeStatus> wanted) {
+    List<VolumeStatus> found = new ArrayList<>();
+    Cancellable asking =
+        sim.every(
+            Duration.ofMillis(100),
+            () -> {
+              var unused =
+                  order(VolumeAdmin::status)
+                      .thenAccept(now -> Optional.of(now).filter(wanted).ifPresent(found::add));
+            });
+    sim.runUntil(rule, () -> !found.isEmpty(), LIMIT);
+    asking.cancel();
+    return found.get(0);
+  }
+
+  /** Until each node that is up follows or writes, and the segments are where they belong. */
+  VolumeStatus awaitSettled() {
+    List<String> up = nodes.stream().filter(node -> sim.node(node).isUp()).toList();
+    return awaitStatus(
+        "the volume becomes whole",
+        now ->
+            now.settled()
+                && stateOf(now.writer()) == State.OPEN
+                && now.replicas().size() == up.size() - 1
+                && up.stream().filter(it -> stateOf(it) == State.FOLLOWING).count()
+                    == up.size() - 1);
+  }
+
+  /** Until each segment has merged the whole log into intact pages, and no other is on a disk. */
+  void awaitMerged() {
+    awaitStatus(
+        "each segment merges the log, and removed ones leave nothing",
+        now -> now.settled() && nodes.stream().allMatch(node -> isMerged(now, node)));
+  }
+
+  private boolean isMerged(VolumeStatus status, String node) {
+    Set<Long> own = new TreeSet<>();
+    for (GroupStatus group : status.groups()) {
+      for (SegmentStatus segment : group.segments()) {
+        if (segment.node().equals(node)) {
+          own.add(segment.id());
+          if (segment.redoBytes() > 0 || !hasAllPages(node, group.number(), segment.id())) {
+            return false;
+          }
+        }
+      }
+    }
+    return !sim.node(node).isUp() || store(node).segments().equals(own);
+  }
+
+  private boolean hasAllPages(String node, int group, long segment) {
+    return invariants.writtenPages().stream()
+        .filter(page -> configuration().layout().groupOf(page) == group)
+        .map(page -> store(node).page(segment, page))
+        .allMatch(
+            stored ->
+                stored.isIntact()
+                    && Arrays.equals(
+                        stored.imageWith(List.of()),
+                        invariants.page(stored.page(), Long.MAX_VALUE)));
+  }
+
+  void count(String what) {
+    counts.merge(what, 1L, Long::sum);
+  }
+
+  /** Over all lives of all nodes. */
+  long sum(ToLongFunction<VolumeCounters> counter) {
+    return lives.stream().map(VolumeNode::counters).mapToLong(counter).sum();
+  }
+
+  Counts counts() {
+    return new Counts(counts)
+        .with("commits", sum(VolumeCounters::commits))
+        .with("fetched pages", sum(VolumeCounters::pageFetches))
+        .with("gossiped records", sum(VolumeCounters::gossipedRecords))
+        .with("repaired pages", sum(VolumeCounters::repairedPages))
+        .with("damaged pages", sum(VolumeCounters::damagedPages));
+  }
+
+  @Override
+  public void close() {
+    sim.close();
+  }
+}

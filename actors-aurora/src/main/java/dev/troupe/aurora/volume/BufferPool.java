@@ -1,0 +1,392 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.aurora.volume.VolumeException.Reason;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Where the engine's threads meet the node's writer or replica. Cached pages, pins and the giving
+ * of LSNs take only a lock, so the turn to write passes on without a change of thread. The actor
+ * sends the records, and moves the durable point. No stage is completed under the lock.
+ */
+final class BufferPool implements Volume {
+  private final Host host;
+  private final Consumer<Instance.Input> instance;
+  private final List<Consumer<Role>> listeners = new CopyOnWriteArrayList<>();
+  private final PageCache cache;
+  private final TreeSet<View> pins =
+      new TreeSet<>(
+          Comparator.<View>comparingLong(view -> view.pin.lsn())
+              .thenComparingLong(view -> view.number));
+  private final List<Waiter<?>> waiters = new LinkedList<>();
+  private volatile Role role = new Role(State.ATTACHING, 0, Optional.empty());
+  private Point durable = Point.ZERO;
+  private long views;
+
+  /** Null unless this node may append. */
+  private Head head;
+
+  /** The end of the log in one epoch. */
+  private static final class Head {
+    Point point;
+    long nextLsn;
+    long undurableBytes;
+    long confirmedAt;
+    List<RedoRecord> unsent = new ArrayList<>();
+  }
+
+  /** A call that waits until its attempt gives something, or throws. */
+  private record Waiter<T>(
+      long deadline, Supplier<T> attempt, Supplier<VolumeException> late, CompletableFuture<T> to) {
+
+    /** What ends the call, or null. */
+    Runnable ending(long now) {
+      try {
+        T result = attempt.get();
+        if (result == null && now > deadline) {
+          throw late.get();
+        }
+        return result == null ? null : () -> deliver(result);
+      } catch (VolumeException e) {
+        return () -> to.completeExceptionally(e);
+      }
+    }
+
+    private void deliver(T result) {
+      if (!to.complete(result) && result instanceof Snapshot unwanted) {
+        unwanted.close();
+      }
+    }
+  }
+
+  BufferPool(Host host, Consumer<Instance.Input> instance) {
+    this.host = host;
+    this.instance = instance;
+    this.cache = new PageCache(host.settings.cacheBytes());
+  }
+
+  @Override
+  public Role role() {
+    return role;
+  }
+
+  @Override
+  public void onRoleChange(Consumer<Role> listener) {
+    synchronized (listeners) {
+      listeners.add(listener);
+      listener.accept(role);
+    }
+  }
+
+  @Override
+  public long maxTransactionBytes() {
+    return host.settings.maxTransactionBytes();
+  }
+
+  @Override
+  public CompletionStage<Snapshot> snapshot(long atLeast) {
+    return await(
+        () -> servesSnapshots() && durable.lsn() >= atLeast ? new View(durable, null) : null,
+        () ->
+            unavailable(
+                servesSnapshots()
+                    ? "this node has not caught up with the commit " + atLeast
+                    : "this node has reached neither a writer nor three segments of each group"));
+  }
+
+  /** A writer that has stood still may have been replaced, and first hears the segments again. */
+  private boolean servesSnapshots() {
+    return switch (role.state()) {
+      case FOLLOWING, READ_ONLY -> true;
+      case OPEN ->
+          head != null && host.now() - head.confirmedAt < host.settings.writerTimeout().toNanos();
+      case ATTACHING, RECOVERING, FENCED -> false;
+    };
+  }
+
+  @Override
+  public CompletionStage<Transaction> begin() {
+    return await(
+        () -> {
+          if (role.state() == State.RECOVERING) {
+            return null;
+          }
+          requireOpen(head);
+          boolean hasRoom = head.undurableBytes < host.settings.undurableBytes();
+          return hasRoom ? new View(head.point, head) : null;
+        },
+        () ->
+            unavailable(
+                role.state() == State.RECOVERING
+                    ? "the writer has not recovered"
+                    : "the segments have not caught up with the earlier commits"));
+  }
+
+  private void requireOpen(Head expected) {
+    if (role.state() == State.READ_ONLY) {
+      throw new VolumeException(
+          Reason.NO_QUORUM,
+          "the database is read only, because fewer than four of six segments take writes: nodes are away, or their disks are full");
+    }
+    if (role.state() != State.OPEN || head == null || head != expected) {
+      throw notWriter();
+    }
+  }
+
+  private VolumeException notWriter() {
+    return new VolumeException(Reason.NOT_WRITER, host.node + " is not the writer any more");
+  }
+
+  private VolumeException unavailable(String why) {
+    return new VolumeException(
+        Reason.UNAVAILABLE, why + " within " + host.settings.callTimeout().toMillis() + " ms");
+  }
+
+  private synchronized <T> CompletableFuture<T> await(
+      Supplier<T> attempt, Supplier<VolumeException> late) {
+    Waiter<T> waiter = new Waiter<>(host.deadline(), attempt, late, new CompletableFuture<>());
+    Runnable ending = waiter.ending(0);
+    if (ending == null) {
+      waiters.add(waiter);
+    } else {
+      ending.run(); // nothing depends on it yet
+    }
+    return waiter.to();
+  }
+
+  /** Ends the calls that have their answer, or have waited too long. */
+  void wake() {
+    List<Runnable> endings = new ArrayList<>();
+    synchronized (this) {
+      long now = host.now();
+      for (Iterator<Waiter<?>> all = waiters.iterator(); all.hasNext(); ) {
+        Runnable ending = all.next().ending(now);
+        if (ending != null) {
+          all.remove();
+          endings.add(ending);
+        }
+      }
+    }
+    endings.forEach(Runnable::run);
+  }
+
+  void setRole(Role now) {
+    if (!now.equals(role)) {
+      synchronized (listeners) {
+        synchronized (this) {
+          role = now;
+        }
+        listeners.forEach(listener -> listener.accept(now));
+      }
+      wake();
+    }
+  }
+
+  synchronized Point durable() {
+    return durable;
+  }
+
+  synchronized Point oldestRead() {
+    return pins.isEmpty() ? durable : pins.first().pin;
+  }
+
+  /** Moves to a later durable point, by its records if they continue the log that is here. */
+  synchronized void follow(long from, Point to, List<RedoRecord> records) {
+    if (to.lsn() > durable.lsn()) {
+      if (from == durable.lsn() && !records.isEmpty()) {
+        cache.append(records);
+        cache.trim(to.lsn());
+      } else {
+        cache.restartAt(to.lsn());
+      }
+      durable = to;
+    }
+  }
+
+  synchronized void offer(long page, long lsn, byte[] image) {
+    cache.offer(page, lsn, image);
+  }
+
+  synchronized void open(Epoch epoch) {
+    follow(0, epoch.cut(), List.of());
+    head = new Head();
+    head.point = epoch.cut();
+    head.nextLsn = epoch.firstLsn();
+    head.confirmedAt = host.now();
+  }
+
+  /** The records that were appended since the last call. */
+  synchronized List<RedoRecord> takeUnsent() {
+    List<RedoRecord> taken = head.unsent;
+    head.unsent = new ArrayList<>();
+    return taken;
+  }
+
+  /** A write quorum was still in this writer's epoch at that time. */
+  synchronized void confirm(long at) {
+    head.confirmedAt = Math.max(head.confirmedAt, at);
+  }
+
+  /** The writer's VDL has moved over these records. */
+  synchronized void makeDurable(Point vdl, List<RedoRecord> records) {
+    durable = vdl;
+    head.undurableBytes -= RedoRecord.bytes(records);
+    cache.trim(vdl.lsn());
+  }
+
+  synchronized void abandonHead() {
+    head = null;
+    cache.discardAbove(durable.lsn());
+  }
+
+  /** A snapshot, or a transaction. It is made under the lock. */
+  private final class View implements Transaction {
+    final long number = views++;
+    final Point pin = durable;
+    private final Point point;
+
+    /** Null in a snapshot. */
+    private final Head begunAt;
+
+    private boolean closed;
+
+    View(Point point, Head begunAt) {
+      this.point = point;
+      this.begunAt = begunAt;
+      pins.add(this);
+    }
+
+    @Override
+    public long lsn() {
+      return point.lsn();
+    }
+
+    @Override
+    public CompletionStage<byte[]> read(long page) {
+      if (page < 0) {
+        throw new IllegalArgumentException("there is no page " + page);
+      }
+      synchronized (BufferPool.this) {
+        requireNotClosed();
+        if (begunAt != null && begunAt != head) {
+          return CompletableFuture.failedFuture(notWriter());
+        }
+        byte[] cached = cache.read(page, lsn(), oldestRead().lsn(), durable.lsn());
+        if (cached != null) {
+          host.meters.cacheHits.increment();
+          return CompletableFuture.completedFuture(cached);
+        }
+        // Segments serve only what is durable, and the rest of the page's log is still here.
+        Point base = lsn() <= durable.lsn() ? point : durable;
+        List<RedoRecord> later = cache.between(page, base.lsn(), lsn());
+        CompletableFuture<byte[]> image = new CompletableFuture<>();
+        CompletionStage<byte[]> changed = image.thenApply(bytes -> PageCache.apply(bytes, later));
+        host.meters.pageFetches.increment();
+        instance.accept(new PageReads.Fetch(page, base, host.deadline(), image));
+        return changed;
+      }
+    }
+
+    @Override
+    public Optional<Set<Long>> changedSince(long otherLsn) {
+      synchronized (BufferPool.this) {
+        return cache.changedBetween(otherLsn, lsn());
+      }
+    }
+
+    @Override
+    public Commit commit(List<Change> changes) {
+      List<Change> real = changes.stream().filter(change -> !change.isEmpty()).toList();
+      long bytes = real.stream().mapToLong(Change::bytes).sum();
+      synchronized (BufferPool.this) {
+        requireNotClosed();
+        close();
+        if (!real.isEmpty()) {
+          requireOpen(begunAt);
+          requireNext(bytes);
+          append(real, bytes);
+        } else if (begunAt != head) {
+          throw notWriter();
+        }
+        long end = real.isEmpty() ? lsn() : head.point.lsn();
+        return new Commit(end, whenDurable(end));
+      }
+    }
+
+    private void requireNext(long bytes) {
+      if (head.point.lsn() != lsn()) {
+        throw new VolumeException(Reason.CONFLICT, "another transaction has committed meanwhile");
+      }
+      if (bytes > maxTransactionBytes()) {
+        throw new VolumeException(
+            Reason.TOO_LARGE,
+            "the transaction has %d bytes of redo, and troupe.aurora.volume.max-transaction-bytes allows %d"
+                .formatted(bytes, maxTransactionBytes()));
+      }
+    }
+
+    private void append(List<Change> changes, long bytes) {
+      Layout layout = host.configuration.layout();
+      long[] tails = Arrays.copyOf(point.tails(), layout.groups());
+      List<RedoRecord> records = new ArrayList<>(changes.size());
+      long previous = lsn();
+      for (Change change : changes) {
+        int group = layout.groupOf(change.page());
+        boolean ends = records.size() == changes.size() - 1;
+        records.add(new RedoRecord(head.nextLsn, previous, tails[group], ends, change));
+        previous = head.nextLsn++;
+        tails[group] = previous;
+      }
+      cache.append(records);
+      head.point = new Point(previous, tails);
+      head.undurableBytes += bytes;
+      if (head.unsent.isEmpty()) {
+        instance.accept(Instance.Signal.APPENDED);
+      }
+      head.unsent.addAll(records);
+    }
+
+    private CompletionStage<Void> whenDurable(long end) {
+      return await(
+              () -> {
+                if (begunAt != head) {
+                  throw inDoubt("the writer was replaced");
+                }
+                return durable.lsn() >= end ? Boolean.TRUE : null;
+              },
+              () -> inDoubt("four of six segments have not answered in time"))
+          .thenApply(reached -> null);
+    }
+
+    private VolumeException inDoubt(String why) {
+      return new VolumeException(
+          Reason.UNKNOWN_OUTCOME, why + ", so the commit may or may not have taken effect");
+    }
+
+    private void requireNotClosed() {
+      if (closed) {
+        throw new IllegalStateException("the read point " + lsn() + " was released");
+      }
+    }
+
+    @Override
+    public void close() {
+      synchronized (BufferPool.this) {
+        closed = true;
+        pins.remove(this);
+      }
+    }
+  }
+}

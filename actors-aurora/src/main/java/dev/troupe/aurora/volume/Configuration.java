@@ -1,0 +1,93 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.aurora.volume.ProtectionGroup.Copy;
+import dev.troupe.kryo.KryoMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The manager's durable state. Nodes also pass it to each other; the highest version holds.
+ *
+ * @param volume drawn at the founding; 0 before
+ * @param nextSegment the lowest id that no segment has had
+ * @param writer the appointed node, or an empty text
+ * @param writerLife which run of that node; a later one has forgotten the LSNs that were given
+ */
+record Configuration(
+    long volume,
+    long version,
+    Layout layout,
+    List<ProtectionGroup> groups,
+    long nextSegment,
+    Epoch epoch,
+    String writer,
+    long writerLife,
+    List<String> drained)
+    implements KryoMessage {
+
+  static final Configuration NONE =
+      new Configuration(0, 0, new Layout(1, 1), List.of(), 1, Epoch.NONE, "", 0, List.of());
+
+  sealed interface Event extends KryoMessage {}
+
+  record Founded(long volume, Layout layout, List<ProtectionGroup> groups) implements Event {}
+
+  record GroupChanged(ProtectionGroup group) implements Event {}
+
+  record WriterAppointed(String node, long life) implements Event {}
+
+  record LogCut(Point at) implements Event {}
+
+  record DrainedChanged(String node, boolean drained) implements Event {}
+
+  boolean isFounded() {
+    return volume != 0;
+  }
+
+  ProtectionGroup group(int number) {
+    return groups.get(number);
+  }
+
+  Stream<Copy> copies() {
+    return groups.stream().flatMap(group -> group.copies().stream());
+  }
+
+  Configuration after(Event event) {
+    if (event instanceof Founded founded) {
+      return with(founded.volume(), founded.layout(), founded.groups());
+    }
+    if (event instanceof GroupChanged changed) {
+      List<ProtectionGroup> all = new ArrayList<>(groups);
+      all.set(changed.group().number(), changed.group());
+      return with(volume, layout, List.copyOf(all));
+    }
+    if (event instanceof WriterAppointed appointed) {
+      return with(epoch.recovering(), appointed.node(), appointed.life(), drained);
+    }
+    if (event instanceof LogCut cut) {
+      return with(epoch.cutAt(cut.at()), writer, writerLife, drained);
+    }
+    DrainedChanged changed = (DrainedChanged) event;
+    List<String> nodes = new ArrayList<>(drained);
+    nodes.remove(changed.node());
+    if (changed.drained()) {
+      nodes.add(changed.node());
+    }
+    return with(epoch, writer, writerLife, List.copyOf(nodes));
+  }
+
+  private Configuration with(long id, Layout pages, List<ProtectionGroup> all) {
+    long next =
+        all.stream()
+            .flatMap(group -> group.copies().stream())
+            .mapToLong(copy -> copy.id() + 1)
+            .reduce(nextSegment, Math::max);
+    return new Configuration(id, version + 1, pages, all, next, epoch, writer, writerLife, drained);
+  }
+
+  private Configuration with(Epoch next, String node, long life, List<String> nodes) {
+    return new Configuration(
+        volume, version + 1, layout, groups, nextSegment, next, node, life, nodes);
+  }
+}

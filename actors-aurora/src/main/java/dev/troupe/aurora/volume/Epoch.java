@@ -1,0 +1,57 @@
+package dev.troupe.aurora.volume;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What fences a writer (2018 §2.4). The manager raises it when it appoints a writer, and again when
+ * that writer has cut the log. So all who are in one epoch agree on which records count.
+ *
+ * @param open whether its writer has recovered, and may append
+ * @param cut where the last recovery ended the log
+ * @param firstLsn what the last open writer began with; 0 if there has been none
+ * @param annulled the truncation ranges of all recoveries (§4.3), in their order
+ */
+record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> annulled) {
+  static final Epoch NONE = new Epoch(0, false, Point.ZERO, 0, List.of());
+
+  /**
+   * How far a writer may run ahead of the VDL (§4.2.1). The bounds of the settings keep it within
+   * that, because each record counts towards them.
+   */
+  static final long ALLOCATION_LIMIT = 10_000_000;
+
+  /** The LSNs above {@code after}, up to and with {@code through}. */
+  record Range(long after, long through) {}
+
+  Epoch recovering() {
+    return new Epoch(number + 1, false, cut, firstLsn, annulled);
+  }
+
+  /** Annuls each LSN above the point that an earlier writer can have given. */
+  Epoch cutAt(Point point) {
+    if (firstLsn == 0) {
+      return new Epoch(number + 1, true, point, 1, annulled);
+    }
+    long through = Math.max(point.lsn(), firstLsn - 1) + ALLOCATION_LIMIT;
+    List<Range> ranges = new ArrayList<>(annulled);
+    ranges.removeIf(covered -> covered.after() >= point.lsn());
+    ranges.add(new Range(point.lsn(), through));
+    return new Epoch(number + 1, true, point, through + 1, List.copyOf(ranges));
+  }
+
+  boolean annuls(long lsn) {
+    return lsn < firstLsn
+        && annulled.stream().anyMatch(range -> range.after() < lsn && lsn <= range.through());
+  }
+
+  /** How many records lie between two points of the log. */
+  long recordsBetween(long from, long to) {
+    long skipped =
+        annulled.stream()
+            .filter(range -> from <= range.after() && range.through() < to)
+            .mapToLong(range -> range.through() - range.after())
+            .sum();
+    return Math.max(0, to - from - skipped);
+  }
+}

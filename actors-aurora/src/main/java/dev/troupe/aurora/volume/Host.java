@@ -1,0 +1,100 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.aurora.volume.VolumeMessage.Configured;
+import dev.troupe.aurora.volume.VolumeMessage.InstanceReport;
+import dev.troupe.aurora.volume.VolumeMessage.Request;
+import dev.troupe.aurora.volume.VolumeMessage.SegmentReport;
+import dev.troupe.aurora.volume.VolumeMessage.ToManager;
+import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** What the participants on one node share, and all that they know of the outside. */
+final class Host {
+  final String node;
+  final VolumeSettings settings;
+  final Network network;
+  final RandomGenerator random;
+  final long life;
+  final Meters meters = new Meters();
+
+  /** Only the {@link Agent} sets it. */
+  volatile Configuration configuration = Configuration.NONE;
+
+  // What the next heartbeat says.
+  volatile long disk;
+  volatile Configuration saved = Configuration.NONE;
+  volatile boolean full;
+  volatile InstanceReport instance =
+      new InstanceReport(Volume.State.ATTACHING, 0, 0, 0, false, List.of(), List.of());
+  final Map<Long, SegmentReport> segments = new ConcurrentSkipListMap<>();
+
+  private final NodeClock clock;
+  private final long startedAt;
+  private final Predicate<String> isKnown;
+  private final Supplier<Optional<String>> manager;
+
+  /**
+   * @param isKnown whether the network can find a node by its name
+   * @param manager the node that has the manager, where known
+   */
+  Host(
+      String node,
+      VolumeSettings settings,
+      Network network,
+      NodeClock clock,
+      RandomGenerator random,
+      Predicate<String> isKnown,
+      Supplier<Optional<String>> manager) {
+    this.node = node;
+    this.settings = settings;
+    this.network = network;
+    this.clock = clock;
+    this.random = random;
+    this.isKnown = isKnown;
+    this.manager = manager;
+    this.life = random.nextLong(1, Long.MAX_VALUE);
+    this.startedAt = clock.monotonicNanos();
+  }
+
+  /** Nanoseconds since the start; above 0. */
+  long now() {
+    return clock.monotonicNanos() - startedAt + 1;
+  }
+
+  long deadline() {
+    return now() + settings.callTimeout().toNanos();
+  }
+
+  Optional<String> manager() {
+    return manager.get();
+  }
+
+  void send(String to, String actor, VolumeMessage message) {
+    if (to.equals(node) || isKnown.test(to)) {
+      network.send(new Address(to, "", 0, actor), message);
+    }
+  }
+
+  void sendToManager(ToManager message) {
+    manager().ifPresent(there -> send(there, Manager.NAME, message));
+  }
+
+  void sendToSegment(String to, int group, long segment, Request request) {
+    send(
+        to, StorageNode.NAME, new ToStorage(configuration.volume(), node, group, segment, request));
+  }
+
+  /** Whichever of the two nodes has the older configuration gets the newer one. */
+  void compareConfigurations(String with) {
+    send(with, Agent.NAME, new Configured(node, configuration));
+  }
+}

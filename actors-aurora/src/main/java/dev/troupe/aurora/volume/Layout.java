@@ -1,0 +1,11 @@
+package dev.troupe.aurora.volume;
+
+/**
+ * Which protection group has a page (§2.2). The groups take the ranges of pages in turn, so the
+ * volume grows without the manager, and a recovery asks as many segments at any size.
+ */
+record Layout(int groups, long rangePages) {
+  int groupOf(long page) {
+    return (int) (page / rangePages % groups);
+  }
+}

@@ -1,0 +1,245 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.aurora.volume.Configuration.DrainedChanged;
+import dev.troupe.aurora.volume.Configuration.Event;
+import dev.troupe.aurora.volume.Configuration.Founded;
+import dev.troupe.aurora.volume.Configuration.GroupChanged;
+import dev.troupe.aurora.volume.Configuration.LogCut;
+import dev.troupe.aurora.volume.Configuration.WriterAppointed;
+import dev.troupe.aurora.volume.ProtectionGroup.Copy;
+import dev.troupe.aurora.volume.VolumeMessage.Configured;
+import dev.troupe.aurora.volume.VolumeMessage.Cut;
+import dev.troupe.aurora.volume.VolumeMessage.Described;
+import dev.troupe.aurora.volume.VolumeMessage.Heartbeat;
+import dev.troupe.aurora.volume.VolumeMessage.Order;
+import dev.troupe.aurora.volume.VolumeMessage.ToManager;
+import dev.troupe.net.MastersJournal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The storage control plane (§3.3, §5), one of the cluster's masters. It places the segments,
+ * appoints the writer, and records epochs and truncations. Reads and commits never pass it.
+ */
+final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configuration> {
+  static final String NAME = "aurora-manager";
+  private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
+  private static final int SNAPSHOT_EVENTS = 200;
+  private static final int ZONES = 3;
+
+  interface Input {}
+
+  private enum Signal implements Input {
+    TICK
+  }
+
+  private final ActorContext<Input> context;
+  private final TimerScheduler<Input> timers;
+  private final Host host;
+  private final MastersJournal journal;
+  private final Set<String> strangers = new HashSet<>();
+  private Nodes nodes;
+  private PromotionRules promotion;
+  private long ticksWithNodes;
+
+  private Manager(ActorContext<Input> context, TimerScheduler<Input> timers, Host host) {
+    super(
+        PersistenceId.ofUniqueId(NAME),
+        SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(2), 0));
+    this.context = context;
+    this.timers = timers;
+    this.host = host;
+    this.journal = MastersJournal.of(context.getSystem());
+  }
+
+  static Behavior<Input> create(Host host) {
+    return Behaviors.setup(
+        context -> Behaviors.withTimers(timers -> new Manager(context, timers, host)));
+  }
+
+  @Override
+  public Configuration emptyState() {
+    return Configuration.NONE;
+  }
+
+  @Override
+  public EventHandler<Configuration, Event> eventHandler() {
+    return Configuration::after;
+  }
+
+  @Override
+  public String journalPluginId() {
+    return journal.journalPluginId();
+  }
+
+  @Override
+  public String snapshotPluginId() {
+    return journal.snapshotPluginId();
+  }
+
+  @Override
+  public RetentionCriteria retentionCriteria() {
+    return RetentionCriteria.snapshotEvery(SNAPSHOT_EVENTS, 1).withDeleteEventsOnSnapshot();
+  }
+
+  @Override
+  public SignalHandler<Configuration> signalHandler() {
+    return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), this::serve).build();
+  }
+
+  private void serve(Configuration recovered) {
+    nodes = new Nodes(host.settings);
+    promotion = new PromotionRules(host.settings, nodes, host.node);
+    host.network.register(NAME, ToManager.class, context.getSelf());
+    timers.startSingleTimer(Signal.TICK, host.settings.tick());
+  }
+
+  @Override
+  public CommandHandler<Input, Event, Configuration> commandHandler() {
+    return newCommandHandlerBuilder()
+        .forAnyState()
+        .onCommand(Heartbeat.class, this::onHeartbeat)
+        .onCommand(Cut.class, this::onCut)
+        .onCommand(Order.class, this::onOrder)
+        .onAnyCommand((configuration, tick) -> onTick(configuration));
+  }
+
+  /**
+   * Each tick sets the next, so that none pile up behind a slow write and age the nodes at once.
+   */
+  private Effect<Event, Configuration> onTick(Configuration configuration) {
+    timers.startSingleTimer(Signal.TICK, host.settings.tick());
+    nodes.onTick(configuration);
+    PlacementRules placement = new PlacementRules(configuration, nodes);
+    if (!configuration.isFounded()) {
+      return persist(found(placement), now -> {});
+    }
+    List<Event> events = new ArrayList<>();
+    promotion.next(configuration).ifPresent(events::add);
+    if (nodes.ticks() % 2 == 0) {
+      for (ProtectionGroup group : configuration.groups()) {
+        placement.next(group).map(GroupChanged::new).ifPresent(events::add);
+      }
+    }
+    return persist(events, now -> {});
+  }
+
+  /** With fewer than three zones it waits a moment for more; later ones get their share anyway. */
+  private List<Event> found(PlacementRules placement) {
+    ticksWithNodes = placement.zones() == 0 ? 0 : ticksWithNodes + 1;
+    if (!strangers.isEmpty()
+        || (placement.zones() < ZONES && ticksWithNodes < host.settings.timeoutTicks())) {
+      return List.of();
+    }
+    int groups = host.settings.groups();
+    Layout layout = new Layout(groups, host.settings.rangeBytes() / Volume.PAGE_BYTES);
+    long volume = host.random.nextLong(1, Long.MAX_VALUE);
+    return List.of(new Founded(volume, layout, placement.found(groups)));
+  }
+
+  private Effect<Event, Configuration> onHeartbeat(Configuration configuration, Heartbeat beat) {
+    // An older state of the manager would give epochs and LSNs again, or found an empty volume.
+    if (beat.volume() != 0
+        && (beat.volume() != configuration.volume() || beat.version() > configuration.version())) {
+      if (strangers.add(beat.node())) {
+        LOG.error(
+            "{} has seen a volume that this manager does not know, and is left out. Put the masters' newest journal back, or delete that node's folder aurora.",
+            beat.node());
+      }
+      return Effect().none();
+    }
+    strangers.remove(beat.node());
+    nodes.onHeartbeat(beat);
+    if (beat.version() < configuration.version()) {
+      tell(beat.node(), configuration);
+    }
+    List<Event> events = new ArrayList<>(proofs(configuration, beat));
+    if (beat.volume() == 0 && beat.disk() != 0 && configuration.drained().contains(beat.node())) {
+      events.add(new DrainedChanged(beat.node(), false)); // a new node of that name
+    }
+    return persist(events, now -> {});
+  }
+
+  private static List<GroupChanged> proofs(Configuration configuration, Heartbeat beat) {
+    List<Long> proven = beat.instance().proven();
+    if (proven.isEmpty() || beat.instance().epoch() != configuration.epoch().number()) {
+      return List.of();
+    }
+    List<GroupChanged> changes = new ArrayList<>();
+    for (ProtectionGroup group : configuration.groups()) {
+      List<Copy> members =
+          group.members().stream()
+              .map(it -> proven.contains(it.id()) ? it.asProven() : it)
+              .toList();
+      if (!members.equals(group.members())) {
+        changes.add(
+            new GroupChanged(new ProtectionGroup(group.number(), members, group.joiners())));
+      }
+    }
+    return changes;
+  }
+
+  private Effect<Event, Configuration> onCut(Configuration configuration, Cut cut) {
+    boolean current =
+        cut.volume() == configuration.volume() && cut.epoch() == configuration.epoch().number();
+    return persist(current ? List.of(new LogCut(cut.at())) : List.of(), now -> {});
+  }
+
+  private Effect<Event, Configuration> onOrder(Configuration configuration, Order order) {
+    boolean drain = order.kind() == Order.Kind.DRAIN;
+    boolean changes =
+        order.kind() != Order.Kind.STATUS
+            && drain != configuration.drained().contains(order.node());
+    return persist(
+        changes ? List.of(new DrainedChanged(order.node(), drain)) : List.of(),
+        now -> {
+          VolumeStatus status = new StatusRules(now, nodes).status();
+          host.send(order.from(), AdminClient.NAME, new Described(order.call(), status));
+        });
+  }
+
+  private Effect<Event, Configuration> persist(List<Event> events, Consumer<Configuration> then) {
+    if (events.isEmpty()) {
+      return Effect().none().thenRun(then::accept);
+    }
+    return Effect()
+        .persist(events)
+        .thenRun(
+            (Configuration now) -> {
+              events.forEach(Manager::log);
+              nodes.alive().forEach(node -> tell(node.node(), now));
+              then.accept(now);
+            });
+  }
+
+  private void tell(String node, Configuration configuration) {
+    host.send(node, Agent.NAME, new Configured(host.node, configuration));
+  }
+
+  private static void log(Event event) {
+    if (event instanceof WriterAppointed appointed) {
+      LOG.info("Appointing {} as the writer", appointed.node());
+    } else {
+      LOG.debug("{}", event);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.aurora.volume.ProtectionGroup.Copy;
+import dev.troupe.aurora.volume.VolumeMessage.Heartbeat;
+import dev.troupe.aurora.volume.VolumeMessage.SegmentReport;
+import dev.troupe.aurora.volume.VolumeStatus.SegmentState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What one run of the manager has heard of the nodes. None of it is durable, or needed for safety.
+ */
+final class Nodes {
+  private record Heard(Heartbeat beat, long at) {}
+
+  private final VolumeSettings settings;
+  private final Map<String, Heard> heard = new TreeMap<>();
+
+  /** When each segment was last reported by its node. */
+  private final Map<Long, Long> seenAt = new HashMap<>();
+
+  private long ticks;
+
+  Nodes(VolumeSettings settings) {
+    this.settings = settings;
+  }
+
+  void onTick(Configuration configuration) {
+    ticks++;
+    List<Copy> copies = configuration.copies().toList();
+    seenAt.keySet().retainAll(copies.stream().map(Copy::id).collect(Collectors.toSet()));
+    for (Copy copy : copies) {
+      if (isAlive(copy) || !seenAt.containsKey(copy.id())) {
+        seenAt.put(copy.id(), ticks);
+      }
+    }
+    long oldest = ticks - settings.ticks(settings.replaceAfter()) - settings.timeoutTicks();
+    heard.values().removeIf(node -> node.at() < oldest);
+  }
+
+  void onHeartbeat(Heartbeat beat) {
+    heard.put(beat.node(), new Heard(beat, ticks));
+  }
+
+  /** The age of this run. */
+  long ticks() {
+    return ticks;
+  }
+
+  /** The last heartbeat of a node, however old. */
+  Optional<Heartbeat> last(String node) {
+    return Optional.ofNullable(heard.get(node)).map(Heard::beat);
+  }
+
+  Optional<Heartbeat> alive(String node) {
+    return Optional.ofNullable(heard.get(node))
+        .filter(it -> ticks - it.at() < settings.timeoutTicks())
+        .map(Heard::beat);
+  }
+
+  List<Heartbeat> alive() {
+    return heard.keySet().stream().map(this::alive).flatMap(Optional::stream).toList();
+  }
+
+  Set<String> names() {
+    return heard.keySet();
+  }
+
+  Optional<SegmentReport> report(Copy copy) {
+    return alive(copy.node()).filter(beat -> beat.disk() == copy.disk()).stream()
+        .flatMap(beat -> beat.segments().stream())
+        .filter(report -> report.id() == copy.id())
+        .findFirst();
+  }
+
+  SegmentState state(Copy copy) {
+    return report(copy).map(SegmentReport::state).orElse(SegmentState.AWAY);
+  }
+
+  boolean isAlive(Copy copy) {
+    return state(copy) != SegmentState.AWAY;
+  }
+
+  /** Whether its node has another disk now, it has lost its journal, or it is away for too long. */
+  boolean isLost(Copy copy) {
+    long away = ticks - seenAt.getOrDefault(copy.id(), ticks);
+    return alive(copy.node()).filter(it -> it.disk() != 0 && it.disk() != copy.disk()).isPresent()
+        || report(copy).filter(report -> report.state() == SegmentState.AWAY).isPresent()
+        || away > settings.ticks(settings.replaceAfter());
+  }
+}

@@ -1,0 +1,177 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.aurora.volume.PageStore.Checkpoint;
+import dev.troupe.aurora.volume.PageStore.Scan;
+import dev.troupe.aurora.volume.VolumeMessage.PageRead;
+import dev.troupe.aurora.volume.VolumeMessage.PageRead.Outcome;
+import dev.troupe.aurora.volume.VolumeMessage.ReadPage;
+import dev.troupe.aurora.volume.VolumeMessage.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A segment's merged pages: it reads, merges and checks them, and mends the damaged ones from other
+ * segments. Whatever takes long runs on another thread, one writing job at a time.
+ */
+final class SegmentPages {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentPages.class);
+  private static final int MOST_DAMAGED = 64;
+  private static final int MOST_SCANS = 4;
+
+  private final Segment.Parts parts;
+  private final Host host;
+  private final PageStore store;
+  private final long id;
+  private final SegmentLog log;
+  private final Set<Long> damaged = new TreeSet<>();
+  private boolean writing;
+  private int scans;
+  private long ticksSinceMerge;
+  private long ticksSinceScrub;
+  private long scrubFrom;
+
+  SegmentPages(Segment.Parts parts, SegmentLog log) {
+    this.parts = parts;
+    this.host = parts.host();
+    this.store = parts.store();
+    this.id = parts.id();
+    this.log = log;
+    // So that the segments of a group do not all work at the same moment.
+    ticksSinceMerge = host.random.nextLong(host.settings.ticks(host.settings.mergeEvery()));
+    ticksSinceScrub = host.random.nextLong(host.settings.ticks(host.settings.scrubEvery()));
+  }
+
+  /** Makes the page from its merged image and the records up to the read point (§3.2). */
+  PageRead read(long page, long tail) {
+    if (tail > log.hot.scl() || tail < log.hot.merged()) {
+      return refusal(page, tail, tail > log.hot.scl() ? Outcome.BEHIND : Outcome.MERGED_PAST);
+    }
+    List<RedoRecord> records = log.hot.ofPage(page, tail);
+    StoredPage base = store.base(id, page, records);
+    if (!base.isIntact()) {
+      onDamaged(page);
+      return refusal(page, tail, Outcome.DAMAGED);
+    }
+    return base.lsn() > tail
+        ? refusal(page, tail, Outcome.MERGED_PAST)
+        : new PageRead(id, page, tail, Outcome.FOUND, base.imageWith(records));
+  }
+
+  private PageRead refusal(long page, long tail, Outcome why) {
+    return new PageRead(id, page, tail, why, new byte[0]);
+  }
+
+  boolean isWriting() {
+    return writing;
+  }
+
+  /** Merges when enough has gathered, or has waited long enough. */
+  void mergeIfDue(long oldestRead, boolean crowded) {
+    long through = crowded ? log.hot.stable() : Math.min(log.hot.stable(), oldestRead);
+    boolean isTime = ++ticksSinceMerge >= host.settings.ticks(host.settings.mergeEvery());
+    boolean isMuch = crowded || log.hot.bytes() >= host.settings.mergeBytes();
+    boolean isDue = through > log.hot.merged() ? isTime || isMuch : isTime && log.hasSpentEvents();
+    if (isDue && !writing && !host.full) {
+      ticksSinceMerge = 0;
+      Map<Long, List<RedoRecord>> byPage = log.hot.byPage(through);
+      checkpoint(Math.max(through, log.hot.merged()), () -> store.merge(id, byPage), () -> {});
+    }
+  }
+
+  /** Runs a job that brings the pages up to an LSN, and records that. */
+  void checkpoint(long merged, Supplier<List<Long>> job, Runnable then) {
+    Checkpoint checkpoint = log.checkpoint(merged);
+    write(
+        () -> {
+          List<Long> bad = job.get();
+          store.save(id, checkpoint);
+          return bad;
+        },
+        () -> {
+          log.onSaved(checkpoint);
+          then.run();
+        });
+  }
+
+  /** Stores pages as another segment has them, and finds the damaged ones among them. */
+  void copy(List<StoredPage> pages, Runnable then) {
+    write(
+        () -> {
+          pages.forEach(page -> store.write(id, page));
+          return damagedAmong(pages);
+        },
+        then);
+  }
+
+  private void write(Supplier<List<Long>> job, Runnable then) {
+    writing = true;
+    parts.offload(
+        job,
+        (bad, failure) -> {
+          if (failure != null) {
+            throw new IllegalStateException("segment " + id + " cannot write its pages", failure);
+          }
+          writing = false;
+          bad.forEach(this::onDamaged);
+          then.run();
+        });
+  }
+
+  /** A scan that fails has no answer, and its asker turns to another segment. */
+  void scan(long from, long since, Consumer<Scan> then) {
+    if (scans >= MOST_SCANS) {
+      return;
+    }
+    scans++;
+    parts.offload(
+        () -> store.scan(id, from, since, host.settings.batchBytes()),
+        (scan, failure) -> {
+          scans--;
+          if (failure == null) {
+            damagedAmong(scan.pages()).forEach(this::onDamaged);
+            then.accept(scan);
+          } else {
+            LOG.warn("Segment {} cannot read its pages: {}", id, failure.toString());
+          }
+        });
+  }
+
+  /** Checks the next pages (Figure 4, step 8), and asks a peer for those that are damaged. */
+  void scrub(Consumer<Request> toPeer) {
+    if (++ticksSinceScrub >= host.settings.ticks(host.settings.scrubEvery())) {
+      ticksSinceScrub = 0;
+      scan(scrubFrom, Long.MAX_VALUE, scan -> scrubFrom = Math.max(0, scan.next()));
+    }
+    long tail = Math.max(log.hot.merged(), log.hot.durable().tail(parts.group()));
+    damaged.forEach(page -> toPeer.accept(new ReadPage(id, page, tail)));
+  }
+
+  /** An image from before the checkpoint would lack records that are gone. */
+  void mend(PageRead answer) {
+    if (answer.outcome() == Outcome.FOUND
+        && answer.tail() >= log.hot.merged()
+        && !writing
+        && !host.full
+        && damaged.remove(answer.page())) {
+      copy(List.of(StoredPage.of(answer.page(), answer.tail(), answer.image())), () -> {});
+      host.meters.repairedPages.increment();
+    }
+  }
+
+  private void onDamaged(long page) {
+    if (damaged.size() < MOST_DAMAGED && damaged.add(page)) {
+      host.meters.damagedPages.increment();
+      LOG.warn("Page {} of segment {} is damaged, and is fetched from another segment", page, id);
+    }
+  }
+
+  private static List<Long> damagedAmong(List<StoredPage> pages) {
+    return pages.stream().filter(page -> !page.isIntact()).map(StoredPage::page).toList();
+  }
+}

@@ -1,0 +1,200 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.aurora.volume.PageStore.Checkpoint;
+import dev.troupe.aurora.volume.PageStore.Identity;
+import dev.troupe.aurora.volume.ProtectionGroup.Copy;
+import dev.troupe.aurora.volume.VolumeMessage.SegmentReport;
+import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
+import dev.troupe.kryo.KryoCodec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's disk. It is the parent of the segments that the configuration puts there, and passes
+ * their messages on. If one of them fails, all start again from the disk.
+ */
+final class StorageNode extends AbstractBehavior<StorageNode.Input> {
+  static final String NAME = "aurora-storage";
+  private static final Logger LOG = LoggerFactory.getLogger(StorageNode.class);
+
+  interface Input {}
+
+  enum Signal implements Input {
+    TICK,
+    /** The host has a newer configuration. */
+    RECONFIGURED
+  }
+
+  private record Ended(long segment) implements Input {}
+
+  private record Child(long id, int group, ActorRef<Segment.Input> actor) {}
+
+  private final Host host;
+  private final Store disk;
+  private final PageStore store;
+  private final Map<Long, Child> segments = new TreeMap<>();
+
+  /** Live messages give the segments of a group one copy of each record, and so does a replay. */
+  private final Map<Long, RedoRecord> replayed = new ConcurrentHashMap<>();
+
+  private Configuration configuration;
+
+  private StorageNode(ActorContext<Input> context, Host host, Store disk) {
+    super(context);
+    this.host = host;
+    this.disk = disk;
+    this.store = new PageStore(disk, KryoCodec.of(context.getSystem()));
+    Identity identity = store.identity().orElseGet(this::format);
+    configuration = identity.configuration();
+    Map<Long, Checkpoint> saved = store.checkpoints();
+    host.full = !disk.hasRoom();
+    host.disk = identity.disk();
+    host.saved = configuration;
+    saved.forEach(this::spawn);
+    spawnNew();
+    host.network.register(NAME, ToStorage.class, context.getSelf());
+  }
+
+  static Behavior<Input> create(Host host, Supplier<Store> open) {
+    Behavior<Input> started =
+        Behaviors.withTimers(
+            timers ->
+                Behaviors.setup(
+                    context -> {
+                      timers.startTimerWithFixedDelay(Signal.TICK, host.settings.tick());
+                      Store disk = open.get();
+                      try {
+                        return new StorageNode(context, host, disk);
+                      } catch (RuntimeException e) {
+                        disk.close();
+                        throw e;
+                      }
+                    }));
+    return Behaviors.supervise(started)
+        .onFailure(
+            SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0)
+                .withStashCapacity(0));
+  }
+
+  private Identity format() {
+    Identity fresh = new Identity(host.random.nextLong(1, Long.MAX_VALUE), Configuration.NONE);
+    store.save(fresh);
+    return fresh;
+  }
+
+  @Override
+  public Receive<Input> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(ToStorage.class, this::onMessage)
+        .onMessageEquals(Signal.TICK, this::onTick)
+        .onMessageEquals(Signal.RECONFIGURED, this::reconfigure)
+        .onMessage(Ended.class, this::onEnded)
+        .onSignal(PreRestart.class, signal -> end())
+        .onSignal(PostStop.class, signal -> end())
+        .build();
+  }
+
+  private Behavior<Input> onMessage(ToStorage message) {
+    boolean found = false;
+    if (message.volume() == configuration.volume()) {
+      for (Child child : segments.values()) {
+        if (child.group() == message.group()
+            && (message.segment() == ToStorage.ALL || message.segment() == child.id())) {
+          child.actor().tell(message);
+          found = true;
+        }
+      }
+    }
+    if (!found) {
+      host.compareConfigurations(message.from());
+    }
+    return this;
+  }
+
+  private Behavior<Input> onTick() {
+    host.full = !disk.hasRoom();
+    if (host.segments.size() >= segments.size()) {
+      replayed.clear();
+    }
+    Map<Integer, Long> redoOfGroup = new HashMap<>();
+    for (Child child : segments.values()) {
+      SegmentReport report = host.segments.get(child.id());
+      redoOfGroup.merge(child.group(), report == null ? 0 : report.redoBytes(), Math::max);
+    }
+    long redo = redoOfGroup.values().stream().mapToLong(Long::longValue).sum();
+    Segment.Tick tick = new Segment.Tick(redo > host.settings.maxRedoBytes());
+    segments.values().forEach(child -> child.actor().tell(tick));
+    return reconfigure();
+  }
+
+  /** It is saved first, so that a node can serve reads after a start without the manager. */
+  private Behavior<Input> reconfigure() {
+    Configuration now = host.configuration;
+    boolean isOwn = !configuration.isFounded() || configuration.volume() == now.volume();
+    if (isOwn && now.version() > configuration.version()) {
+      if (!host.full || !configuration.isFounded()) {
+        store.save(new Identity(host.disk, now));
+      }
+      configuration = now;
+      host.saved = now;
+      segments.values().forEach(child -> child.actor().tell(new Segment.Reconfigured(now)));
+      spawnNew();
+    }
+    return this;
+  }
+
+  private void spawnNew() {
+    for (ProtectionGroup group : configuration.groups()) {
+      for (Copy copy : group.copies()) {
+        if (copy.disk() == host.disk && !segments.containsKey(copy.id())) {
+          spawn(copy.id(), new Checkpoint(group.number(), 0, Epoch.NONE, Point.ZERO, 0));
+        }
+      }
+    }
+  }
+
+  private void spawn(long id, Checkpoint saved) {
+    UnaryOperator<RedoRecord> shared = it -> replayed.computeIfAbsent(it.lsn(), lsn -> it);
+    ActorRef<Segment.Input> actor =
+        getContext()
+            .spawn(
+                SegmentLife.start(host, store, id, saved, configuration, shared),
+                "segment-" + id,
+                DispatcherSelector.fromConfig(VolumeSettings.DISPATCHER));
+    getContext().watchWith(actor, new Ended(id));
+    segments.put(id, new Child(id, saved.group(), actor));
+  }
+
+  private Behavior<Input> onEnded(Ended ended) {
+    if (segments.remove(ended.segment()) != null
+        && !SegmentLife.isRemoved(ended.segment(), configuration)) {
+      throw new IllegalStateException("segment " + ended.segment() + " has failed");
+    }
+    LOG.debug("Segment {} is removed", ended.segment());
+    return this;
+  }
+
+  private Behavior<Input> end() {
+    host.network.unregister(NAME);
+    host.segments.clear();
+    disk.close();
+    return this;
+  }
+}
