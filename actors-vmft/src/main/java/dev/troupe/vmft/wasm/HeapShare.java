@@ -1,11 +1,13 @@
 package dev.troupe.vmft.wasm;
 
-import java.lang.ref.Cleaner;
+import java.lang.ref.WeakReference;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** The part of the heap that guests may fill. It says no before the node runs out of memory. */
 final class HeapShare {
-  private static final Cleaner CLEANER = Cleaner.create();
-
+  private final Set<Account> accounts = new HashSet<>();
   private final long total;
   private long used;
 
@@ -27,16 +29,24 @@ final class HeapShare {
 
   /** What one owner holds. */
   final class Account implements AutoCloseable {
+    private final WeakReference<Object> owner;
     private long held;
-    private boolean closed;
+
+    private Account(Object owner) {
+      this.owner = new WeakReference<>(owner);
+    }
 
     /** Takes more, or gives back if the number is negative. Throws {@link Full}. */
     void add(long bytes) {
       synchronized (HeapShare.this) {
+        if (bytes > total - used && bytes <= total) {
+          System.gc(); // only a full collection finds the programs that no guest uses any more
+          closeCollected();
+        }
         if (bytes > total - used) {
           throw new Full(bytes, total - used);
         }
-        if (!closed) {
+        if (accounts.contains(this)) {
           used += bytes;
           held += bytes;
         }
@@ -47,15 +57,22 @@ final class HeapShare {
     public void close() {
       synchronized (HeapShare.this) {
         add(-held);
-        closed = true;
+        accounts.remove(this);
       }
     }
   }
 
   /** An empty account, which is closed at the latest when its owner has been collected. */
-  Account open(Object owner) {
-    Account account = new Account();
-    CLEANER.register(owner, account::close);
+  synchronized Account open(Object owner) {
+    closeCollected();
+    Account account = new Account(owner);
+    accounts.add(account);
     return account;
+  }
+
+  private void closeCollected() {
+    List.copyOf(accounts).stream()
+        .filter(account -> account.owner.refersTo(null))
+        .forEach(Account::close);
   }
 }

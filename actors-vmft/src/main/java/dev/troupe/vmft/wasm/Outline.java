@@ -19,8 +19,8 @@ final class Outline {
   private static final int END = 0x0b;
   private static final int FUNCTION_TYPE = 0x60;
 
-  // Measured: an instruction of about two bytes becomes objects of about seventy.
-  private static final int HEAP_PER_CODE_BYTE = 36;
+  // Measured: an instruction of about two bytes becomes objects of about eighty.
+  private static final int HEAP_PER_CODE_BYTE = 40;
   private static final int HEAP_PER_BYTE_OF_ONE_FUNCTION = 300;
   private static final int HEAP_PER_ITEM = 200;
 

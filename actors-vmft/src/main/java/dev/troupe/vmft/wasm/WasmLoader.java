@@ -86,7 +86,7 @@ public final class WasmLoader implements Loader {
   }
 
   private <T> T parse(byte[] file, Outline outline, Function<Checked, T> use) {
-    try (HeapShare.Account heap = share.new Account()) {
+    try (HeapShare.Account heap = share.open(this)) {
       heap.add(outline.heapToCompile());
       Parser.Builder parser = Parser.builder();
       for (int id = SectionId.TYPE; id <= SectionId.DATA_COUNT; id++) {

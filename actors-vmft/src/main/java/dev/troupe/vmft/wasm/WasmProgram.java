@@ -52,7 +52,7 @@ final class WasmProgram implements Program {
     this.share = share;
     // A segment that lies outside its memory or table shows only here.
     ((GuestMemory) instantiate((function, call, arguments) -> arguments).memory()).release();
-    share.open(this).add(checked.outline().heapToKeep());
+    share.open(module).add(checked.outline().heapToKeep());
   }
 
   private record Compiled(

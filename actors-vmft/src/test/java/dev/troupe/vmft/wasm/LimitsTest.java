@@ -127,6 +127,15 @@ class LimitsTest {
   }
 
   @Test
+  void guestsThatNobodyUsesLeaveTheirRoomToOthers() {
+    WasmLoader loader = new WasmLoader(Texts.SETTINGS, 3 << 20);
+    byte[] file = starting("");
+    for (int i = 0; i < 12; i++) { // each machine takes a sixth
+      assertEquals(new Step.Exited(0), new Driven(loader.load(file)).runAlone());
+    }
+  }
+
+  @Test
   void aFunctionTooLargeForTheJvmIsInterpreted() {
     String step = "(i32.store (i32.const 8) (i32.add (i32.load (i32.const 8)) (i32.const 1)))";
     byte[] file = starting(step.repeat(3300) + "(call $proc_exit (i32.load (i32.const 8)))");
