@@ -19,8 +19,8 @@ public interface Aurora {
 
   /**
    * Makes a SQLite file the database's whole content, or changes nothing. The file is checked
-   * first, and a {@code -wal} file beside it is read too. Others go on reading the old content
-   * meanwhile, and their writes wait.
+   * first, and a {@code -wal} file beside it is read too. Others go on with the old content
+   * meanwhile, and what they write is replaced too.
    *
    * @param replace false refuses a database that has tables
    * @return the size of the database in bytes

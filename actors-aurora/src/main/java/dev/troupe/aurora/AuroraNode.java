@@ -1,5 +1,7 @@
 package dev.troupe.aurora;
 
+import dev.troupe.aurora.session.SqlCounters;
+import dev.troupe.aurora.session.SqlNode;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.VolumeAdmin;
 import dev.troupe.aurora.volume.VolumeCounters;
@@ -25,12 +27,15 @@ public final class AuroraNode implements Extension {
 
   private final VolumeNode volume;
   private final VolumeAdmin admin;
+  private final SqlNode sql;
   private final List<String> actors = new ArrayList<>();
 
   private AuroraNode(ActorSystem<?> system) {
     volume = VolumeNode.start(system);
     admin = admin(system);
     actors.addAll(volume.actors());
+    sql = SqlNode.start(system, volume.volume());
+    actors.addAll(sql.actors());
   }
 
   /**
@@ -53,7 +58,13 @@ public final class AuroraNode implements Extension {
 
   /** The database, for this process. */
   public Aurora client() {
-    throw new UnsupportedOperationException("the sessions have no engine yet");
+    return sql.client();
+  }
+
+  /** What this node's engines have done, without a message. */
+  @InternalApi
+  public SqlCounters sqlCounters() {
+    return sql.counters();
   }
 
   /** Shows the volume, and moves its segments. */

@@ -1,0 +1,303 @@
+package dev.troupe.aurora.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.SqlDescription;
+import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.SqlException.Reason;
+import dev.troupe.aurora.SqlResult;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * A connection of SQLite with its cache of statements, in an instance of its own. After any
+ * exception but a {@link SqlException} the instance is in an unknown state, and must be dropped.
+ */
+final class Connection {
+  static final int NOMEM = 7;
+  private static final int INTERRUPT = 9;
+  private static final int TOOBIG = 18;
+  private static final int ROW = 100;
+  private static final int DONE = 101;
+
+  private static final int OPEN_READ_ONLY = 0x1;
+  private static final int OPEN_READ_WRITE = 0x6;
+  private static final int OPEN_URI_AND_EXTENDED_CODES = 0x2000040;
+  private static final int LIMIT_LENGTH = 0;
+  private static final int UTF8_AND_INNOCUOUS = 0x200001;
+  private static final int STEPS_BETWEEN_CHECKS = 1000;
+  private static final int CACHED_STATEMENTS = 128;
+  private static final int LONGEST_CACHED_TEXT = 8 << 10;
+  private static final int LONGEST_MESSAGE = 1000;
+  private static final Flag[] FLAGS = Flag.values();
+
+  /**
+   * Functions that we replace. Two would show other sessions' counts, and one takes the address of
+   * code as its argument.
+   */
+  private static final List<String> FUNCTIONS =
+      List.of("changes", "total_changes", "fts3_tokenizer", "fts3_tokenizer");
+
+  private static final int[] ARITIES = {0, 0, 1, 2};
+
+  private final Sqlite sqlite;
+  private final Limits limits;
+  private final boolean writable;
+  private final Supplier<SqlException> stop;
+  private final Map<String, Prepared> cache = new LinkedHashMap<>(CACHED_STATEMENTS, 0.75f, true);
+  private int db;
+  private int flags;
+  private Variables variables = Variables.INITIAL;
+  private long totalBefore;
+  private long resultBytes;
+  private boolean stoppable;
+
+  /** A running statement ends as soon as {@code stop} returns a reason instead of null. */
+  Connection(DatabaseFile file, boolean writable, Limits limits, Supplier<SqlException> stop) {
+    this.limits = limits;
+    this.writable = writable;
+    this.stop = stop;
+    this.sqlite =
+        new Sqlite(file, limits.memoryBytes(), () -> stoppable && stop.get() != null, this::answer);
+  }
+
+  /** Opens the database if need be, and takes a session's variables. */
+  void enter(Variables session) {
+    if (db == 0) {
+      open();
+    }
+    setFlags(session.flags());
+    variables = session;
+    sqlite.call("sqlite3_set_last_insert_rowid", db, session.lastInsertRowid());
+  }
+
+  private void open() {
+    int mode = OPEN_URI_AND_EXTENDED_CODES | (writable ? OPEN_READ_WRITE : OPEN_READ_ONLY);
+    int code =
+        sqlite.with(
+            "file:/" + SystemCalls.DATABASE + "?nolock=1",
+            uri -> sqlite.call("sqlite3_open_v2", uri, sqlite.out, mode, 0));
+    db = sqlite.memory.readInt(sqlite.out);
+    flags = 0;
+    try {
+      check(code);
+      sqlite.call("sqlite3_limit", db, LIMIT_LENGTH, limits.resultBytes());
+      int progress = sqlite.call("xProgressPtr");
+      sqlite.call("sqlite3_progress_handler", db, STEPS_BETWEEN_CHECKS, progress, 0);
+      for (int i = 0; i < FUNCTIONS.size(); i++) {
+        replaceFunction(i);
+      }
+      // The volume makes commits atomic and durable, so the journal serves only ROLLBACK.
+      command("PRAGMA journal_mode = memory; PRAGMA synchronous = off; PRAGMA temp_store = memory");
+    } catch (SqlException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private void replaceFunction(int index) {
+    int code = sqlite.call("xFuncPtr");
+    check(
+        sqlite.with(
+            FUNCTIONS.get(index),
+            name ->
+                sqlite.call(
+                    "sqlite3_create_function",
+                    new long[] {db, name, ARITIES[index], UTF8_AND_INNOCUOUS, index, code, 0, 0})));
+  }
+
+  private void answer(int context) {
+    long own = sqlite.callLong("sqlite3_total_changes64", db) - totalBefore; // by triggers
+    switch (FUNCTIONS.get(sqlite.call("sqlite3_user_data", context))) {
+      case "changes" -> {
+        long changes = own > 0 ? sqlite.callLong("sqlite3_changes64", db) : variables.changes();
+        sqlite.call("sqlite3_result_int64", context, changes);
+      }
+      case "total_changes" ->
+          sqlite.call("sqlite3_result_int64", context, variables.totalChanges() + own);
+      default ->
+          sqlite.with(
+              "fts3_tokenizer is not available",
+              message -> sqlite.call("sqlite3_result_error", context, message, -1));
+    }
+  }
+
+  private void setFlags(int wanted) {
+    // SQLite clears this flag by itself at a transaction's end.
+    int stale = (flags ^ wanted) | (wanted & Flag.DEFER_FOREIGN_KEYS.bit());
+    for (int i = 0; stale != 0 && i < FLAGS.length; i++) {
+      if ((stale & FLAGS[i].bit()) != 0) {
+        command("PRAGMA " + FLAGS[i].pragma() + " = " + ((wanted & FLAGS[i].bit()) != 0));
+      }
+    }
+    flags = wanted;
+  }
+
+  /** Forgets all that it has cached. The next {@link #enter} opens the database again. */
+  void close() {
+    cache.values().forEach(Prepared::close);
+    cache.clear();
+    sqlite.call("sqlite3_close_v2", db);
+    db = 0;
+  }
+
+  /** Runs statements of our own, which nothing stops. */
+  void command(String sql) {
+    check(sqlite.with(sql, text -> sqlite.call("sqlite3_exec", db, text, 0, 0, 0)));
+  }
+
+  /** Runs a query for all its arguments, or for none. */
+  List<SqlResult> run(Query query) {
+    resultBytes = 0;
+    boolean several = writable && query.arguments().size() > 1;
+    if (!several) {
+      return runEach(query);
+    }
+    boolean outermost = !inTransaction();
+    command("SAVEPOINT troupe_many");
+    try {
+      List<SqlResult> results = runEach(query);
+      command("RELEASE troupe_many");
+      return results;
+    } catch (SqlException e) {
+      if (inTransaction()) {
+        command(outermost ? "ROLLBACK" : "ROLLBACK TO troupe_many; RELEASE troupe_many");
+      }
+      throw e;
+    }
+  }
+
+  private List<SqlResult> runEach(Query query) {
+    Prepared statement = cache.remove(query.sql());
+    if (statement == null) {
+      statement = prepare(query.sql());
+    }
+    List<SqlResult> results = new ArrayList<>(query.arguments().size());
+    try {
+      for (List<Object> arguments : query.arguments()) {
+        results.add(runOnce(statement, query, arguments));
+      }
+    } catch (SqlException e) {
+      statement.close();
+      throw e;
+    }
+    keep(query.sql(), statement);
+    return results;
+  }
+
+  private SqlResult runOnce(Prepared statement, Query query, List<Object> arguments) {
+    check(statement.bind(query.names(), arguments));
+    totalBefore = sqlite.callLong("sqlite3_total_changes64", db);
+    List<List<Object>> rows = new ArrayList<>();
+    stoppable = true;
+    int code = statement.step();
+    List<SqlColumn> columns = code == ROW || code == DONE ? statement.columns() : List.of();
+    for (; code == ROW; code = statement.step()) {
+      List<Object> row = statement.row(columns.size(), limits);
+      rows.add(row);
+      resultBytes += Limits.bytes(row);
+      if (resultBytes > limits.resultBytes()) {
+        stoppable = false;
+        throw limits.tooLarge("the result");
+      }
+    }
+    stoppable = false;
+    check(code == DONE ? 0 : code);
+    statement.reset();
+    long changes = query.changesRows() ? sqlite.callLong("sqlite3_changes64", db) : 0;
+    if (writable) {
+      variables =
+          new Variables(
+              flags,
+              sqlite.callLong("sqlite3_last_insert_rowid", db),
+              query.changesRows() ? changes : variables.changes(),
+              variables.totalChanges()
+                  + sqlite.callLong("sqlite3_total_changes64", db)
+                  - totalBefore);
+    }
+    return new SqlResult(columns, rows, changes, variables.lastInsertRowid());
+  }
+
+  private void keep(String sql, Prepared statement) {
+    // These two do their work while they are compiled.
+    Tokens first = new Tokens(sql).skipEmpty();
+    if (sql.length() > LONGEST_CACHED_TEXT || first.is("PRAGMA") || first.is("EXPLAIN")) {
+      statement.close();
+      return;
+    }
+    cache.put(sql, statement);
+    if (cache.size() > CACHED_STATEMENTS) {
+      Iterator<Prepared> eldest = cache.values().iterator();
+      eldest.next().close();
+      eldest.remove();
+    }
+  }
+
+  SqlDescription describe(String sql) {
+    Prepared statement = prepare(sql);
+    SqlDescription description = statement.describe();
+    statement.close();
+    return description;
+  }
+
+  private Prepared prepare(String sql) {
+    byte[] text = sql.getBytes(UTF_8);
+    int out = sqlite.out;
+    check(
+        sqlite.with(
+            text,
+            at -> {
+              int code = sqlite.call("sqlite3_prepare_v2", db, at, text.length + 1L, out, out + 4L);
+              sqlite.memory.writeI32(out + 4, sqlite.memory.readInt(out + 4) - at);
+              return code;
+            }));
+    int used = sqlite.memory.readInt(out + 4);
+    Prepared statement = new Prepared(sqlite, sqlite.memory.readInt(out));
+    if (!new Tokens(new String(text, used, text.length - used, UTF_8)).skipEmpty().atEnd()) {
+      statement.close();
+      throw Tokens.severalStatements();
+    }
+    return statement;
+  }
+
+  private void check(int code) {
+    if (code == 0) {
+      return;
+    }
+    String message = sqlite.text("sqlite3_errmsg", db);
+    if (message.length() > LONGEST_MESSAGE) {
+      message = message.substring(0, LONGEST_MESSAGE) + "...";
+    }
+    SqlException stopped = code == INTERRUPT ? stop.get() : null;
+    if (stopped != null) {
+      throw stopped;
+    } else if ((code & 0xff) == NOMEM) {
+      throw limits.outOfMemory();
+    } else if (code == TOOBIG) {
+      throw limits.tooLarge("a string, blob or row");
+    }
+    boolean tooDeep = message.startsWith("Expression tree is too large");
+    throw new SqlException(tooDeep ? Reason.TOO_LARGE : Reason.SQL, code, message);
+  }
+
+  Variables variables() {
+    return variables;
+  }
+
+  boolean inTransaction() {
+    return db != 0 && sqlite.call("sqlite3_get_autocommit", db) == 0;
+  }
+
+  boolean stackOverflowed() {
+    return sqlite.stackOverflowed();
+  }
+
+  boolean hasGrown() {
+    return sqlite.hasGrown();
+  }
+}

@@ -1,0 +1,23 @@
+package dev.troupe.aurora.engine;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** The one file that SQLite sees. Its methods may block, and fail with a RuntimeException. */
+@InternalApi
+public interface DatabaseFile {
+  /** In bytes. */
+  long size();
+
+  /** Fills the start of the array with bytes that lie within the size. */
+  void read(long position, byte[] into, int length);
+
+  /** Writes bytes, and grows the file if they end beyond it. */
+  default void write(long position, byte[] bytes) {
+    throw new UnsupportedOperationException("the file is read only");
+  }
+
+  /** Sets the size. */
+  default void truncate(long size) {
+    throw new UnsupportedOperationException("the file is read only");
+  }
+}

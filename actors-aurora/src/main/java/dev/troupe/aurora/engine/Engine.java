@@ -1,0 +1,215 @@
+package dev.troupe.aurora.engine;
+
+import com.dylibso.chicory.wasm.ChicoryException;
+import dev.troupe.aurora.SqlDescription;
+import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.SqlException.Reason;
+import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.volume.Volume;
+import dev.troupe.aurora.volume.Volume.Snapshot;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * SQLite at a snapshot of the volume, for one session at a time. Calls block while a page is
+ * fetched, and fail only with {@link SqlException}. An instance that has trapped is dropped with
+ * its transaction, and the next call starts a new one.
+ */
+@InternalApi
+public final class Engine {
+  private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
+  private static final Supplier<SqlException> NEVER = () -> null;
+  private static final long UNKNOWN = -1;
+
+  /** How many calls of {@link #watch} a statement has to stop by itself. */
+  private static final int PATIENCE = 3;
+
+  private final boolean writable;
+  private final Limits limits;
+  private final VolumeFile file;
+  private Connection connection;
+  private long lsn = UNKNOWN;
+  private long schemaVersion;
+
+  // Shared with the thread that calls watch.
+  private volatile Supplier<SqlException> stop = NEVER;
+  private Thread runner;
+  private int overdue;
+
+  /** Takes its memory at the first statement. */
+  public Engine(boolean writable, Limits limits, long maxRedoBytes) {
+    this.writable = writable;
+    this.limits = limits;
+    this.file = new VolumeFile(maxRedoBytes);
+  }
+
+  /** Shows this snapshot from now on. */
+  public void moveTo(Snapshot snapshot) {
+    guarded(
+        NEVER,
+        () -> {
+          file.moveTo(snapshot);
+          if (snapshot.lsn() != lsn) {
+            // SQLite trusts its cached pages while the change counter is the same. That holds among
+            // durable states, but a writer's cache may be of a commit that was lost.
+            long version = file.schemaVersion();
+            if (connection != null && (writable || version != schemaVersion)) {
+              connection.close();
+            }
+            schemaVersion = version;
+            lsn = snapshot.lsn();
+          }
+          return null;
+        });
+  }
+
+  /** The file at the snapshot, for the steps of an import. */
+  public VolumeFile file() {
+    return file;
+  }
+
+  /** Reads up to so many bytes of the file, for an export. */
+  public byte[] read(long position, int most) {
+    byte[] piece = new byte[(int) Math.max(0, Math.min(most, file.size() - position))];
+    return guarded(
+        NEVER,
+        () -> {
+          file.read(position, piece, piece.length);
+          return piece;
+        });
+  }
+
+  /**
+   * Runs a query with a session's variables. A write that fails for any reason but {@code SQL} may
+   * have had effect, so the caller must {@link #leave} its transaction.
+   *
+   * @param stop returns null while the query may go on; several threads call it
+   */
+  public List<SqlResult> run(Query query, Variables session, Supplier<SqlException> stop) {
+    return guarded(stop, () -> entered(session).run(query));
+  }
+
+  /** Compiles a statement without running it. */
+  public SqlDescription describe(String sql, Variables session, Supplier<SqlException> stop) {
+    return guarded(stop, () -> entered(session).describe(sql));
+  }
+
+  /** The session's variables after a {@link #run} that has succeeded. */
+  public Variables variables() {
+    return connection.variables();
+  }
+
+  private Connection entered(Variables session) {
+    if (connection == null) {
+      connection = new Connection(file, writable, limits, () -> stop.get());
+    }
+    connection.enter(session);
+    return connection;
+  }
+
+  /** Whether SQLite has a transaction open. */
+  public boolean inTransaction() {
+    return connection != null && connection.inTransaction();
+  }
+
+  /** Appends what SQLite has committed, which may be nothing, to the log. */
+  public Volume.Commit commit(Volume.Transaction transaction) {
+    lsn = UNKNOWN;
+    Volume.Commit commit = transaction.commit(guarded(NEVER, file::changes));
+    if (file.holdsOnlySql()) {
+      lsn = commit.lsn();
+    }
+    file.discard();
+    return commit;
+  }
+
+  /** Rolls back what is open, and frees memory that a large statement has taken. */
+  public void leave() {
+    if (file.isDirty()) {
+      lsn = UNKNOWN; // SQLite may have committed what the log never gets
+    }
+    try {
+      if (connection != null && connection.hasGrown()) {
+        connection = null;
+      } else if (inTransaction()) {
+        connection.command("ROLLBACK");
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("Dropped an engine that could not roll back", e);
+      connection = null;
+    }
+    file.discard();
+  }
+
+  private <T> T guarded(Supplier<SqlException> reason, Supplier<T> work) {
+    setRunner(Thread.currentThread(), reason);
+    try {
+      T result = work.get();
+      checkStack(reason);
+      return result;
+    } catch (SqlException e) {
+      checkStack(reason);
+      throw e;
+    } catch (RuntimeException | StackOverflowError e) {
+      boolean tooDeep = connection != null && connection.stackOverflowed();
+      drop();
+      throw explain(e, tooDeep, reason.get());
+    } finally {
+      setRunner(null, NEVER);
+    }
+  }
+
+  private void checkStack(Supplier<SqlException> reason) {
+    if (reason != NEVER && connection != null && connection.stackOverflowed()) {
+      drop();
+      throw tooDeep();
+    }
+  }
+
+  private void drop() {
+    connection = null;
+    file.discard();
+  }
+
+  private static SqlException explain(Throwable trap, boolean tooDeep, SqlException stopped) {
+    if (trap instanceof VolumeFile.Failure) {
+      return (SqlException) trap.getCause();
+    } else if (tooDeep
+        || trap instanceof StackOverflowError
+        || (trap instanceof ChicoryException && trap.getCause() instanceof StackOverflowError)) {
+      return tooDeep();
+    } else if (stopped != null) {
+      return stopped;
+    }
+    LOG.warn("Dropped an engine that trapped", trap);
+    return new SqlException(Reason.SQL, 2, "the engine has failed: " + trap);
+  }
+
+  private static SqlException tooDeep() {
+    return new SqlException(
+        Reason.TOO_LARGE, "the statement is nested too deeply for the stack of its thread (-Xss)");
+  }
+
+  private synchronized void setRunner(Thread thread, Supplier<SqlException> reason) {
+    if (overdue >= PATIENCE) {
+      Thread.interrupted();
+    }
+    runner = thread;
+    stop = reason;
+    overdue = 0;
+  }
+
+  /**
+   * Interrupts a statement that should have stopped some calls ago. SQLite asks whether to stop
+   * only between its instructions, and a single one, such as {@code instr} on long texts, may take
+   * hours.
+   */
+  public synchronized void watch() {
+    if (runner != null && stop.get() != null && ++overdue == PATIENCE) {
+      runner.interrupt();
+    }
+  }
+}

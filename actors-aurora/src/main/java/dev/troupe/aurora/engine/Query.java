@@ -1,0 +1,29 @@
+package dev.troupe.aurora.engine;
+
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * One statement, to be run once for each list of arguments.
+ *
+ * @param names of the arguments; empty if they go by position
+ * @param changesRows whether it is an INSERT, UPDATE or DELETE, which set {@code changes()}
+ */
+@InternalApi
+public record Query(
+    String sql, List<String> names, List<List<Object>> arguments, boolean changesRows) {
+
+  /** A statement without arguments that changes no rows. */
+  public static Query of(String sql) {
+    return new Query(sql, List.of(), List.of(List.of()), false);
+  }
+
+  /** What it counts towards a limit. */
+  public long bytes() {
+    long sum = sql.length();
+    for (List<Object> row : arguments) {
+      sum += Limits.bytes(row);
+    }
+    return sum;
+  }
+}

@@ -1,0 +1,164 @@
+package dev.troupe.aurora.engine;
+
+import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.SqlException.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Walks over SQL text by SQLite's rules for words, quotes and comments. That is enough to route and
+ * to split statements; SQLite alone parses them.
+ */
+@InternalApi
+public final class Tokens {
+  private static final char BYTE_ORDER_MARK = 0xFEFF;
+
+  private final String text;
+  private int start;
+  private int end;
+
+  /** Stands at the first token. */
+  public Tokens(String text) {
+    this.text = text;
+    next();
+  }
+
+  /** The statements of a text, without empty ones. A trigger's body stays in one piece. */
+  public static List<String> split(String text) {
+    List<String> statements = new ArrayList<>();
+    Tokens tokens = new Tokens(text);
+    while (!tokens.skipEmpty().atEnd()) {
+      int first = tokens.start;
+      tokens.skipExplain();
+      if (tokens.take("CREATE")) {
+        tokens.takeAny("TEMP", "TEMPORARY");
+        if (tokens.take("TRIGGER")) {
+          do {
+            tokens.skipTo(";");
+          } while (tokens.take(";") && !tokens.take("END"));
+        }
+      }
+      tokens.skipTo(";");
+      statements.add(text.substring(first, tokens.start));
+    }
+    return statements;
+  }
+
+  /** The error for a text that goes on behind its statement. */
+  public static SqlException severalStatements() {
+    return new SqlException(Reason.SQL, "the text has more than one statement");
+  }
+
+  /** Goes to the next token. */
+  public void next() {
+    start = end;
+    while (start < text.length()) {
+      char c = text.charAt(start);
+      if (c == ' ' || (c >= '\t' && c <= '\r') || c == BYTE_ORDER_MARK) {
+        start++;
+      } else if (text.startsWith("--", start)) {
+        start = behind("\n", start + 2);
+      } else if (text.startsWith("/*", start)) {
+        start = behind("*/", start + 2);
+      } else {
+        break;
+      }
+    }
+    end = start;
+    if (atEnd()) {
+      return;
+    }
+    char c = text.charAt(end++);
+    if (c == '[') {
+      end = behind("]", end);
+    } else if (isQuote(c)) {
+      end = behind(String.valueOf(c), end);
+      while (end < text.length() && text.charAt(end) == c) { // a doubled quote
+        end = behind(String.valueOf(c), end + 1);
+      }
+    } else if (isWord(c)) {
+      while (end < text.length() && isWord(text.charAt(end))) {
+        end++;
+      }
+    }
+  }
+
+  private int behind(String closing, int from) {
+    int at = text.indexOf(closing, from);
+    return at < 0 ? text.length() : at + closing.length();
+  }
+
+  private static boolean isQuote(char c) {
+    return c == '\'' || c == '"' || c == '`';
+  }
+
+  private static boolean isWord(char c) {
+    return c >= 0x80 || c == '_' || c == '$' || Character.isLetterOrDigit(c);
+  }
+
+  /** Whether no token is left. */
+  public boolean atEnd() {
+    return start == text.length();
+  }
+
+  /** The token as it is written. */
+  public String token() {
+    return text.substring(start, end);
+  }
+
+  /** The token as a name: without its quotes, and in lower case. */
+  public String name() {
+    boolean quoted = end - start > 1 && (isQuote(text.charAt(start)) || text.charAt(start) == '[');
+    return (quoted ? text.substring(start + 1, end - 1) : token()).toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether the token is this keyword or sign. */
+  public boolean is(String word) {
+    return end - start == word.length() && text.regionMatches(true, start, word, 0, word.length());
+  }
+
+  /** Passes the token if it is this keyword or sign. */
+  public boolean take(String word) {
+    boolean found = is(word);
+    if (found) {
+      next();
+    }
+    return found;
+  }
+
+  /** Passes the token if it is one of these. */
+  public boolean takeAny(String... words) {
+    for (String word : words) {
+      if (take(word)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Goes to this keyword or sign, or to the end. */
+  public void skipTo(String word) {
+    while (!atEnd() && !is(word)) {
+      next();
+    }
+  }
+
+  /** Passes semicolons. */
+  public Tokens skipEmpty() {
+    while (is(";")) {
+      next();
+    }
+    return this;
+  }
+
+  /** Passes {@code EXPLAIN [QUERY PLAN]}, and tells whether it was there. */
+  public boolean skipExplain() {
+    boolean found = take("EXPLAIN");
+    if (found && take("QUERY")) {
+      take("PLAN");
+    }
+    return found;
+  }
+}

@@ -1,0 +1,20 @@
+package dev.troupe.aurora.engine;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * What SQLite keeps for each connection. Sessions share connections, so each call brings its own.
+ *
+ * @param flags a bit for each {@link Flag} that is on
+ */
+@InternalApi
+public record Variables(int flags, long lastInsertRowid, long changes, long totalChanges) {
+  /** Those of a new session. */
+  public static final Variables INITIAL = new Variables(0, 0, 0, 0);
+
+  /** With one flag set. */
+  public Variables with(Flag flag, boolean on) {
+    int next = on ? flags | flag.bit() : flags & ~flag.bit();
+    return new Variables(next, lastInsertRowid, changes, totalChanges);
+  }
+}

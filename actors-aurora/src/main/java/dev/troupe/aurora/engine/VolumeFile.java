@@ -1,0 +1,245 @@
+package dev.troupe.aurora.engine;
+
+import static dev.troupe.aurora.volume.Volume.PAGE_BYTES;
+
+import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.SqlException.Reason;
+import dev.troupe.aurora.volume.Change;
+import dev.troupe.aurora.volume.Volume.Snapshot;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The database's file at one snapshot of the volume, with what a transaction has written to it. The
+ * file is cut into blocks of the volume's page size, whatever size SQLite's own pages have.
+ */
+@InternalApi
+public final class VolumeFile implements DatabaseFile {
+  private static final int CHANGE_COUNTER = 24;
+  private static final int SCHEMA_COOKIE = 40;
+  private static final int READ_AHEAD = 32;
+  private static final int ERASED_AT_ONCE = 4096;
+
+  /** What a block may count as redo, with its record's header. */
+  private static final int LARGEST_CHANGE = PAGE_BYTES + 128;
+
+  private final long maxRedoBytes;
+  private final NavigableMap<Long, byte[]> dirty = new TreeMap<>();
+  private final List<Change> spare = new ArrayList<>();
+  private Snapshot snapshot;
+  private Superblock stored;
+  private Superblock current;
+  private long lastBlock;
+
+  VolumeFile(long maxRedoBytes) {
+    this.maxRedoBytes = maxRedoBytes;
+  }
+
+  /** Drops what was written, and shows this snapshot. */
+  void moveTo(Snapshot next) {
+    discard();
+    snapshot = next;
+    stored = Superblock.of(fetch(Superblock.PAGE));
+    current = stored;
+  }
+
+  boolean isDirty() {
+    return !dirty.isEmpty();
+  }
+
+  void discard() {
+    dirty.clear();
+    spare.clear();
+    current = stored;
+  }
+
+  /** Differs between any two durable states whose schemas differ. */
+  long schemaVersion() {
+    int cookie = size() == 0 ? 0 : ByteBuffer.wrap(block(0)).getInt(SCHEMA_COOKIE);
+    return (current.imports() << 32) | Integer.toUnsignedLong(cookie);
+  }
+
+  @Override
+  public long size() {
+    return current.size();
+  }
+
+  @Override
+  public void read(long position, byte[] into, int length) {
+    for (int done = 0; done < length; ) {
+      int offset = (int) ((position + done) % PAGE_BYTES);
+      int count = Math.min(length - done, PAGE_BYTES - offset);
+      System.arraycopy(block((position + done) / PAGE_BYTES), offset, into, done, count);
+      done += count;
+    }
+  }
+
+  @Override
+  public void write(long position, byte[] bytes) {
+    for (int done = 0; done < bytes.length; ) {
+      long number = (position + done) / PAGE_BYTES;
+      int offset = (int) ((position + done) % PAGE_BYTES);
+      int count = Math.min(bytes.length - done, PAGE_BYTES - offset);
+      byte[] block = count == PAGE_BYTES && bytes.length == count ? bytes : copyOf(number, count);
+      System.arraycopy(bytes, done, block, offset, count);
+      dirty.put(number, block);
+      done += count;
+    }
+    if (position + bytes.length > size()) {
+      current = current.withSize(position + bytes.length);
+    }
+    if ((dirty.size() + 1L) * LARGEST_CHANGE > maxRedoBytes) {
+      throw new Failure(
+          new SqlException(
+              Reason.TOO_LARGE,
+              "the transaction changes more than "
+                  + (maxRedoBytes >> 20)
+                  + " MiB of pages (troupe.aurora.volume.max-transaction-bytes)"));
+    }
+  }
+
+  private byte[] copyOf(long number, int overwritten) {
+    return overwritten == PAGE_BYTES ? new byte[PAGE_BYTES] : block(number).clone();
+  }
+
+  @Override
+  public void truncate(long size) {
+    dirty.tailMap(Superblock.blocks(size), true).clear();
+    current = current.withSize(size);
+  }
+
+  private byte[] block(long number) {
+    byte[] written = dirty.get(number);
+    if (written != null) {
+      return written;
+    }
+    long blocks = Superblock.blocks(stored.size());
+    if (number >= blocks) {
+      return new byte[PAGE_BYTES];
+    }
+    CompletableFuture<byte[]> read = snapshot.read(stored.page(number)).toCompletableFuture();
+    if (!read.isDone() && number == lastBlock + 1) { // a scan, which would wait for each page
+      for (long ahead = number + 1; ahead < Math.min(blocks, number + READ_AHEAD); ahead++) {
+        snapshot.read(stored.page(ahead));
+      }
+    }
+    lastBlock = number;
+    return await(read);
+  }
+
+  private byte[] fetch(long page) {
+    return await(snapshot.read(page).toCompletableFuture());
+  }
+
+  private static byte[] await(CompletableFuture<byte[]> read) {
+    try {
+      return read.get();
+    } catch (ExecutionException e) {
+      throw new Failure(
+          new SqlException(
+              Reason.UNAVAILABLE, "a page could not be read: " + e.getCause().getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The redo of what was written (§3.2). Each commit of SQLite raises the change counter. */
+  List<Change> changes() {
+    List<Change> changes = new ArrayList<>(spare);
+    byte[] header = dirty.get(0L);
+    if (header != null && size() > 0 && (stored.size() == 0 || counterDiffers(header))) {
+      long blocks = Superblock.blocks(stored.size());
+      dirty.forEach(
+          (number, block) -> {
+            long page = stored.page(number);
+            changes.add(
+                number < blocks
+                    ? Change.between(page, fetch(page), block)
+                    : Change.replace(page, block));
+          });
+      changes.removeIf(Change::isEmpty);
+      for (long number = Superblock.blocks(size()); number < blocks; number++) {
+        changes.add(Change.erase(stored.page(number)));
+      }
+    }
+    if (!current.equals(stored)) {
+      changes.add(Change.between(Superblock.PAGE, stored.toPage(), current.toPage()));
+    }
+    return changes;
+  }
+
+  /** False if an import has swapped the file under SQLite. */
+  boolean holdsOnlySql() {
+    return current.imports() == stored.imports();
+  }
+
+  private boolean counterDiffers(byte[] header) {
+    return ByteBuffer.wrap(header).getInt(CHANGE_COUNTER)
+        != ByteBuffer.wrap(fetch(stored.page(0))).getInt(CHANGE_COUNTER);
+  }
+
+  /** Takes the spare area for an import. An import that had it fails at its next step. */
+  public void claimSpare(long importer) {
+    current = current.withSpare(current.spareSize(), importer);
+  }
+
+  /** Frees a part of the spare area, and returns the bytes that are left. */
+  public long eraseSpare(long importer) {
+    checkOwner(importer);
+    long end = Superblock.blocks(current.spareSize());
+    long first = Math.max(0, end - ERASED_AT_ONCE);
+    for (long number = first; number < end; number++) {
+      spare.add(Change.erase(current.sparePage(number)));
+    }
+    current = current.withSpare(first * PAGE_BYTES, importer);
+    return current.spareSize();
+  }
+
+  /** Puts the next piece of a file into the spare area. It begins at a block's start. */
+  public void fillSpare(long importer, long position, byte[] piece) {
+    checkOwner(importer);
+    checkFilled(position <= current.spareSize());
+    for (int at = 0; at < piece.length; at += PAGE_BYTES) {
+      long page = current.sparePage((position + at) / PAGE_BYTES);
+      spare.add(Change.replace(page, Arrays.copyOfRange(piece, at, at + PAGE_BYTES)));
+    }
+    current = current.withSpare(position + piece.length, importer);
+  }
+
+  /** Makes the spare area the file. */
+  public void swap(long importer, long size) {
+    checkOwner(importer);
+    checkFilled(size == current.spareSize());
+    current = current.swapped();
+  }
+
+  /** A step that its client has given up and repeated may still run, out of its order. */
+  private static void checkFilled(boolean withoutGap) {
+    if (!withoutGap) {
+      throw new SqlException(Reason.UNAVAILABLE, "the import has lost a piece; begin it again");
+    }
+  }
+
+  private void checkOwner(long importer) {
+    if (current.importer() != importer) {
+      throw new SqlException(Reason.CONFLICT, "another import has begun, and replaces this one");
+    }
+  }
+
+  /** Leaves SQLite in the middle of a call, so that its instance must be dropped. */
+  static final class Failure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Failure(SqlException cause) {
+      super(null, cause, false, false);
+    }
+  }
+}

@@ -1,0 +1,323 @@
+package dev.troupe.aurora.session;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.aurora.SqlDescription;
+import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.SqlException.Reason;
+import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.engine.Flag;
+import dev.troupe.aurora.engine.Limits;
+import dev.troupe.aurora.engine.Query;
+import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.session.Call.Op;
+import dev.troupe.aurora.session.Context.Phase;
+import dev.troupe.aurora.session.Outcome.Done;
+import dev.troupe.aurora.session.Statement.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * A session on its caller's node. It puts calls in order, answers those that need no engine, such
+ * as a deferred BEGIN, and hands the rest to its {@link Forwarder}.
+ */
+final class ClientSession implements SqlSession {
+  private static final int MOST_QUEUED = 128;
+  private static final SqlDescription NO_COLUMNS =
+      new SqlDescription(List.of(), List.of(), true, false);
+
+  private final Forwarder forwarder;
+  private final long maxStatementBytes;
+  private final AtomicInteger queued = new AtomicInteger();
+  private final AtomicReference<CompletionStage<Void>> last =
+      new AtomicReference<>(completedFuture(null));
+  private volatile boolean closed;
+
+  ClientSession(Router router, boolean readsAtReplica) {
+    forwarder = new Forwarder(router, readsAtReplica);
+    maxStatementBytes = router.database.settings.maxStatementBytes();
+  }
+
+  static SqlException lost(String why) {
+    return new SqlException(Reason.TRANSACTION_LOST, "the transaction was rolled back: " + why);
+  }
+
+  static SqlException unknownOutcome(String why) {
+    return new SqlException(
+        Reason.UNKNOWN_OUTCOME, "it is unknown whether the transaction has committed: " + why);
+  }
+
+  @Override
+  public CompletionStage<SqlResult> execute(String sql, List<?> arguments) {
+    List<List<Object>> values = List.of(values(arguments));
+    return enqueue(() -> run(sql, List.of(), values).thenApply(results -> results.get(0)));
+  }
+
+  @Override
+  public CompletionStage<SqlResult> execute(String sql, Map<String, ?> arguments) {
+    List<String> names = List.copyOf(arguments.keySet());
+    List<List<Object>> values = List.of(values(names.stream().map(arguments::get).toList()));
+    return enqueue(() -> run(sql, names, values).thenApply(results -> results.get(0)));
+  }
+
+  @Override
+  public CompletionStage<List<SqlResult>> executeMany(
+      String sql, List<? extends List<?>> arguments) {
+    List<List<Object>> values = arguments.stream().map(ClientSession::values).toList();
+    return enqueue(
+        () -> values.isEmpty() ? completedFuture(List.of()) : run(sql, List.of(), values));
+  }
+
+  @Override
+  public CompletionStage<List<SqlResult>> executeScript(String sql) {
+    return enqueue(
+        () -> {
+          CompletableFuture<List<SqlResult>> all = new CompletableFuture<>();
+          new Script(Tokens.split(sql).iterator(), all).proceed();
+          return all;
+        });
+  }
+
+  private final class Script {
+    private final Iterator<String> statements;
+    private final CompletableFuture<List<SqlResult>> all;
+    private final List<SqlResult> results = new ArrayList<>();
+
+    /** Keeps a statement that is answered at once from deepening the stack. */
+    private final AtomicInteger due = new AtomicInteger();
+
+    private long bytes;
+
+    Script(Iterator<String> statements, CompletableFuture<List<SqlResult>> all) {
+      this.statements = statements;
+      this.all = all;
+    }
+
+    void proceed() {
+      if (due.getAndIncrement() > 0) {
+        return;
+      }
+      do {
+        if (!statements.hasNext()) {
+          all.complete(results);
+        } else {
+          String sql = statements.next();
+          attempt(() -> run(sql, List.of(), List.of(List.of()))).whenComplete(this::took);
+        }
+      } while (due.decrementAndGet() > 0);
+    }
+
+    private void took(List<SqlResult> result, Throwable error) {
+      long limit = forwarder.settings().read().resultBytes();
+      if (error != null) {
+        all.completeExceptionally(error);
+        return;
+      }
+      results.addAll(result);
+      bytes += result.get(0).rows().stream().mapToLong(Limits::bytes).sum();
+      if (bytes > limit && statements.hasNext()) {
+        all.completeExceptionally(
+            Limits.exceeded("the script's results have", "max-result-bytes", limit));
+      } else {
+        proceed();
+      }
+    }
+  }
+
+  @Override
+  public CompletionStage<SqlDescription> describe(String sql) {
+    return enqueue(
+        () -> {
+          Query query = checked(Query.of(sql));
+          return switch (Statement.of(sql).kind()) {
+            case NOTHING, BEGIN, BEGIN_WRITE, COMMIT, ROLLBACK, SET -> completedFuture(NO_COLUMNS);
+            default -> forwarder.send(Op.DESCRIBE, query, false).thenApply(Done::description);
+          };
+        });
+  }
+
+  /** A step of an import or export. Returns its one row, if it has one. */
+  CompletionStage<List<Object>> step(Op op, Object... arguments) {
+    Query query = new Query("", List.of(), List.of(values(Arrays.asList(arguments))), false);
+    return enqueue(
+        () ->
+            forwarder
+                .send(op, query, op == Op.IMPORT_END)
+                .thenApply(
+                    done ->
+                        done.results().isEmpty()
+                            ? List.of()
+                            : done.results().get(0).rows().get(0)));
+  }
+
+  private CompletionStage<List<SqlResult>> run(
+      String sql, List<String> names, List<List<Object>> arguments) {
+    Statement statement = Statement.of(sql);
+    Kind kind = statement.kind();
+    Query query = checked(new Query(sql, names, arguments, kind == Kind.CHANGE_ROWS));
+    Phase phase = forwarder.context().phase();
+    boolean alone = phase == Phase.NONE;
+    if (arguments.size() > 1 && kind != Kind.READ && kind != Kind.CHANGE_ROWS) {
+      throw new SqlException(Reason.SQL, "only queries and changes of rows can run many times");
+    } else if (kind == Kind.COMMIT || kind == Kind.ROLLBACK) {
+      return end(kind == Kind.COMMIT, query, phase);
+    } else if (kind != Kind.NOTHING) {
+      forwarder.checkNotFailed();
+    }
+    if (!alone && (kind == Kind.BEGIN || kind == Kind.BEGIN_WRITE)) {
+      throw new SqlException(Reason.SQL, "cannot start a transaction within a transaction");
+    }
+    return switch (kind) {
+      case READ -> send(Op.READ, query, false);
+      case CHANGE_ROWS, WRITE -> send(Op.WRITE, query, alone);
+      case BEGIN_WRITE, SAVEPOINT -> send(Op.WRITE, query, false);
+      case RELEASE -> send(Op.WRITE, query, phase == Phase.WRITING);
+      case BEGIN -> local(forwarder.context().in(Phase.BEGUN));
+      case SET -> local(set(statement.flag(), statement.on(), alone));
+      default -> local(forwarder.context());
+    };
+  }
+
+  /** As in SQLite, one of these pragmas acts only outside a transaction, and one only inside. */
+  private Context set(Flag flag, boolean on, boolean alone) {
+    Context context = forwarder.context();
+    return flag == (alone ? Flag.DEFER_FOREIGN_KEYS : Flag.FOREIGN_KEYS)
+        ? context
+        : context.with(context.variables().with(flag, on));
+  }
+
+  private CompletionStage<List<SqlResult>> end(boolean commit, Query query, Phase phase) {
+    Context ended = forwarder.context().in(Phase.NONE);
+    if (phase == Phase.NONE) {
+      String verb = commit ? "commit" : "rollback";
+      throw new SqlException(Reason.SQL, "cannot " + verb + " - no transaction is active");
+    } else if (phase == Phase.FAILED && commit) {
+      forwarder.become(ended);
+      throw lost("an earlier error has ended it");
+    } else if (!phase.isHeld()) {
+      return local(ended);
+    }
+    return forwarder
+        .send(commit ? Op.COMMIT : Op.ROLLBACK, query, commit && phase == Phase.WRITING)
+        .handle(
+            (done, error) -> {
+              if (forwarder.context().phase() == Phase.FAILED) {
+                forwarder.become(forwarder.context().in(Phase.NONE));
+              }
+              if (error != null && (commit || forwarder.context().phase() != Phase.NONE)) {
+                throw new CompletionException(error);
+              }
+              return nothing();
+            });
+  }
+
+  private CompletionStage<List<SqlResult>> send(Op op, Query query, boolean mayCommit) {
+    return forwarder.send(op, query, mayCommit).thenApply(Done::results);
+  }
+
+  private CompletionStage<List<SqlResult>> local(Context next) {
+    forwarder.become(next);
+    return completedFuture(nothing());
+  }
+
+  private List<SqlResult> nothing() {
+    long rowid = forwarder.context().variables().lastInsertRowid();
+    return List.of(new SqlResult(List.of(), List.of(), 0, rowid));
+  }
+
+  private Query checked(Query query) {
+    if (query.bytes() > maxStatementBytes) {
+      throw Limits.exceeded(
+          "the statement with its arguments has", "max-statement-bytes", maxStatementBytes);
+    }
+    return query;
+  }
+
+  private static List<Object> values(List<?> arguments) {
+    List<Object> values = new ArrayList<>(arguments.size());
+    for (Object it : arguments) {
+      if (it == null || it instanceof Long || it instanceof String || it instanceof byte[]) {
+        values.add(it);
+      } else if (it instanceof Double || it instanceof Float) {
+        values.add(((Number) it).doubleValue());
+      } else if (it instanceof Integer || it instanceof Short || it instanceof Byte) {
+        values.add(((Number) it).longValue());
+      } else if (it instanceof Boolean truth) {
+        values.add(truth ? 1L : 0L);
+      } else {
+        throw new IllegalArgumentException("SQLite has no type for " + it.getClass().getName());
+      }
+    }
+    return values;
+  }
+
+  private <T> CompletionStage<T> enqueue(Supplier<CompletionStage<T>> work) {
+    if (queued.incrementAndGet() > MOST_QUEUED) {
+      queued.decrementAndGet();
+      return CompletableFuture.failedFuture(
+          new SqlException(Reason.UNAVAILABLE, MOST_QUEUED + " calls of this session wait"));
+    }
+    CompletableFuture<T> result = new CompletableFuture<>();
+    CompletableFuture<Void> finished = new CompletableFuture<>();
+    last.getAndSet(finished)
+        .thenRun(
+            () -> {
+              forwarder.clearCancel();
+              attempt(work)
+                  .whenComplete(
+                      (value, error) -> {
+                        queued.decrementAndGet();
+                        if (error == null) {
+                          result.complete(value);
+                        } else {
+                          boolean wrapped = error instanceof CompletionException;
+                          result.completeExceptionally(wrapped ? error.getCause() : error);
+                        }
+                        finished.complete(null);
+                      });
+            });
+    return result;
+  }
+
+  private <T> CompletionStage<T> attempt(Supplier<CompletionStage<T>> work) {
+    try {
+      if (closed) {
+        throw new SqlException(Reason.CANCELLED, "the session is closed");
+      }
+      return work.get();
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public Transaction transaction() {
+    return switch (forwarder.context().phase()) {
+      case NONE -> Transaction.NONE;
+      case FAILED -> Transaction.FAILED;
+      default -> Transaction.OPEN;
+    };
+  }
+
+  @Override
+  public void cancel() {
+    forwarder.cancel();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    forwarder.cancel();
+    last.get().thenRun(forwarder::close);
+  }
+}

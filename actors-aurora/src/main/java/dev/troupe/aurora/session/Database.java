@@ -1,0 +1,46 @@
+package dev.troupe.aurora.session;
+
+import dev.troupe.aurora.engine.Engine;
+import dev.troupe.aurora.volume.Volume;
+import dev.troupe.net.NodeClock;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/** What the sessions of one node share. */
+final class Database {
+  final Volume volume;
+  final SqlSettings settings;
+  final NodeClock clock;
+  final Pool readers;
+
+  /** Has one engine, and to hold it is to have the turn to write. */
+  final Pool writer;
+
+  /** A query with one of these may keep its engine while others wait. */
+  final Semaphore longQueries;
+
+  final Semaphore sessions;
+  final LongAdder statements = new LongAdder();
+  final LongAdder errors = new LongAdder();
+  final LongAdder commits = new LongAdder();
+
+  Database(Volume volume, SqlSettings settings, NodeClock clock) {
+    this.volume = volume;
+    this.settings = settings;
+    this.clock = clock;
+    readers =
+        new Pool(
+            Stream.generate(() -> new Engine(false, settings.read(), 0))
+                .limit(settings.readEngines())
+                .toList());
+    writer = new Pool(List.of(new Engine(true, settings.write(), volume.maxTransactionBytes())));
+    longQueries = new Semaphore(settings.readEngines() - 1);
+    sessions = new Semaphore(settings.maxActiveSessions());
+  }
+
+  SqlCounters counters() {
+    return new SqlCounters(statements.sum(), errors.sum(), commits.sum(), writer.waiters());
+  }
+}

@@ -1,0 +1,210 @@
+package dev.troupe.aurora.session;
+
+import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.SqlException.Reason;
+import dev.troupe.aurora.engine.Flag;
+import dev.troupe.aurora.engine.Query;
+import dev.troupe.aurora.session.Call.Op;
+import dev.troupe.aurora.session.Context.Phase;
+import dev.troupe.aurora.session.Outcome.Done;
+import dev.troupe.aurora.session.Router.Route;
+import dev.troupe.aurora.session.Router.Target;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Carries one session's calls, one at a time, to the node that can serve them. It tries again only
+ * what cannot have committed.
+ */
+final class Forwarder {
+  private final Router router;
+  private final boolean readsAtReplica;
+  private final AtomicReference<Route> held = new AtomicReference<>();
+  private volatile Context context = Context.INITIAL;
+  private volatile boolean cancelled;
+  private volatile Delivery current;
+
+  Forwarder(Router router, boolean readsAtReplica) {
+    this.router = router;
+    this.readsAtReplica = readsAtReplica;
+  }
+
+  SqlSettings settings() {
+    return router.database.settings;
+  }
+
+  Context context() {
+    return context;
+  }
+
+  void become(Context next) {
+    boolean ended = next.phase() == Phase.NONE;
+    context = ended ? next.with(next.variables().with(Flag.DEFER_FOREIGN_KEYS, false)) : next;
+  }
+
+  void checkNotFailed() {
+    if (context.phase() == Phase.FAILED) {
+      throw ClientSession.lost("statements fail until ROLLBACK");
+    }
+  }
+
+  CompletionStage<Done> send(Op op, Query query, boolean mayCommit) {
+    checkNotFailed();
+    Delivery delivery = new Delivery(op, query, mayCommit);
+    current = delivery;
+    delivery.attempt();
+    return delivery.done;
+  }
+
+  void clearCancel() {
+    cancelled = false;
+  }
+
+  void cancel() {
+    cancelled = true;
+    Delivery delivery = current;
+    if (delivery != null) {
+      delivery.cancel.run();
+    }
+  }
+
+  void close() {
+    Route route = held.getAndSet(null);
+    if (route != null) {
+      route.link().close();
+    }
+    become(context.in(Phase.NONE));
+  }
+
+  private final class Delivery {
+    final CompletableFuture<Done> done = new CompletableFuture<>();
+    private final Op op;
+    private final Query query;
+    private final boolean mayCommit;
+    private final long began = router.database.clock.monotonicNanos();
+    private int attempts;
+    private ReadSet earlier;
+    volatile Runnable cancel = () -> {};
+
+    Delivery(Op op, Query query, boolean mayCommit) {
+      this.op = op;
+      this.query = query;
+      this.mayCommit = mayCommit;
+    }
+
+    void attempt() {
+      if (router.isStopped()) {
+        giveUp(new SqlException(Reason.UNAVAILABLE, "this node has stopped"));
+        return;
+      } else if (cancelled && op != Op.ROLLBACK) {
+        giveUp(Run.cancelled());
+        return;
+      }
+      // After a failure at a replica the writer is asked, and then a replica again.
+      boolean atWriter = !readsAtReplica || op.writes || attempts % 2 == 1;
+      Optional<Route> found = Optional.ofNullable(held.getAndSet(null));
+      Optional<Route> route =
+          found.or(() -> (atWriter ? router.writer() : router.replica()).flatMap(router::borrow));
+      if (route.isEmpty()) {
+        retry("no writer is reachable");
+      } else {
+        call(route.get(), atWriter);
+      }
+    }
+
+    private void call(Route route, boolean atWriter) {
+      Target target = route.target();
+      Phase phase = context.phase();
+      boolean needsWriter = phase.isHeld() ? phase == Phase.WRITING : atWriter;
+      Call call = new Call(op, query, context.having(router.seen.get()), atWriter, earlier);
+      AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
+      cancel = () -> stop.get().run(); // set first, because the outcome may begin another attempt
+      stop.set(
+          route
+              .link()
+              .call(
+                  call,
+                  () -> needsWriter ? router.isWriter(target) : router.isReachable(target),
+                  outcome -> on(route, outcome)));
+      if (cancelled && op != Op.ROLLBACK) {
+        stop.get().run();
+      }
+    }
+
+    private void on(Route route, Outcome outcome) {
+      if (outcome instanceof Outcome.Answer answer) {
+        onAnswer(route, answer);
+      } else if (outcome instanceof Outcome.NotNow notNow) {
+        router.giveBack(route);
+        earlier = notNow.reads();
+        context = context.phase().isHeld() ? context.in(Phase.BEGUN) : context;
+        retry(notNow.why());
+      } else {
+        router.discard(route);
+        onLost((Outcome.Lost) outcome);
+      }
+    }
+
+    private void onAnswer(Route route, Outcome.Answer answer) {
+      if (answer.context().phase().isHeld()) {
+        held.set(route);
+      } else {
+        router.giveBack(route);
+      }
+      router.seen.accumulateAndGet(answer.context().seen(), Math::max);
+      become(answer.context());
+      if (!(answer instanceof Outcome.Failure failure)) {
+        current = null;
+        done.complete((Done) answer);
+      } else if (failure.reason() == Reason.UNKNOWN_OUTCOME
+          && !mayCommit
+          && query.sql().isEmpty()) {
+        retry(failure.message()); // a step of an import, which may run twice
+      } else {
+        fail(new SqlException(failure.reason(), failure.code(), failure.message()));
+      }
+    }
+
+    private void onLost(Outcome.Lost lost) {
+      boolean inTransaction = context.phase().isHeld();
+      if (inTransaction) {
+        become(context.in(Phase.FAILED));
+      }
+      if (lost.sent() && mayCommit) {
+        fail(ClientSession.unknownOutcome(lost.why()));
+      } else if (inTransaction) {
+        fail(ClientSession.lost(lost.why()));
+      } else {
+        retry(lost.why());
+      }
+    }
+
+    private void retry(String why) {
+      Duration limit = settings().unavailableAfter();
+      if (router.database.clock.monotonicNanos() - began > limit.toNanos()) {
+        String time = SqlSettings.named(limit, "unavailable-after");
+        giveUp(
+            new SqlException(
+                Reason.UNAVAILABLE, "the database was not available for " + time + ": " + why));
+      } else if (attempts++ == 0 || !router.later(this::attempt)) {
+        attempt();
+      }
+    }
+
+    /** For a call that has had no effect. A transaction that was between two nodes is lost. */
+    private void giveUp(SqlException why) {
+      if (earlier != null) {
+        become(context.in(Phase.FAILED));
+      }
+      fail(why);
+    }
+
+    private void fail(SqlException why) {
+      current = null;
+      done.completeExceptionally(why);
+    }
+  }
+}

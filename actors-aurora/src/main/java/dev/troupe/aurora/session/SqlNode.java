@@ -1,0 +1,74 @@
+package dev.troupe.aurora.session;
+
+import dev.troupe.aurora.Aurora;
+import dev.troupe.aurora.volume.Volume;
+import dev.troupe.aurora.volume.VolumeNode;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.kryo.KryoCodec;
+import dev.troupe.net.Address;
+import dev.troupe.net.Network;
+import dev.troupe.net.NodeClock;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The sessions and engines of one node. */
+@InternalApi
+public final class SqlNode {
+  private final Database database;
+  private final Aurora client;
+
+  /** {@code reachable} gives the hosts of the nodes that run the database and seem alive. */
+  SqlNode(
+      ActorSystem<?> system,
+      Volume volume,
+      Network network,
+      Address self,
+      Supplier<List<Address>> reachable) {
+    SecureRandom random = new SecureRandom();
+    database = new Database(volume, SqlSettings.of(system.settings().config()), NodeClock.system());
+    Peers peers = new Peers(network, self, KryoCodec.of(system), new ConcurrentHashMap<>());
+    Router router = new Router(database, peers, reachable, random);
+    router.start(
+        system.systemActorOf(
+            SqlHost.create(database, peers, router, random), SqlHost.NAME, Props.empty()));
+    client =
+        new SqlClient(router, system.dispatchers().lookup(DispatcherSelector.blocking()), random);
+  }
+
+  /** Starts them on a member of a cluster, above its part of the volume. */
+  public static SqlNode start(ActorSystem<?> system, Volume volume) {
+    ClusterNode node = ClusterNode.get(system);
+    return new SqlNode(
+        system,
+        volume,
+        node.network(),
+        node.address(SqlHost.NAME),
+        () ->
+            node.directory().playing(VolumeNode.ROLE).stream()
+                .filter(Directory.Node::reachable)
+                .map(other -> other.address(SqlHost.NAME))
+                .toList());
+  }
+
+  /** The database, from this node. */
+  public Aurora client() {
+    return client;
+  }
+
+  /** What this node's engines have done. */
+  public SqlCounters counters() {
+    return database.counters();
+  }
+
+  /** The actors below {@code /system} that must never end. */
+  public List<String> actors() {
+    return List.of(SqlHost.NAME);
+  }
+}
