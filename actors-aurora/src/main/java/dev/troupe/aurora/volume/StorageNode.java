@@ -23,8 +23,6 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's disk. It is the parent of the segments that the configuration puts there, and passes
@@ -32,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 final class StorageNode extends AbstractBehavior<StorageNode.Input> {
   static final String NAME = "aurora-storage";
-  private static final Logger LOG = LoggerFactory.getLogger(StorageNode.class);
 
   interface Input {}
 
@@ -56,6 +53,9 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
 
   private Configuration configuration;
 
+  /** Counts down from the end of a segment to a look for what it could not delete. */
+  private long ticksToSweep;
+
   private StorageNode(ActorContext<Input> context, Host host, Store disk) {
     super(context);
     this.host = host;
@@ -63,11 +63,11 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     this.store = new PageStore(disk, KryoCodec.of(context.getSystem()));
     Identity identity = store.identity().orElseGet(this::format);
     configuration = identity.configuration();
-    Map<Long, Checkpoint> saved = store.checkpoints();
+
     host.full = !disk.hasRoom();
     host.disk = identity.disk();
     host.saved = configuration;
-    saved.forEach(this::spawn);
+    spawnSaved();
     spawnNew();
     host.network.register(NAME, ToStorage.class, context.getSelf());
   }
@@ -133,6 +133,9 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     if (host.segments.size() >= segments.size()) {
       replayed.clear();
     }
+    if (--ticksToSweep == 0) {
+      spawnSaved();
+    }
     Map<Integer, Long> redoOfGroup = new HashMap<>();
     for (Child child : segments.values()) {
       SegmentReport report = host.segments.get(child.id());
@@ -158,6 +161,12 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
       spawnNew();
     }
     return this;
+  }
+
+  private void spawnSaved() {
+    Map<Long, Checkpoint> saved = store.checkpoints();
+    saved.keySet().removeAll(segments.keySet());
+    saved.forEach(this::spawn);
   }
 
   private void spawnNew() {
@@ -187,11 +196,13 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
         && !SegmentLife.isRemoved(ended.segment(), configuration)) {
       throw new IllegalStateException("segment " + ended.segment() + " has failed");
     }
-    LOG.debug("Segment {} is removed", ended.segment());
+    ticksToSweep = 2 * host.settings.timeoutTicks();
     return this;
   }
 
   private Behavior<Input> end() {
+    // The supervisor would stop them in an order that no seed decides.
+    segments.values().forEach(child -> getContext().stop(child.actor()));
     host.network.unregister(NAME);
     host.segments.clear();
     disk.close();

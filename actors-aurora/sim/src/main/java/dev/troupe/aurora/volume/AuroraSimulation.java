@@ -63,6 +63,7 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
   }
 
   private static void withoutFaults(VolumeWorld world, ListAppends load) {
+    world.sim.runFor(Mishaps.DYING);
     world.carries = sent -> true;
     world.sim.heal();
     world.sim.runFor(Duration.ofMillis(700)); // the manager's last news from the faults grow old

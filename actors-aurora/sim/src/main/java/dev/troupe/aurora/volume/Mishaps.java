@@ -11,6 +11,9 @@ import java.util.random.RandomGenerator;
 
 /** The faults that aim at the volume's design. Each call draws one. */
 final class Mishaps implements Runnable {
+  /** For so long a dying writer reaches only some nodes. */
+  static final Duration DYING = Duration.ofMillis(90);
+
   /** Pages rot so seldom that one good copy stays, also beside a lost disk. */
   private static final int MOST_DAMAGES = 2;
 
@@ -57,7 +60,7 @@ final class Mishaps implements Runnable {
             !(sent.from().equals(writer) && sent.content() instanceof Write)
                 || random.nextInt(3) == 0;
     sim.schedule(
-        Duration.ofMillis(90),
+        DYING,
         () -> {
           crash(writer, Duration.ofMillis(random.nextLong(50, 900)));
           world.carries = nextToo ? this::killsRecovery : sent -> true;

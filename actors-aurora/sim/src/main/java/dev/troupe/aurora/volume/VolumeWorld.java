@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -223,30 +224,42 @@ final class VolumeWorld implements AutoCloseable {
   /** Runs until the manager's status is a wanted one. */
   VolumeStatus awaitStatus(String rule, Predicate<VolumeStatus> wanted) {
     List<VolumeStatus> found = new ArrayList<>();
+    AtomicReference<VolumeStatus> last = new AtomicReference<>();
     Cancellable asking =
         sim.every(
             Duration.ofMillis(100),
             () -> {
               var unused =
                   order(VolumeAdmin::status)
-                      .thenAccept(now -> Optional.of(now).filter(wanted).ifPresent(found::add));
+                      .thenAccept(
+                          now -> {
+                            last.set(now);
+                            Optional.of(now).filter(wanted).ifPresent(found::add);
+                          });
             });
-    sim.runUntil(rule, () -> !found.isEmpty(), LIMIT);
+    Duration end = sim.now().plus(LIMIT);
+    sim.runUntil(() -> !found.isEmpty() || sim.now().compareTo(end) > 0, LIMIT.multipliedBy(2));
     asking.cancel();
+    if (found.isEmpty()) {
+      throw sim.failure(rule, last.get() + " " + configuration());
+    }
     return found.get(0);
   }
 
   /** Until each node that is up follows or writes, and the segments are where they belong. */
   VolumeStatus awaitSettled() {
-    List<String> up = nodes.stream().filter(node -> sim.node(node).isUp()).toList();
+
     return awaitStatus(
         "the volume becomes whole",
-        now ->
-            now.settled()
-                && stateOf(now.writer()) == State.OPEN
-                && now.replicas().size() == up.size() - 1
-                && up.stream().filter(it -> stateOf(it) == State.FOLLOWING).count()
-                    == up.size() - 1);
+        now -> now.settled() && nodes.stream().allMatch(node -> playsItsPart(now, node)));
+  }
+
+  private boolean playsItsPart(VolumeStatus status, String node) {
+    if (node.equals(status.writer())) {
+      return sim.node(node).isUp() && stateOf(node) == State.OPEN;
+    }
+    boolean listed = status.replicas().stream().anyMatch(replica -> replica.node().equals(node));
+    return sim.node(node).isUp() ? listed && stateOf(node) == State.FOLLOWING : !listed;
   }
 
   /** Until each segment has merged the whole log into intact pages, and no other is on a disk. */
