@@ -192,6 +192,11 @@
       <artifactId>bcprov-jdk18on</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- What `./troupe` runs: target/cluster-app.jar, which names target/troupe/lib/*.jar. -->

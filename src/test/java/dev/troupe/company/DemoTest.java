@@ -82,6 +82,17 @@ class DemoTest {
 
   @Test
   @Tag("slow")
+  void aGuestCountsOnThoughItsPrimaryIsKilledTwice() throws Exception {
+    String options = TestCluster.javaOptions() + " -Dtroupe.vm.failure-timeout=5s";
+    Outcome outcome = Cli.startIn(temporary, "demo", "vm", "--java-options=" + options).await();
+    assertThat(outcome.expect(0).out())
+        .containsSubsequence("SIGKILL", "has taken over", "new backup", "SIGKILL", "has taken over")
+        .contains("EXACT: the answers 1 to ");
+    nothingIsLeft();
+  }
+
+  @Test
+  @Tag("slow")
   void brokenOffWhileNodesStart() throws Exception {
     Running demo = start(12_000);
     awaitLine(demo, "Starting 3 nodes in ");

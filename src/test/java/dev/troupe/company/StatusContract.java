@@ -56,7 +56,9 @@ final class StatusContract {
         "zookeeper",
         "slots",
         "webhdfs",
-        "memcached");
+        "memcached",
+        "sql",
+        "hrana");
     assertThat(node.path("ports")).allMatch(JsonNode::isInt);
   }
 

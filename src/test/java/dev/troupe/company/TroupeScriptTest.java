@@ -105,6 +105,24 @@ class TroupeScriptTest {
     assertThat(builds()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          troupe.node.with = [craq, aurora] | true
+          roles = ["gfs", "vm"]             | true
+          with = [craq] # or [vm]           | false
+          troupe.vm.max-guests = 3          | false
+          """)
+  void onlyANodeThatRunsWebAssemblyCompilesHugeMethods(String line, boolean compiles)
+      throws IOException {
+    Path file = Files.writeString(top.resolve("node.conf"), line + "\n");
+    ProcessBuilder script = builder(top.resolve("troupe"), "node", "--config", file.toString());
+    String words = Cli.start(script).await().expect(0).out();
+    assertThat(words.contains("<-XX:-DontCompileHugeMethods>")).isEqualTo(compiles);
+  }
+
   /** A real JVM reads the script's options, on a machine of the given size. */
   @ParameterizedTest
   @CsvSource({

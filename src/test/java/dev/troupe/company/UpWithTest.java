@@ -28,6 +28,7 @@ class UpWithTest {
         assertThat(client.set("session", "kept")).isEqualTo("STORED");
       }
       assertThat(cluster.place(1).logFile()).content().contains("n1 serves");
+      assertThat(cluster.processes()).noneMatch(node -> TestCluster.names(node, "HugeMethods"));
       long pid = cluster.pid(1);
       cluster.up("--with", "craq").expect(0);
       assertThat(cluster.pid(1)).as("no second restart").isEqualTo(pid);

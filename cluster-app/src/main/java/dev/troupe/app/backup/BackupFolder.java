@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A folder with the latest backup of each service: {@code store.bak}, {@code craq.gz}, {@code gfs}
- * and {@code frangipani}. Its file {@code troupe-backup} is its lock, and has the name of its
- * snapshots, so that a backup finds the one that a killed one has left.
+ * A folder with the latest backup of each service: {@code store.bak}, {@code craq.gz}, {@code
+ * aurora.db.gz}, {@code gfs} and {@code frangipani}. Its file {@code troupe-backup} is its lock,
+ * and has the name of its snapshots, so that a backup finds the one that a killed one has left.
  */
 @InternalApi
 public final class BackupFolder implements Closeable {
@@ -44,7 +44,8 @@ public final class BackupFolder implements Closeable {
     GFS("gfs", "files"),
     FRANGIPANI("frangipani", "files"),
     STORE("store.bak", "keys"),
-    CRAQ("craq.gz", "items");
+    CRAQ("craq.gz", "items"),
+    AURORA("aurora.db.gz", "pages");
 
     private final String file;
     private final String things;
@@ -72,7 +73,7 @@ public final class BackupFolder implements Closeable {
   }
 
   /**
-   * Of one file system, or of the chains, whose items count as files.
+   * Of one file system, or of another service, whose items or pages count as files.
    *
    * @param taken when its snapshot was
    * @param bytes of all files
@@ -193,6 +194,7 @@ public final class BackupFolder implements Closeable {
               service,
               it -> new FrangipaniBackup(new FsConnection(it, Optional.empty(), FRANGIPANI_LIMIT)));
       case CRAQ -> new ItemBackup(service.in(folder), screen);
+      case AURORA -> new DatabaseBackup(service.in(folder), screen);
       case STORE -> throw new IllegalArgumentException("Backup and Restore copy the store");
     };
   }

@@ -3,10 +3,14 @@ package dev.troupe.app.backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -14,6 +18,9 @@ import java.util.zip.GZIPOutputStream;
 /** A file of a backup. Gzip gives it a checksum and a length, and any machine a way to read it. */
 final class GzipFile {
   private static final int BUFFER = 64 << 10;
+
+  /** Of MTIME in RFC 1952, which no checksum covers. */
+  private static final int TIME_AT = 4;
 
   interface Content {
     void writeTo(OutputStream out) throws IOException;
@@ -30,17 +37,38 @@ final class GzipFile {
 
   /** The file gets its name when all of it is on disk. */
   static void write(Path file, boolean compressed, Content content) throws IOException {
+    write(file, compressed, Instant.EPOCH, content);
+  }
+
+  /** The same, with a time in gzip's header. */
+  static void write(Path file, boolean compressed, Instant time, Content content)
+      throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".part");
     try {
       try (OutputStream raw = Files.newOutputStream(draft);
           OutputStream out = new Output(raw, compressed)) {
         content.writeTo(out);
       }
-      sync(draft);
+      try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+        channel.write(timeField().putInt((int) time.getEpochSecond()).flip(), TIME_AT);
+        channel.force(true);
+      }
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(draft);
     }
+  }
+
+  static Instant time(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      ByteBuffer field = timeField();
+      channel.read(field, TIME_AT);
+      return Instant.ofEpochSecond(Integer.toUnsignedLong(field.getInt(0)));
+    }
+  }
+
+  private static ByteBuffer timeField() {
+    return ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   /** The stream fails, at its end at the latest, if the file is damaged. */

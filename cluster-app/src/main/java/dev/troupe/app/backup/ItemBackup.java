@@ -8,9 +8,9 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.ops.ChainsClient;
-import dev.troupe.app.ops.ItemsSecret;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.RouteSecret;
 import dev.troupe.app.ops.Waits;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -164,16 +164,12 @@ final class ItemBackup implements ServiceBackup {
   private static HttpRequest.Builder request(Place node, String query) {
     URI uri = URI.create("http://" + Place.LOOPBACK + ":" + node.http() + "/items" + query);
     HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(LIMIT);
-    secret(node).ifPresent(secret -> request.header(ItemsSecret.HEADER, secret));
+    secret(node).ifPresent(secret -> request.header(RouteSecret.HEADER, secret));
     return request;
   }
 
   private static Optional<String> secret(Place node) {
-    try {
-      return ItemsSecret.read(node.data());
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, "craq: run this as the node's user: " + e, e);
-    }
+    return new RouteSecret(node.data(), "craq").read();
   }
 
   private static HttpResponse<byte[]> send(HttpClient http, HttpRequest.Builder request) {

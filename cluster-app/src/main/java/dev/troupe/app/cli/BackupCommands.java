@@ -132,7 +132,7 @@ final class BackupCommands {
     @Option(
         names = "--all",
         description =
-            "FILE is a folder for the store, GFS, Frangipani and CRAQ. "
+            "FILE is a folder for the store, GFS, Frangipani, CRAQ and Aurora. "
                 + "A later backup into it copies only the files' new bytes.")
     private boolean all;
 

@@ -2,13 +2,19 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.Screen;
 import dev.troupe.app.demo.Demo;
+import dev.troupe.app.demo.GuestDemo;
+import dev.troupe.app.ops.AddedRoles;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.LocalCluster;
+import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.NodeLauncher;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -17,6 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** Shows in two minutes what nodes are good for. */
@@ -28,7 +35,8 @@ import picocli.CommandLine.Spec;
           + "clients count in the store, which loses its leader. The demo exits with 1 unless "
           + "both results equal a sequential count. Ctrl-C ends it and leaves nothing "
           + "behind."
-    })
+    },
+    synopsisSubcommandLabel = "[vm]")
 final class DemoCommand implements Callable<Integer> {
 
   private static final int MAX_INCREMENTS = 100_000_000;
@@ -64,7 +72,10 @@ final class DemoCommand implements Callable<Integer> {
       description = "Decides the clients' nodes and the moment of the leader's kill.")
   private long seed;
 
-  @Option(names = "--keep", description = "Leave the nodes running, and say where they are.")
+  @Option(
+      names = "--keep",
+      scope = ScopeType.INHERIT,
+      description = "Leave the nodes running, and say where they are.")
   private boolean keep;
 
   @Mixin private JavaOptions javaOptions;
@@ -87,6 +98,35 @@ final class DemoCommand implements Callable<Integer> {
     }
     stage.played();
     return verdict;
+  }
+
+  @Command(
+      name = "vm",
+      description = {
+        "Counts on one connection while a guest's primary is killed twice.",
+        "The demo exits with 1 if the connection breaks, or an answer is missing or double."
+      })
+  int vm(@Mixin JavaOptions own) throws IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    DemoStage stage = new DemoStage(keep);
+    LocalCluster cluster =
+        stage.open(own.given().or(javaOptions::given).or(this::forFewProcessors));
+    Path data = cluster.file().data();
+    Files.writeString(
+        data.resolve(NodeConfigWriter.COMMON_FILE), "troupe.node.roles = [store, gfs]\n");
+    AddedRoles.add(data, List.of("vm"));
+    new GuestDemo(cluster, new Screen(out, System.console() != null, Duration.ofSeconds(2))).run();
+    out.println("\nWhat to try next:");
+    if (keep) {
+      out.println("  ./troupe vm move counter --data " + data);
+      out.println("  ./troupe down --data " + data);
+    } else {
+      out.println("  ./troupe up --detach --with vm");
+      out.println("  ./troupe vm run server.wasm --port 8080    examples/ has servers in C and Go");
+    }
+    out.flush();
+    stage.played();
+    return ExitCode.OK;
   }
 
   /**

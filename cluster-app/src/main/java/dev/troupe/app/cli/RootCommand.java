@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "troupe",
     description =
-        "Runs and operates Troupe: a Redis store, ZooKeeper, GFS, MapReduce and Frangipani.",
+        "Runs and operates Troupe: a Redis store, ZooKeeper, GFS, MapReduce, Frangipani, CRAQ, Aurora and VM FT.",
     versionProvider = Version.class,
     scope = CommandLine.ScopeType.INHERIT,
     mixinStandardHelpOptions = true,

@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
       SimFrangipaniCommand.class,
       SimZooKeeperCommand.class,
       SimCraqCommand.class,
+      SimAuroraCommand.class,
       SimCommand.Listing.class
     })
 final class SimCommand implements Runnable {

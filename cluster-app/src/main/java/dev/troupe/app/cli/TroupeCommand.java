@@ -32,6 +32,8 @@ import picocli.CommandLine.Spec;
       MrCommand.class,
       FsCommand.class,
       ZkCommand.class,
+      SqlCommand.class,
+      VmCommand.class,
       DemoCommand.class,
       SimCommand.class,
       BenchCommand.class,

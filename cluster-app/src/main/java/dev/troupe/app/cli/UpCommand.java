@@ -85,7 +85,7 @@ final class UpCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       split = ",",
       description =
-          "Add a system that is off by default: craq, with a memcached port on each node. "
+          "Add a system that is off by default: craq (memcached), aurora (SQL) or vm (guests). "
               + "It is remembered. Running nodes are restarted to add it.")
   private List<String> with = new ArrayList<>();
 

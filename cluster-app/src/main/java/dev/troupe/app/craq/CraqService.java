@@ -18,8 +18,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Chain replication: members of chains and a memcached port on each node that has the role. */
@@ -71,30 +69,14 @@ public final class CraqService implements NodeService {
     return new CraqPart(node.system(), craq, MemcachedPort.bind(node.system(), port), items);
   }
 
-  /** Starts nothing until some node has the role, so other clusters pay nothing for it. */
   @Override
   public void standBy(NodeContext node) {
-    AtomicBoolean started = new AtomicBoolean();
-    node.cluster()
-        .subscribe(
-            all -> {
-              if (all.values().stream().anyMatch(it -> it.roles().contains(name()))
-                  && !started.getAndSet(true)) {
-                node.system()
-                    .dispatchers()
-                    .lookup(DispatcherSelector.blocking())
-                    .execute(() -> CraqNode.get(node.system()));
-              }
-            });
+    node.oncePlayed(name(), () -> CraqNode.get(node.system()));
   }
 
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    boolean isAlone =
-        cluster.nodes().stream()
-            .filter(other -> !other.place().name().equals(leaving))
-            .allMatch(other -> other.reachable() && !other.services().has(name()));
-    if (isAlone) {
+    if (cluster.isAloneWith(name(), leaving)) {
       return CompletableFuture.completedFuture(
           Handover.refused(leaving + " is the only node that can hold chains"));
     }

@@ -1,9 +1,8 @@
 package dev.troupe.app.craq;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.troupe.app.node.NodeService;
-import dev.troupe.app.ops.ItemsSecret;
+import dev.troupe.app.node.RouteGuard;
+import dev.troupe.app.ops.RouteSecret;
 import dev.troupe.craq.CraqAdmin.Entry;
 import dev.troupe.craq.CraqAdmin.Page;
 import dev.troupe.craq.CraqNode;
@@ -11,11 +10,9 @@ import dev.troupe.craq.Item;
 import dev.troupe.craq.Key;
 import dev.troupe.craq.Result;
 import dev.troupe.craq.memcached.MemcachedSettings;
-import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,7 +27,6 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.slf4j.LoggerFactory;
 
 /**
  * The items, for {@code backup} and {@code restore}. {@code GET /items?chain=N&after=HEX} reads a
@@ -52,28 +48,10 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> a
   private static final int READ_MILLIS = 4000;
   private static final int BESIDE_KEY_AND_VALUE = 17;
 
-  /** Where the memcached port demands certificates, the route demands the {@link ItemsSecret}. */
+  /** Where the memcached port demands certificates, the route demands the {@link RouteSecret}. */
   static ItemsRoute of(ActorSystem<?> system, CraqNode craq, Path data) {
     boolean open = MemcachedSettings.of(system.settings().config()).tls().isEmpty();
-    try {
-      if (open) {
-        ItemsSecret.delete(data);
-        return new ItemsRoute(system, craq, request -> true);
-      }
-      byte[] secret = ItemsSecret.renew(data).getBytes(UTF_8);
-      return new ItemsRoute(system, craq, request -> shows(request, secret));
-    } catch (IOException e) { // a node with a full disk must start all the same
-      LoggerFactory.getLogger(ItemsRoute.class)
-          .warn("a backup of the items may fail until the next start: {}", e.toString());
-      return new ItemsRoute(system, craq, request -> open);
-    }
-  }
-
-  private static boolean shows(HttpRequest request, byte[] secret) {
-    return request
-        .getHeader(ItemsSecret.HEADER)
-        .filter(shown -> MessageDigest.isEqual(secret, shown.value().getBytes(UTF_8)))
-        .isPresent();
+    return new ItemsRoute(system, craq, RouteGuard.of(new RouteSecret(data, CraqNode.ROLE), open));
   }
 
   @Override

@@ -8,8 +8,10 @@ import dev.troupe.net.tls.PemFiles;
 import io.netty.channel.ChannelPipeline;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -54,5 +56,20 @@ public record NodeContext(
   @InternalApi
   public static Optional<PemFiles> certificateForClients(Config config) {
     return new SettingsReader(config).redisTls();
+  }
+
+  /**
+   * Runs a blocking task once some node has the role, so that other clusters pay nothing for it.
+   */
+  @InternalApi
+  public void oncePlayed(String role, Runnable task) {
+    AtomicBoolean started = new AtomicBoolean();
+    cluster.subscribe(
+        all -> {
+          if (all.values().stream().anyMatch(it -> it.roles().contains(role))
+              && !started.getAndSet(true)) {
+            system.dispatchers().lookup(DispatcherSelector.blocking()).execute(task);
+          }
+        });
   }
 }

@@ -96,7 +96,7 @@ final class PortClaim implements AutoCloseable {
           new InetSocketAddress(InetAddress.getLoopbackAddress(), first + Place.PORTS_A_NODE - 1));
       // The claim is the usual memcached port, so a node with that role takes another one.
       if (from(first).values().stream()
-          .filter(port -> port != socket.getLocalPort())
+          .filter(port -> port < socket.getLocalPort())
           .allMatch(port -> Ports.isFree(host, port) && Ports.isFree(Place.LOOPBACK, port))) {
         return Optional.of(socket);
       }

@@ -1,7 +1,9 @@
 package dev.troupe.app.ops;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,6 +51,20 @@ public final class AddedRoles {
           .getStringList("troupe.node.roles");
     } catch (ConfigException e) {
       throw CommandFailure.usage(e.getMessage());
+    }
+  }
+
+  /** The roles that a file of settings names for a node; none if it is broken or missing. */
+  static List<String> namedIn(Path file, String node) {
+    try {
+      Config config =
+          ConfigFiles.parseIfThere(file).withFallback(ConfigFactory.defaultReference()).resolve();
+      String own = ConfigUtil.joinPath("troupe", "node", "members", node, "roles");
+      List<String> keys =
+          config.hasPath(own) ? List.of(own) : List.of("troupe.node.roles", "troupe.node.with");
+      return keys.stream().flatMap(key -> config.getStringList(key).stream()).toList();
+    } catch (ConfigException broken) { // the node will say why
+      return List.of();
     }
   }
 

@@ -1,8 +1,6 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
@@ -22,20 +20,6 @@ public final class ChainsClient {
 
   /** A node that has the role; a ready one, if there is one. */
   public static Place node(List<Place> cluster) {
-    List<NodeView> nodes = new StatusClient().ask(cluster);
-    List<NodeView> playing = nodes.stream().filter(it -> it.services().has("craq")).toList();
-    if (playing.isEmpty()) {
-      throw nodes.stream().anyMatch(NodeView::reachable)
-          ? new CommandFailure(
-              ExitCode.FAILED,
-              "no running node of this machine has the role craq: `troupe up --with craq` adds it")
-          : new CommandFailure(ExitCode.NOBODY, "no node answers");
-    }
-    NodeView asked =
-        playing.stream()
-            .filter(it -> it.services().at("/craq/ready").asBoolean())
-            .findFirst()
-            .orElse(playing.get(0));
-    return asked.place();
+    return ServiceClient.of(cluster, "craq").node();
   }
 }

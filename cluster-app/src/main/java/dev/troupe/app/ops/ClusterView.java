@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What the nodes' answers amount to: lags, the exit status, and the JSON that checks rely on. */
 public final class ClusterView {
@@ -228,5 +229,13 @@ public final class ClusterView {
       json.put(key, member.path(key).textValue()); // null too of a node that does not know the key
     }
     return json;
+  }
+
+  /** Whether all nodes but this one answer, and none of them has the role. */
+  @InternalApi
+  public boolean isAloneWith(String role, String node) {
+    return nodes.stream()
+        .filter(other -> !other.place().name().equals(node))
+        .allMatch(other -> other.reachable() && !other.services().has(role));
   }
 }

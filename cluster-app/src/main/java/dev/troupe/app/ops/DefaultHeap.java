@@ -19,6 +19,9 @@ record DefaultHeap(long voter, long worker) {
 
   private static final long LEAST_OF_WORKER = 256;
 
+  /** What SQLite's engines with the volume may take, or the guests. */
+  private static final long FOR_A_LARGE_ROLE = 512;
+
   /** SerialGC pauses for seconds with more. */
   private static final long MOST = 1024;
 
@@ -42,6 +45,11 @@ record DefaultHeap(long voter, long worker) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A node's heap if it has so many of the roles aurora and vm. */
+  static long withRoles(long usual, long roles) {
+    return roles == 0 ? usual : Math.max(usual, LEAST_OF_VOTER + roles * FOR_A_LARGE_ROLE);
   }
 
   /** A full disk ends no start: the heap then grows at a later one. */

@@ -19,6 +19,9 @@ public final class NodeConfigWriter {
   /** The common file may say something of single voters. Only null ends HOCON's merging. */
   private static final String NO_MEMBERS = "troupe.node.members = null\ntroupe.node.members {}\n";
 
+  /** So that guests may have ports next to each other. */
+  private static final int GATEWAYS_APART = 100;
+
   private NodeConfigWriter() {}
 
   /** Puts the annotated file of all keys there, unless the user has one already. */
@@ -106,9 +109,18 @@ public final class NodeConfigWriter {
                 ports(place),
                 others,
                 password,
-                defaults,
+                defaults + gatewayOffset(cluster, place),
                 "file(" + quoted(cluster.data().resolve(COMMON_FILE).toString()) + ")")
         + AddedRoles.setting(cluster.data());
+  }
+
+  /** The nodes share one loopback, so only the first can open a guest's own port. */
+  private static String gatewayOffset(ClusterFile cluster, Place place) {
+    boolean runsGuests =
+        AddedRoles.read(cluster.data()).contains("vm")
+            || AddedRoles.namedIn(cluster.data().resolve(COMMON_FILE), place.name()).contains("vm");
+    int index = (place.redis() - cluster.basePort()) / Place.PORTS_A_NODE - 1;
+    return runsGuests ? "troupe.vm.gateway.port-offset = " + GATEWAYS_APART * index + "\n" : "";
   }
 
   /** In this node's file alone: the others still list the store's first voters. */

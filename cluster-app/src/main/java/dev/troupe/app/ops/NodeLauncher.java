@@ -82,7 +82,8 @@ public final class NodeLauncher {
   private static String defaultOptions(Place place, ClusterFile cluster) {
     DefaultHeap heap = DefaultHeap.onThisMachine(cluster.data(), cluster.places().size());
     long size = cluster.isWorker(place.name()) ? heap.worker() : heap.voter();
-    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC".formatted(size);
+    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC"
+        .formatted(DefaultHeap.withRoles(size, HugeMethods.rolesOf(place)));
   }
 
   private static Process start(Place place, String options) {
@@ -113,6 +114,7 @@ public final class NodeLauncher {
     command.addAll(OF_ALL);
     command.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
     command.addAll(OF_G1);
+    command.addAll(HugeMethods.options(place));
     Stream.of(options.split("\\s+")).filter(option -> !option.isEmpty()).forEach(command::add);
     command.addAll(OPENED);
     command.addAll(classArchive());

@@ -26,7 +26,11 @@ public enum NodePort {
   /** WebHDFS, to the files of GFS. It skips a number, which the port for monitoring has. */
   WEBHDFS(8, "gfs"),
   /** memcached's protocols, to the items of the chains. */
-  MEMCACHED(9, "craq");
+  MEMCACHED(9, "craq"),
+  /** PostgreSQL's protocol, to Aurora's database. */
+  SQL(10_000, "aurora"),
+  /** libSQL's Hrana over HTTP, to the same database. */
+  HRANA(10_001, "aurora");
 
   private final int offset;
 

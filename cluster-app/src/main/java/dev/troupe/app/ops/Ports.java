@@ -15,7 +15,10 @@ public final class Ports {
   public static final String HTTP_HOST = "127.0.0.1";
 
   private static final int FIRST_FREE_BASE = 10_000;
-  private static final int LAST_FREE_BASE = 32_000;
+
+  /** A node's last ports lie 10,000 higher, and Linux hands out those from 32,768. */
+  private static final int LAST_FREE_BASE = 22_600;
+
   private static final int PLACES = (LAST_FREE_BASE - FIRST_FREE_BASE) / Place.PORTS_A_NODE;
 
   /** Processes that start one after the other have pids one after the other. */

@@ -7,6 +7,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Every key that an operator may set, all of them commented out: this module's own text, and behind
@@ -18,7 +19,23 @@ public final class SettingsTemplate {
 
   /** Sections that stand in the {@code reference.conf} of their modules, and nowhere else. */
   private static final List<String> SECTIONS =
-      List.of("net", "gfs", "webhdfs", "mapreduce", "shards", "frangipani", "zookeeper", "craq");
+      List.of(
+          "net",
+          "gfs",
+          "webhdfs",
+          "mapreduce",
+          "shards",
+          "frangipani",
+          "zookeeper",
+          "craq",
+          "aurora",
+          "vmft");
+
+  /** Files of further keys, which the {@code reference.conf} of a section's module includes. */
+  private static final Map<String, List<String>> INCLUDED =
+      Map.of(
+          "aurora", List.of("aurora-sql.conf", "aurora-ports.conf"),
+          "vmft", List.of("troupe-vm-wasm.conf"));
 
   private SettingsTemplate() {}
 
@@ -31,6 +48,10 @@ public final class SettingsTemplate {
       for (String section : SECTIONS) {
         for (URL file : defaults) {
           text.append(section(section, read(file)));
+        }
+        for (String file : INCLUDED.getOrDefault(section, List.of())) {
+          String own = read(loader.getResource(file)).replaceAll("troupe.kryo.modules.*\n+", "");
+          text.append('\n').append(commentedOut(own));
         }
       }
       return text.toString();
@@ -49,7 +70,11 @@ public final class SettingsTemplate {
         start >= 0
             ? file.substring(file.indexOf('\n', start) + 1)
             : file.contains("\ntroupe." + name + " {") ? "\n" + file : "";
-    return own.replaceAll("(?m)^( *)(?=[a-z][a-z0-9.-]* *=)", "$1#");
+    return commentedOut(own);
+  }
+
+  private static String commentedOut(String settings) {
+    return settings.replaceAll("(?m)^( *)(?=[a-z][a-z0-9.-]* *=)", "$1#");
   }
 
   private static String read(URL file) throws IOException {

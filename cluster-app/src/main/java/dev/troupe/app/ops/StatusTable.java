@@ -34,7 +34,9 @@ public final class StatusTable {
       members.forEach(member -> rows.add(row(node, memberCells(view, member))));
     }
     List<List<String>> services = services(view);
-    return services.isEmpty() ? render(rows) : render(rows) + "\n" + render(services);
+    return services.isEmpty()
+        ? TextTable.of(rows)
+        : TextTable.of(rows) + "\n" + TextTable.of(services);
   }
 
   private static List<List<String>> services(ClusterView view) {
@@ -107,19 +109,5 @@ public final class StatusTable {
   private static String redis(Place place) {
     String host = place.host().contains(":") ? "[" + place.host() + "]" : place.host();
     return place.host().equals(Place.LOOPBACK) ? "" + place.redis() : host + ":" + place.redis();
-  }
-
-  private static String render(List<List<String>> rows) {
-    StringBuilder text = new StringBuilder();
-    for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder();
-      for (int column = 0; column < row.size(); column++) {
-        int c = column;
-        int width = rows.stream().mapToInt(r -> r.get(c).length()).max().orElse(0);
-        line.append(String.format("%-" + (width + 2) + "s", row.get(column)));
-      }
-      text.append(line.toString().stripTrailing()).append('\n');
-    }
-    return text.toString();
   }
 }

@@ -1,30 +1,24 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.app.node.Commands.get;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.AddedRoles;
 import dev.troupe.app.ops.ClusterFile;
-import dev.troupe.app.ops.LocalHttp;
 import dev.troupe.app.ops.NodeConfigWriter;
 import dev.troupe.app.ops.Place;
 import dev.troupe.craq.Craq;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.Key;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +45,8 @@ class CraqServiceTest {
 
   @Test
   void upRefusesARoleThatCouldNotStart() {
-    assertThat(troupe(ExitCode.USAGE, "up", "--with", "crack")).contains("takes craq, not crack");
+    assertThat(troupe(ExitCode.USAGE, "up", "--with", "crack"))
+        .contains("takes aurora, craq, vm, not crack");
     NodesInThisJvm.configure(folder, "troupe.node.roles = [store]");
     assertThat(troupe(ExitCode.USAGE, "up", "--with", "craq")).contains("craq needs gfs");
     assertThat(AddedRoles.read(folder)).isEmpty();
@@ -177,11 +172,6 @@ class CraqServiceTest {
     return NodeSettings.of(NodeConfig.load(place.configFile()));
   }
 
-  private static JsonNode get(Place node, String path) {
-    return LocalHttp.get(node.http(), path, Duration.ofSeconds(15))
-        .orElse(MissingNode.getInstance());
-  }
-
   private static String send(Place node, String commands) throws IOException {
     int port = get(node, "/status").at("/ports/memcached").asInt();
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -192,15 +182,6 @@ class CraqServiceTest {
   }
 
   private String troupe(int status, String... words) {
-    StringWriter said = new StringWriter();
-    List<String> line = new ArrayList<>(List.of(words));
-    line.addAll(List.of("--data", folder.toString()));
-    int ended =
-        TroupeCommand.commandLine()
-            .setOut(new PrintWriter(said, true))
-            .setErr(new PrintWriter(said, true))
-            .execute(line.toArray(String[]::new));
-    assertThat(ended).as("%s", said).isEqualTo(status);
-    return said.toString();
+    return new Commands(folder).run(status, words);
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.aurora.AuroraMeters;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.craq.CraqMeters;
 import dev.troupe.app.kv.Endpoint;
@@ -14,8 +15,14 @@ import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.vm.VmMeters;
+import dev.troupe.aurora.session.SqlCounters;
+import dev.troupe.aurora.volume.VolumeCounters;
+import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.vmft.GuestSpec;
+import dev.troupe.vmft.GuestStatus;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -225,6 +232,7 @@ class OperationsTest {
         });
     page.add(certificateMeters());
     page.add(craqMeters());
+    page.add(auroraAndVmMeters());
     page.check();
   }
 
@@ -233,6 +241,39 @@ class OperationsTest {
     try (NodeMetrics metrics = new NodeMetrics()) {
       CraqCounters none = new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
       CraqMeters.bind(metrics.registry(), () -> none, () -> 0, () -> 0);
+      return metrics.text(List.of());
+    }
+  }
+
+  private static String auroraAndVmMeters() {
+    var segment =
+        new VolumeStatus.SegmentStatus(1, "n1", "", VolumeStatus.SegmentState.COMPLETE, 0, 0, 0);
+    var replicas = List.of(new VolumeStatus.ReplicaStatus("n1", true, 0, 0, 0));
+    var groups = List.of(new VolumeStatus.GroupStatus(0, List.of(segment)));
+    var volume =
+        new VolumeStatus(
+            1, "n2", VolumeStatus.WriterState.OPEN, 0, 0, replicas, groups, List.of(), true);
+    var figures = new GuestStatus.Figures(0, 0, 0, 0, 0, 0, 0, 0);
+    Optional<String> n1 = Optional.of("n1");
+    var guest =
+        new GuestStatus(
+            GuestSpec.of("g", 0),
+            "",
+            GuestStatus.State.ALONE,
+            1,
+            n1,
+            n1,
+            "",
+            List.of(),
+            figures,
+            0,
+            0);
+    try (NodeMetrics metrics = new NodeMetrics()) {
+      VolumeCounters none = new VolumeCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+      new AuroraMeters(
+              metrics.registry(), () -> none, () -> new SqlCounters(0, 0, 0, 0), () -> 0, () -> 0)
+          .show("n1", Optional.of(volume));
+      new VmMeters(metrics.registry()).show(List.of(guest));
       return metrics.text(List.of());
     }
   }

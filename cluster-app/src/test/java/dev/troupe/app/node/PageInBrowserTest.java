@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import static dev.troupe.app.node.HeldJob.MARKUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.app.ExitCode;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.Place;
 import dev.troupe.craq.CraqNode;
@@ -10,6 +11,10 @@ import dev.troupe.craq.Key;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.vmft.GuestSpec;
+import dev.troupe.vmft.Guests;
+import dev.troupe.vmft.VmNode;
+import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -38,7 +43,9 @@ class PageInBrowserTest {
 
   private static final String SETTINGS =
       """
-      troupe.node.with = [craq]
+      troupe.node.with = [craq, aurora, vm]
+      troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 10s, call-timeout = 60s }
+      troupe.vm { failure-timeout = 5s, call-timeout = 60s }
       troupe.craq { chains = 4, lease = 3s, call-timeout = 60s, kept-free = 16 MiB }
       troupe.gfs.replication = 2
       troupe.mapreduce { slots = 1, stall-timeout = 1s, slow-least = 1s, worker-timeout = 10s }
@@ -70,6 +77,8 @@ class PageInBrowserTest {
       clusterAndEmptyViews();
       files();
       chains();
+      aurora();
+      guests();
       jobWithABackupAndALostWorker();
       failedJob();
       browser.follow("ZooKeeper");
@@ -143,6 +152,26 @@ class PageInBrowserTest {
     browser.awaitText("Head to tail", "w1", "100\u00a0B");
     assertThat(browser.count("tbody tr")).as("two nodes and four chains").isEqualTo(6);
     check("chains");
+  }
+
+  private void aurora() throws IOException {
+    new Commands(folder).run(ExitCode.OK, "sql", "CREATE TABLE t AS VALUES (1)");
+    browser.follow("Aurora");
+    browser.awaitElement(".heading .good");
+    browser.awaitText("VDL", "following", "12 complete");
+    assertThat(browser.count("tbody tr")).as("a replica, two nodes, twelve segments").isEqualTo(15);
+    check("aurora");
+  }
+
+  private void guests() throws IOException {
+    browser.follow("Guests");
+    browser.awaitText("No guests");
+    check("no-guests");
+    Guests guests = VmNode.get(nodes.system(0)).guests();
+    await(guests.run(GuestSpec.of("counter", 0), WasmLoader.counter()));
+    browser.awaitElement("td .good");
+    browser.awaitText("counter", "1 protected", "127.0.0.1:");
+    check("guests");
   }
 
   /** With one slot left no backup task can begin, so each further attempt is a re-run. */

@@ -68,7 +68,9 @@ class TemplateTest {
         "shards",
         "frangipani",
         "zookeeper",
-        "craq"
+        "craq",
+        "aurora",
+        "vm"
       })
   void hasEveryKeyWithItsDefault(String section) throws IOException {
     TreeMap<String, Object> defaults = leaves(ConfigFactory.defaultReference(), section);
@@ -109,7 +111,7 @@ class TemplateTest {
     assertThat(troupe.toConfig().entrySet()).isEmpty();
     assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
         .isEqualTo(
-            "craq frangipani gfs journal kv mapreduce net node raft redis shards webhdfs zookeeper");
+            "aurora craq frangipani gfs journal kv mapreduce net node raft redis shards vm webhdfs zookeeper");
   }
 
   @Test

@@ -50,18 +50,18 @@ class ClusterViewTest {
             """
             {"nodes": [
               {"name": "n1", "pid": 101, "data": "/data/n1",
-               "ports": {"redis": 7410, "http": 7411, "cluster": 7412, "data": 7413, "sftp": 7414, "zookeeper": 7415, "slots": 7416, "webhdfs": 7418, "memcached": 7419}, "reachable": true,
+               "ports": {"redis": 7410, "http": 7411, "cluster": 7412, "data": 7413, "sftp": 7414, "zookeeper": 7415, "slots": 7416, "webhdfs": 7418, "memcached": 7419, "sql": 17410, "hrana": 17411}, "reachable": true,
                "groups": [{"group": "kv", "member": "n1", "role": "leader", "term": 3,
                  "leader": "n1", "commit": 17, "applied": 17, "lag": 0,
                  "roleSince": "2026-01-02T03:04:05.678Z",
                  "leaderSince": "2026-01-02T03:04:05.678Z", "membersSince": null}], "services": {}},
               {"name": "n2", "pid": 102, "data": "/data/n2",
-               "ports": {"redis": 7420, "http": 7421, "cluster": 7422, "data": 7423, "sftp": 7424, "zookeeper": 7425, "slots": 7426, "webhdfs": 7428, "memcached": 7429}, "reachable": true,
+               "ports": {"redis": 7420, "http": 7421, "cluster": 7422, "data": 7423, "sftp": 7424, "zookeeper": 7425, "slots": 7426, "webhdfs": 7428, "memcached": 7429, "sql": 17420, "hrana": 17421}, "reachable": true,
                "groups": [{"group": "kv", "member": "n2", "role": "follower", "term": 3,
                  "leader": "n1", "commit": 16, "applied": 12, "lag": 5,
                  "roleSince": null, "leaderSince": null, "membersSince": null}], "services": {}},
               {"name": "n3", "pid": null, "data": "/data/n3",
-               "ports": {"redis": 7430, "http": 7431, "cluster": 7432, "data": 7433, "sftp": 7434, "zookeeper": 7435, "slots": 7436, "webhdfs": 7438, "memcached": 7439}, "reachable": false,
+               "ports": {"redis": 7430, "http": 7431, "cluster": 7432, "data": 7433, "sftp": 7434, "zookeeper": 7435, "slots": 7436, "webhdfs": 7438, "memcached": 7439, "sql": 17430, "hrana": 17431}, "reachable": false,
                "groups": [], "services": {}}]}
             """);
     assertThat(Json.MAPPER.readTree(view.json().toString())).isEqualTo(expected);

@@ -1,4 +1,4 @@
-package dev.troupe.app.zookeeper;
+package dev.troupe.app.node;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -24,7 +25,8 @@ import org.apache.pekko.util.ByteString;
  * that an earlier failure gets a status of its own. Pekko's own OutputStream can neither fail its
  * body, nor does it notice a client that has gone.
  */
-final class ResponseStream extends OutputStream {
+@InternalApi
+public final class ResponseStream extends OutputStream {
   private static final int WAITING_PIECES = 4;
 
   private final ActorSystem<?> system;
@@ -32,12 +34,12 @@ final class ResponseStream extends OutputStream {
   private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
   private SourceQueueWithComplete<ByteString> queue;
 
-  ResponseStream(ActorSystem<?> system, Duration stallLimit) {
+  public ResponseStream(ActorSystem<?> system, Duration stallLimit) {
     this.system = system;
     this.stallLimit = stallLimit;
   }
 
-  CompletionStage<HttpResponse> response() {
+  public CompletionStage<HttpResponse> response() {
     return response;
   }
 
@@ -83,7 +85,7 @@ final class ResponseStream extends OutputStream {
   }
 
   /** Answers with this, or breaks the body off if it has begun. */
-  void fail(HttpResponse instead, Exception cause) {
+  public void fail(HttpResponse instead, Exception cause) {
     if (!response.complete(instead)) {
       queue.fail(cause);
     }

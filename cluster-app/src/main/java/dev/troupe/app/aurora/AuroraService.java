@@ -1,0 +1,109 @@
+package dev.troupe.app.aurora;
+
+import com.typesafe.config.Config;
+import dev.troupe.app.node.Handover;
+import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.HugeMethods;
+import dev.troupe.app.ops.NodePort;
+import dev.troupe.aurora.AuroraNode;
+import dev.troupe.aurora.hrana.HranaPort;
+import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.postgres.PostgresPort;
+import dev.troupe.aurora.session.SqlSettings;
+import dev.troupe.aurora.volume.VolumeSettings;
+import dev.troupe.aurora.volume.VolumeStatus;
+import dev.troupe.gfs.cluster.GfsNode;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Aurora: segments, the writer or a replica, and two client ports on each node with the role. */
+@InternalApi
+public final class AuroraService implements NodeService {
+  private static final int LIMIT_SECONDS = 3;
+
+  @Override
+  public String name() {
+    return AuroraNode.ROLE;
+  }
+
+  @Override
+  public boolean isUsual() {
+    return false;
+  }
+
+  /** The manager is one of the masters, whose group comes with that role. */
+  @Override
+  public Set<String> needs() {
+    return Set.of(GfsNode.ROLE);
+  }
+
+  @Override
+  public void check(Config config) {
+    VolumeSettings.of(config);
+    SqlSettings.of(config);
+    PortSettings.of(config);
+  }
+
+  @Override
+  public long heapBytes(Config config) {
+    return VolumeSettings.of(config).heapBytes() + SqlSettings.of(config).heapBytes();
+  }
+
+  @Override
+  public Running start(NodeContext node) throws Exception {
+    HugeMethods.expect(name());
+    AuroraNode aurora = AuroraNode.get(node.system());
+    Map<NodePort, Integer> ports = node.settings().ports();
+    // If the second port fails, the first closes with the ActorSystem.
+    return new AuroraPart(
+        node.settings().name(),
+        aurora,
+        PostgresPort.bind(node.system(), ports.get(NodePort.SQL)),
+        HranaPort.bind(node.system(), ports.get(NodePort.HRANA)),
+        new SqlCalls(node, aurora));
+  }
+
+  @Override
+  public void standBy(NodeContext node) {
+    node.oncePlayed(name(), () -> AuroraNode.standBy(node.system()));
+  }
+
+  @Override
+  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
+    if (cluster.isAloneWith(name(), leaving)) {
+      return CompletableFuture.completedFuture(
+          Handover.refused(leaving + " is the only node that can hold the database"));
+    }
+    return AuroraNode.admin(here.system())
+        .drain(leaving)
+        .thenApply(status -> handover(status, leaving))
+        .toCompletableFuture()
+        .completeOnTimeout(
+            Handover.waiting("the manager does not answer"), LIMIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private static Handover handover(VolumeStatus status, String leaving) {
+    int left = status.segmentsOn(leaving);
+    if (left > 0) {
+      return Handover.moving(left + " segments to move");
+    }
+    return status.writer().equals(leaving) ? Handover.moving("the writer to move") : Handover.DONE;
+  }
+
+  @Override
+  public CompletionStage<?> keep(NodeContext here, String staying) {
+    if (here.cluster().playing(name()).isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return AuroraNode.admin(here.system())
+        .undrain(staying)
+        .toCompletableFuture()
+        .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS);
+  }
+}

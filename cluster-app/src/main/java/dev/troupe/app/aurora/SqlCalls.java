@@ -1,0 +1,161 @@
+package dev.troupe.app.aurora;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.node.LongCalls;
+import dev.troupe.app.node.LongCalls.Call;
+import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.TextFiles;
+import dev.troupe.aurora.Aurora;
+import dev.troupe.aurora.AuroraNode;
+import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.volume.VolumeException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The routes below {@code /sql}, for {@code troupe sql} and for backups. */
+final class SqlCalls implements AutoCloseable {
+  private final AuroraNode aurora;
+  private final LongCalls calls;
+
+  /** Files on their way in or out. The node opens no path that a client names. */
+  private final Path transfers;
+
+  SqlCalls(NodeContext node, AuroraNode aurora) throws IOException {
+    this.aurora = aurora;
+    this.transfers = node.settings().data().resolve("aurora-transfers");
+    Disk.deleteTree(transfers);
+    boolean open = PortSettings.of(node.system().settings().config()).password().isEmpty();
+    this.calls = new LongCalls(node, AuroraNode.ROLE, open, SqlCalls::statusOf);
+  }
+
+  NodeService.Route route() {
+    return calls.route(
+        Map.of(
+            "/sql", this::execute,
+            "/sql/status", call -> call.answer(VolumeJson.of(call.await(aurora.admin().status()))),
+            "/sql/import", this::load,
+            "/sql/export", this::save));
+  }
+
+  private static int statusOf(Exception failure) {
+    if (failure instanceof SqlException sql) {
+      return switch (sql.reason()) {
+        case UNAVAILABLE, UNKNOWN_OUTCOME -> 503;
+        default -> 409;
+      };
+    }
+    return failure instanceof VolumeException ? 503 : 500;
+  }
+
+  private void execute(Call call) throws IOException {
+    String script = TextFiles.decode(SqlClient.readScript(call.body()));
+    Aurora database = aurora.client();
+    try (SqlSession session =
+        call.query().get("replica").isPresent() ? database.replicaSession() : database.session()) {
+      List<SqlResult> results = call.await(session.executeScript(script));
+      if (session.transaction() != SqlSession.Transaction.NONE) {
+        throw new SqlException(
+            SqlException.Reason.TRANSACTION_LOST,
+            "the last transaction has no COMMIT, and was rolled back");
+      }
+      call.answer(Map.of("results", results.stream().map(SqlCalls::json).toList()));
+    }
+  }
+
+  private static ObjectNode json(SqlResult result) {
+    ObjectNode json = Json.MAPPER.createObjectNode();
+    ArrayNode columns = json.putArray("columns");
+    result.columns().forEach(column -> columns.add(column.name()));
+    // Lazily, so that a large result is not in the heap twice.
+    Iterable<List<Object>> rows =
+        () ->
+            result.rows().stream()
+                .map(row -> row.stream().map(SqlCalls::value).toList())
+                .iterator();
+    return json.putPOJO("rows", rows).put("changes", result.changes());
+  }
+
+  private static Object value(Object value) {
+    return value instanceof byte[] blob ? Map.of("base64", blob) : value;
+  }
+
+  /**
+   * The body is the file, and behind it so many bytes of its write-ahead log as {@code wal} says.
+   */
+  private void load(Call call) throws IOException {
+    long wal = Long.parseLong(call.query().getOrElse("wal", "0"));
+    if (wal < 0 || wal > call.length()) {
+      throw new IllegalArgumentException("wal must be 0 to the body's length");
+    }
+    try (Transfer transfer = new Transfer(call)) {
+      if (call.length() > Files.getFileStore(transfers).getUsableSpace() / 2) {
+        throw new IOException("the file would take more than half of the node's free disk");
+      }
+      receive(call.body(), call.length() - wal, transfer.file);
+      if (wal > 0) {
+        receive(call.body(), wal, Path.of(transfer.file + "-wal"));
+      }
+      boolean replace = call.query().get("replace").isPresent();
+      long bytes = call.await(aurora.client().importFile(transfer.file, replace, transfer));
+      call.answer(Map.of("bytes", bytes));
+    }
+  }
+
+  private static void receive(InputStream body, long bytes, Path file) throws IOException {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      SqlClient.copy(body, bytes, out, piece -> {});
+    }
+  }
+
+  private void save(Call call) throws IOException {
+    try (Transfer transfer = new Transfer(call)) {
+      call.await(aurora.client().exportFile(transfer.file, transfer));
+      call.answerWith(transfer.file);
+    }
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+
+  /** A folder for one import or export, which ends when the client has gone. */
+  private final class Transfer implements Aurora.Progress, Closeable {
+    private final Call call;
+    private final Path file;
+    private volatile boolean closed;
+
+    Transfer(Call call) throws IOException {
+      this.call = call;
+      this.file =
+          Files.createTempDirectory(Files.createDirectories(transfers), "").resolve("database");
+    }
+
+    @Override
+    public void moved(long done, long total) {
+      if (closed) {
+        throw new SqlException(SqlException.Reason.CANCELLED, "the client has gone");
+      }
+      call.progress(Json.MAPPER.createObjectNode().put("done", done).put("total", total));
+    }
+
+    @Override
+    public void close() throws IOException {
+      closed = true;
+      Disk.deleteTree(file.getParent());
+    }
+  }
+}

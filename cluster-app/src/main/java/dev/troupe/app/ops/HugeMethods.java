@@ -1,0 +1,43 @@
+package dev.troupe.app.ops;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.LoggerFactory;
+
+/**
+ * SQLite and the guests are WebAssembly that has become bytecode, in methods that HotSpot would by
+ * default leave to its interpreter. Nodes that run neither keep that default.
+ */
+@InternalApi
+public final class HugeMethods {
+  private static final String FLAG = "DontCompileHugeMethods";
+
+  private HugeMethods() {}
+
+  /** How many of the roles that need this a node has, whose file is written. */
+  static long rolesOf(Place place) {
+    List<String> roles = AddedRoles.namedIn(place.configFile(), place.name());
+    return Stream.of("aurora", "vm").filter(roles::contains).count();
+  }
+
+  /** The options for that node's JVM. */
+  static List<String> options(Place place) {
+    return rolesOf(place) > 0 ? List.of("-XX:-" + FLAG) : List.of();
+  }
+
+  /** Warns in the node's log if this JVM was started without the option. */
+  public static void expect(String role) {
+    var hotSpot = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    try {
+      if (hotSpot != null && hotSpot.getVMOption(FLAG).getValue().equals("true")) {
+        LoggerFactory.getLogger(HugeMethods.class)
+            .warn("{} is several times as fast in a JVM with -XX:-{}", role, FLAG);
+      }
+    } catch (IllegalArgumentException otherJvm) {
+      // It has no such limit.
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package dev.troupe.app.vm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.node.ClusterDirectory;
+import dev.troupe.app.node.LongCalls;
+import dev.troupe.app.node.LongCalls.Call;
+import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.Json;
+import dev.troupe.vmft.GuestLog;
+import dev.troupe.vmft.GuestSpec;
+import dev.troupe.vmft.GuestStatus;
+import dev.troupe.vmft.Guests;
+import dev.troupe.vmft.VmException;
+import dev.troupe.vmft.VmNode;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+/** The routes below {@code /vm}. A change is answered when it has had its effect. */
+final class GuestCalls implements AutoCloseable {
+  private static final int MOST_SPEC_BYTES = 64 << 10;
+  private static final String USUAL_SECONDS = "300";
+
+  private final Guests guests;
+  private final ClusterDirectory cluster;
+  private final long mostProgramBytes;
+  private final LongCalls calls;
+
+  /** As for jobs, a node with TLS takes code only from those who may read its files. */
+  GuestCalls(NodeContext node, Guests guests) {
+    this.guests = guests;
+    this.cluster = node.cluster();
+    this.mostProgramBytes =
+        node.system().settings().config().getBytes("troupe.vm.max-program-bytes");
+    this.calls =
+        new LongCalls(node, VmNode.ROLE, node.settings().tls().isEmpty(), GuestCalls::statusOf);
+  }
+
+  NodeService.Route route() {
+    return calls.route(
+        Map.of(
+            "/vm/list", call -> call.answer(GuestJson.of(call.await(guests.list()))),
+            "/vm/run", this::run,
+            "/vm/logs", this::logs,
+            "/vm/move", this::move,
+            "/vm/stop", this::stop,
+            "/vm/start", call -> finish(call, guests.start(name(call)), this::runs),
+            "/vm/rm", call -> call.answer(GuestJson.of(call.await(guests.remove(name(call)))))));
+  }
+
+  private static int statusOf(Exception failure) {
+    if (failure instanceof VmException vm) {
+      return vm.reason() == VmException.Reason.UNAVAILABLE ? 503 : 409;
+    }
+    return 500;
+  }
+
+  private static String name(Call call) {
+    return call.query()
+        .get("name")
+        .orElseThrow(() -> new IllegalArgumentException("name is missing"));
+  }
+
+  /** The body is so many bytes of JSON as {@code spec} says, and then the program. */
+  private void run(Call call) throws IOException {
+    int specBytes = Integer.parseInt(call.query().getOrElse("spec", "0"));
+    long programBytes = call.length() - specBytes;
+    if (specBytes < 1 || specBytes > MOST_SPEC_BYTES || programBytes < 0) {
+      throw new IllegalArgumentException("spec must be the length of the JSON before the program");
+    } else if (programBytes > mostProgramBytes) {
+      throw new VmException(
+          VmException.Reason.BAD_PROGRAM,
+          "the program has %s bytes, and troupe.vm.max-program-bytes is %s"
+              .formatted(programBytes, mostProgramBytes));
+    }
+    JsonNode json = Json.MAPPER.readTree(call.body().readNBytes(specBytes));
+    GuestSpec spec =
+        new GuestSpec(
+            json.path("name").asText(),
+            json.path("port").asInt(),
+            texts(json.path("arguments")),
+            texts(json.path("environment")),
+            json.path("hasBackup").asBoolean(true));
+    byte[] program = new byte[(int) programBytes];
+    new DataInputStream(call.body()).readFully(program);
+    finish(call, guests.run(spec, program), this::runs);
+  }
+
+  private static List<String> texts(JsonNode list) {
+    List<String> texts = new ArrayList<>();
+    list.forEach(text -> texts.add(text.asText()));
+    return texts;
+  }
+
+  /** With its gateways open, and with a backup if there is a node for one. */
+  private boolean runs(GuestStatus guest) {
+    long nodes =
+        cluster.playing(VmNode.ROLE).stream().filter(ClusterDirectory.Node::reachable).count();
+    return (nodes > 1 ? guest.isReady() : guest.isServing()) && guest.gateways().size() >= nodes;
+  }
+
+  private void logs(Call call) throws IOException {
+    long from = Long.parseLong(call.query().getOrElse("from", "0"));
+    GuestLog log = call.await(guests.logs(name(call), from));
+    call.answer(
+        Json.MAPPER
+            .createObjectNode()
+            .put("text", log.text())
+            .put("skipped", log.skipped())
+            .put("next", log.next()));
+  }
+
+  private void move(Call call) throws IOException {
+    Optional<String> to = call.query().get("node");
+    Optional<String> from = call.await(guests.status(name(call))).primary();
+    finish(
+        call,
+        guests.move(name(call), to),
+        now ->
+            (to.isPresent() ? now.primary().equals(to) : !now.primary().equals(from)) && runs(now));
+  }
+
+  private void stop(Call call) throws IOException {
+    finish(call, guests.stop(name(call)), now -> now.state() == GuestStatus.State.STOPPED);
+  }
+
+  private void finish(Call call, CompletionStage<GuestStatus> change, Predicate<GuestStatus> done)
+      throws IOException {
+    Duration limit =
+        Duration.ofSeconds(Integer.parseInt(call.query().getOrElse("timeout", USUAL_SECONDS)));
+    Predicate<GuestStatus> told =
+        now -> {
+          call.progress(GuestJson.of(now));
+          return done.test(now);
+        };
+    String name = call.await(change).name();
+    call.answer(GuestJson.of(call.await(guests.await(name, told, limit))));
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+}

@@ -1,0 +1,92 @@
+package dev.troupe.app.vm;
+
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.Panel;
+import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.raft.RaftStatus;
+import dev.troupe.vmft.GuestStatus;
+import dev.troupe.vmft.VmNode;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What a node with the role shows of it. */
+final class VmPart implements NodeService.Running {
+  private final Optional<String> self;
+  private final VmNode vm;
+  private final GuestCalls calls;
+  private volatile Optional<VmMeters> meters = Optional.empty();
+
+  VmPart(String self, VmNode vm, GuestCalls calls) {
+    this.self = Optional.of(self);
+    this.vm = vm;
+    this.calls = calls;
+  }
+
+  @Override
+  public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
+    List<GuestStatus> known = vm.local();
+    List<GuestStatus> primaries = known.stream().filter(it -> it.primary().equals(self)).toList();
+    List<GuestStatus> backups = known.stream().filter(it -> it.backup().equals(self)).toList();
+    meters.ifPresent(it -> it.show(primaries));
+    ServiceStatus status =
+        vm.isReady() ? ServiceStatus.ready() : ServiceStatus.unready("does not hear the arbiter");
+    status
+        .details()
+        .put("arbiter", vm.arbiterNode().orElse(null))
+        .put("primaries", listed(primaries, VmPart::describe))
+        .put("backups", listed(backups, GuestStatus::name))
+        .setAll(GuestJson.of(primaries));
+    return CompletableFuture.completedFuture(status);
+  }
+
+  private static String listed(List<GuestStatus> guests, Function<GuestStatus, String> words) {
+    return guests.isEmpty() ? null : guests.stream().map(words).collect(Collectors.joining(" "));
+  }
+
+  private static String describe(GuestStatus guest) {
+    StringJoiner words = new StringJoiner(", ", guest.name() + " (", ")");
+    words.add(GuestJson.state(guest));
+    if (guest.state() == GuestStatus.State.PROTECTED) {
+      words.add("lag " + guest.figures().lagMillis() + " ms");
+      words.add("log " + guest.figures().logBytesPerSecond() + " B/s");
+    }
+    if (guest.divergences() > 0) {
+      words.add(guest.divergences() + " BACKUPS DIFFERED");
+    }
+    return words.toString();
+  }
+
+  @Override
+  public List<String> actors() {
+    return vm.actors();
+  }
+
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    meters = Optional.of(new VmMeters(registry));
+  }
+
+  @Override
+  public Map<String, NodeService.Route> routes() {
+    return Map.of("/vm", calls.route());
+  }
+
+  @Override
+  public List<Panel> panels() {
+    Panel.Data all = query -> vm.guests().list().thenApply(GuestJson::of);
+    return List.of(new Panel("guests", "Guests", VmPart.class, Map.of("all", all)));
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+  }
+}

@@ -1,0 +1,127 @@
+package dev.troupe.app.vm;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.node.Handover;
+import dev.troupe.app.node.NodeContext;
+import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.HugeMethods;
+import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.vmft.GuestStatus;
+import dev.troupe.vmft.Guests;
+import dev.troupe.vmft.VmNode;
+import dev.troupe.vmft.VmSettings;
+import dev.troupe.vmft.wasm.WasmLoader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.annotation.InternalApi;
+
+/** VMware FT: copies of guests, and a gateway to all guests, on each node that has the role. */
+@InternalApi
+public final class VmService implements NodeService {
+  private static final int LIMIT_SECONDS = 3;
+  private static final String HEAP_PERCENT = "troupe.vm.wasm.heap-percent";
+
+  @Override
+  public String name() {
+    return VmNode.ROLE;
+  }
+
+  @Override
+  public boolean isUsual() {
+    return false;
+  }
+
+  /** The arbiter is one of the masters, whose group comes with that role. */
+  @Override
+  public Set<String> needs() {
+    return Set.of(GfsNode.ROLE);
+  }
+
+  /** The library's default would leave the node's other services too little. */
+  @Override
+  public Config complete(Config config, NodeSettings node) {
+    boolean isSet = config.getValue(HEAP_PERCENT).origin().resource() == null;
+    return isSet ? config : config.withValue(HEAP_PERCENT, ConfigValueFactory.fromAnyRef(40));
+  }
+
+  @Override
+  public void check(Config config) {
+    VmSettings.of(config);
+    WasmLoader.of(config);
+  }
+
+  @Override
+  public long heapBytes(Config config) {
+    return Runtime.getRuntime().maxMemory() / 100 * config.getInt(HEAP_PERCENT);
+  }
+
+  @Override
+  public Running start(NodeContext node) {
+    HugeMethods.expect(name());
+    VmNode vm = VmNode.get(node.system());
+    return new VmPart(node.settings().name(), vm, new GuestCalls(node, vm.guests()));
+  }
+
+  @Override
+  public void standBy(NodeContext node) {
+    node.oncePlayed(name(), () -> VmNode.standBy(node.system()));
+  }
+
+  @Override
+  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
+    Guests guests = VmNode.guestsOf(here.system());
+    boolean answers =
+        cluster.nodes().stream()
+            .anyMatch(it -> it.place().name().equals(leaving) && it.reachable());
+    if (!answers) { // its guests have gone on without it, or are lost
+      return CompletableFuture.completedFuture(Handover.DONE);
+    }
+    return guests
+        .list()
+        .thenCompose(all -> handover(guests, all, leaving, cluster.isAloneWith(name(), leaving)))
+        .toCompletableFuture()
+        .completeOnTimeout(
+            Handover.waiting("the arbiter does not answer"), LIMIT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Moves one primary at a time. A backup is replaced by itself when its node has gone. */
+  private static CompletionStage<Handover> handover(
+      Guests guests, List<GuestStatus> all, String leaving, boolean isAlone) {
+    Optional<String> node = Optional.of(leaving);
+    List<GuestStatus> primaries = new ArrayList<>();
+    for (GuestStatus guest : all) {
+      boolean isPrimary = guest.primary().equals(node);
+      if (guest.state() == GuestStatus.State.STOPPED) {
+        if (isPrimary || guest.backup().equals(node)) {
+          return refused(
+              "has a checkpoint of the stopped guest " + guest.name() + ": start or remove it",
+              leaving);
+        }
+      } else if (isPrimary && !GuestJson.hasEnded(guest)) {
+        primaries.add(guest);
+      }
+    }
+    if (primaries.isEmpty()) {
+      return CompletableFuture.completedFuture(Handover.DONE);
+    } else if (isAlone) {
+      return refused("is the only node that can run guests", leaving);
+    }
+    GuestStatus next = primaries.get(0);
+    Handover moving = Handover.moving(primaries.size() + " guests to move");
+    return next.isReady()
+        ? guests.move(next.name(), Optional.empty()).thenApply(begun -> moving)
+        : CompletableFuture.completedFuture(moving);
+  }
+
+  private static CompletionStage<Handover> refused(String why, String leaving) {
+    return CompletableFuture.completedFuture(Handover.refused(leaving + " " + why));
+  }
+}

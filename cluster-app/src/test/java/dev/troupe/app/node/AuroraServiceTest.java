@@ -1,0 +1,192 @@
+package dev.troupe.app.node;
+
+import static dev.troupe.app.ExitCode.FAILED;
+import static dev.troupe.app.ExitCode.OK;
+import static dev.troupe.app.node.Commands.get;
+import static dev.troupe.app.node.Commands.send;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.RouteSecret;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The role {@code aurora} on nodes, and {@code troupe sql}. */
+@Timeout(300)
+class AuroraServiceTest {
+  private static final String PATIENT = "troupe.aurora.volume { groups = 2, kept-free = 16 MiB }\n";
+
+  @TempDir Path folder;
+  private Commands troupe;
+  private NodesInThisJvm nodes;
+
+  private void start(int workers, String settings) {
+    NodesInThisJvm.configure(folder, PATIENT + settings);
+    troupe = new Commands(folder);
+    nodes = NodesInThisJvm.prepare(folder, 1, workers);
+    nodes.remember();
+    IntStream.rangeClosed(0, workers).forEach(nodes::start);
+    IntStream.rangeClosed(0, workers).forEach(node -> nodes.awaitReady(node, 1));
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    nodes.stop();
+  }
+
+  @Test
+  void oneNodeWithAPasswordServesTheCommandsAndNobodyElse() throws Exception {
+    Path password = Files.writeString(folder.resolve("password"), "open-sesame\n");
+    start(
+        0,
+        "troupe.node { roles = [store, gfs], with = [aurora] }\ntroupe.aurora.clients.password-file = \"%s\""
+            .formatted(password));
+    statements();
+    files();
+    backups();
+    guard(nodes.places().get(0));
+  }
+
+  private void statements() throws IOException {
+    assertThat(troupe.run(OK, "sql", "CREATE TABLE t (a, b)")).isEqualTo("OK\n");
+    String script =
+        "INSERT INTO t VALUES (1, 'é' || char(27, 10)), (2.5, x'00ff'), (NULL, ';'); SELECT * FROM t";
+    assertThat(troupe.run(OK, "sql", script))
+        .isEqualTo(
+            """
+            a     b
+            1     é\\u001b\\n
+            2.5   x'00ff'
+            NULL  ;
+            (3 rows)
+
+            3 rows changed
+            """);
+    Path file =
+        Files.writeString(
+            folder.resolve("q.sql"), "SELECT a, b FROM t WHERE a > 2", StandardCharsets.UTF_16);
+    assertThat(troupe.json("sql", "-f", "" + file))
+        .hasToString(
+            "{'results':[{'columns':['a','b'],'rows':[[2.5,{'base64':'AP8='}]],'changes':0}]}"
+                .replace('\'', '"'));
+    assertThat(troupe.run(FAILED, "sql", "SELECT * FROM missing")).contains("no such table");
+    assertThat(troupe.run(FAILED, "sql", "BEGIN; DELETE FROM t")).contains("rolled back");
+    Files.writeString(file, " ".repeat(4 << 20) + "DELETE FROM t");
+    assertThat(troupe.run(FAILED, "sql", "-f", "" + file)).contains("more than 4 MiB");
+    assertThat(count("t")).isEqualTo(3);
+  }
+
+  private void files() throws Exception {
+    Path file = folder.resolve("shop.db");
+    assertThat(troupe.run(OK, "sql", "export", "" + file)).contains("bytes exported");
+    assertThat(troupe.run(FAILED, "sql", "export", "" + file)).contains("--replace");
+    assertThat(troupe.run(FAILED, "sql", "import", "--replace", "" + folder.resolve("q.sql")))
+        .contains("SQLite");
+    assertThat(count("t")).isEqualTo(3);
+    try (Connection sqlite = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = sqlite.createStatement()) {
+      statement.execute("PRAGMA journal_mode = WAL");
+      statement.execute("CREATE TABLE large AS SELECT randomblob(500000) FROM t");
+      assertThat(Path.of(file + "-wal")).isNotEmptyFile();
+      assertThat(troupe.run(FAILED, "sql", "import", "" + file)).contains("tables");
+      troupe.run(OK, "sql", "import", "--replace", "" + file);
+      assertThat(troupe.run(FAILED, "sql", "export", "--replace", "" + file)).contains("-wal");
+    }
+    assertThat(troupe.json("sql", "tables").findValuesAsText("name")).containsExactly("large", "t");
+    assertThat(count("large")).isEqualTo(3);
+    Path transfers = nodes.places().get(0).data().resolve("aurora-transfers");
+    NodesInThisJvm.await(() -> transfers.toFile().list().length == 0);
+  }
+
+  private void backups() throws Exception {
+    Path backup = folder.resolve("backup");
+    Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    JsonNode saved = troupe.json("backup", "--all", "" + backup);
+    assertThat(Instant.parse(saved.at("/aurora/taken").asText())).isBetween(before, Instant.now());
+    Path zipped = backup.resolve("aurora.db.gz");
+    Path plain = folder.resolve("plain.db");
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(zipped))) {
+      Files.copy(in, plain);
+    }
+    try (Connection sqlite = DriverManager.getConnection("jdbc:sqlite:" + plain);
+        Statement statement = sqlite.createStatement();
+        ResultSet row =
+            statement.executeQuery("SELECT * FROM pragma_integrity_check, pragma_page_count")) {
+      assertThat(row.getString(1)).isEqualTo("ok");
+      assertThat(row.getLong(2)).isEqualTo(saved.at("/aurora/pages").asLong());
+    }
+    assertThat(troupe.run(FAILED, "restore", "--only", "aurora", "" + backup))
+        .contains("aurora has tables");
+    troupe.run(OK, "sql", "DROP TABLE t; DROP TABLE large");
+    troupe.run(OK, "restore", "--only", "aurora", "" + backup);
+    assertThat(count("large")).isEqualTo(3);
+    byte[] bytes = Files.readAllBytes(zipped);
+    bytes[bytes.length / 2]++;
+    Files.write(zipped, bytes);
+    assertThat(troupe.run(FAILED, "restore", "--check", "" + backup)).contains("is damaged");
+  }
+
+  private void guard(Place node) throws Exception {
+    Path file = node.data().resolve("aurora.secret");
+    String secret = Files.readString(file);
+    assertThat(send(node, "POST", "/sql/status", RouteSecret.HEADER, secret).statusCode())
+        .isEqualTo(200);
+    assertThat(send(node, "GET", "/sql/export", RouteSecret.HEADER, secret).statusCode())
+        .isEqualTo(405);
+    assertThat(
+            send(node, "POST", "/sql", RouteSecret.HEADER, secret, "Origin", "null").statusCode())
+        .isEqualTo(403);
+    assertThat(send(node, "POST", "/sql/export").statusCode()).isEqualTo(403);
+    Files.writeString(file, "0".repeat(64));
+    assertThat(troupe.run(FAILED, "sql", "import", "--replace", "" + folder.resolve("plain.db")))
+        .contains("needs the file aurora.secret");
+  }
+
+  @Test
+  @Tag("slow")
+  void workersHoldTheVolumeUnderAVoterWithoutTheRoleAndTheWritersNodeIsRemoved() throws Exception {
+    start(
+        2,
+        "troupe.node { roles = [store, gfs], with = [aurora], members.n1.roles = [store, gfs] }");
+    troupe.run(OK, "sql", "CREATE TABLE t AS VALUES (1), (2)");
+    String writer = troupe.json("sql", "status").path("writer").asText();
+    int leaving = writer.equals("w1") ? 1 : 2;
+    Place stays = nodes.places().get(3 - leaving);
+    NodesInThisJvm.await(
+        () ->
+            get(stays, "/page/aurora/volume").at("/replicas/0/state").asText().equals("following"));
+    assertThat(troupe.run(OK, "sql", "status"))
+        .contains("writer " + writer + ": open", "replica " + stays.name());
+    NodesInThisJvm.await(
+        () -> get(stays, "/status").at("/services/aurora/writer").asText().equals(writer));
+    troupe.run(OK, "members", "remove", writer);
+    nodes.stop(leaving);
+    troupe.run(OK, "sql", "INSERT INTO t VALUES (3)");
+    assertThat(count("t")).isEqualTo(3);
+    assertThat(troupe.json("sql", "status").path("groups").findValuesAsText("node"))
+        .hasSize(12)
+        .containsOnly(stays.name());
+    assertThat(troupe.run(FAILED, "members", "remove", stays.name())).contains("is the only node");
+  }
+
+  private long count(String table) throws IOException {
+    return troupe.json("sql", "SELECT count(*) FROM " + table).at("/results/0/rows/0/0").asLong();
+  }
+}
