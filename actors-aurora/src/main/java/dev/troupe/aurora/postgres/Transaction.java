@@ -134,7 +134,7 @@ final class Transaction {
 
   /** Comes after every error. */
   void failed() {
-    if (state == State.IMPLICIT) {
+    if (state == State.IMPLICIT || state == State.IDLE) {
       rollBack();
     } else if (state == State.EXPLICIT) {
       state = State.FAILED;
