@@ -29,21 +29,31 @@ public final class Tokens {
   public static List<String> split(String text) {
     List<String> statements = new ArrayList<>();
     Tokens tokens = new Tokens(text);
-    while (!tokens.skipEmpty().atEnd()) {
-      int first = tokens.start;
-      tokens.skipExplain();
-      if (tokens.take("CREATE")) {
-        tokens.takeAny("TEMP", "TEMPORARY");
-        if (tokens.take("TRIGGER")) {
-          do {
-            tokens.skipTo(";");
-          } while (tokens.take(";") && !tokens.take("END"));
-        }
-      }
-      tokens.skipTo(";");
-      statements.add(text.substring(first, tokens.start));
+    while (tokens.hasStatement()) {
+      statements.add(tokens.takeStatement());
     }
     return statements;
+  }
+
+  /** Passes empty statements, and tells whether another follows. */
+  public boolean hasStatement() {
+    return !skipEmpty().atEnd();
+  }
+
+  /** Passes a statement, and returns it up to its semicolon. */
+  public String takeStatement() {
+    int first = start;
+    skipExplain();
+    if (take("CREATE")) {
+      takeAny("TEMP", "TEMPORARY");
+      if (take("TRIGGER")) {
+        do {
+          skipTo(";");
+        } while (take(";") && !take("END"));
+      }
+    }
+    skipTo(";");
+    return text.substring(first, start);
   }
 
   /** The error for a text that goes on behind its statement. */
@@ -103,6 +113,11 @@ public final class Tokens {
     return start == text.length();
   }
 
+  /** Where the token begins in the text. */
+  public int start() {
+    return start;
+  }
+
   /** The token as it is written. */
   public String token() {
     return text.substring(start, end);
@@ -126,6 +141,29 @@ public final class Tokens {
       next();
     }
     return found;
+  }
+
+  /** Passes these tokens if all of them come next, and otherwise none. */
+  public boolean take(String... words) {
+    int oldStart = start;
+    int oldEnd = end;
+    for (String word : words) {
+      if (!take(word)) {
+        start = oldStart;
+        end = oldEnd;
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Passes the token, and all up to its partner if it opens a parenthesis. */
+  public void skip() {
+    int depth = 0;
+    do {
+      depth += is("(") ? 1 : is(")") ? -1 : 0;
+      next();
+    } while (depth > 0 && !atEnd());
   }
 
   /** Passes the token if it is one of these. */

@@ -14,10 +14,10 @@ final class Portal {
     final int[] parameterTypes;
     boolean toldParameters;
     private List<SqlColumn> columns;
-    private ColumnType[] types;
+    ColumnType[] types;
 
     Statement(String text, Command command, int[] parameterTypes) {
-      this.text = text == null ? "" : text;
+      this.text = text;
       this.command = command;
       this.parameterTypes = parameterTypes;
     }

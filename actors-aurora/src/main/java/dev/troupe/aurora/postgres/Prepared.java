@@ -1,16 +1,20 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.postgres.Portal.Statement;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A connection's statements and portals by their names. Only the empty name may be given again. */
 final class Prepared {
   private static final int MAX_PORTALS = 1_000;
   private static final int MAX_NAME = 256;
+  private static final int MAX_REMEMBERED = 256;
 
   private final Map<String, Statement> statements = new HashMap<>();
   private final Map<String, Portal> portals = new HashMap<>();
+  private final Map<Integer, ColumnType[]> lastTypes = new HashMap<>();
   private long statementBytes;
 
   long bytes() {
@@ -59,6 +63,29 @@ final class Prepared {
       throw new PgError(state, what + " \"" + name + "\" does not exist");
     }
     return found;
+  }
+
+  /**
+   * Notes the types that a statement's values have had. pgjdbc runs a text four times, and may then
+   * ask for its types before it runs; a count must not turn into text at that point.
+   */
+  void remember(Statement statement) {
+    if (lastTypes.size() == MAX_REMEMBERED) {
+      lastTypes.remove(lastTypes.keySet().iterator().next());
+    }
+    lastTypes.put(statement.text.hashCode(), statement.types);
+  }
+
+  /** Gives a statement its columns before it has run. */
+  void foresee(Statement statement, List<SqlColumn> columns) {
+    statement.learn(columns, List.of());
+    // Used once, so that a guess which proves wrong is not made again.
+    ColumnType[] last = lastTypes.remove(statement.text.hashCode());
+    for (int i = 0; last != null && last.length == columns.size() && i < last.length; i++) {
+      if (ColumnType.declared(columns.get(i).declaredType()) == null) {
+        statement.types[i] = last[i];
+      }
+    }
   }
 
   void closeStatement(String name) {

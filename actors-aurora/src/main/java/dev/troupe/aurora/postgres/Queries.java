@@ -1,7 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.port.Tokens;
+import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.Portal.Statement;
 import dev.troupe.aurora.postgres.Runner.Describe;
 import java.util.ArrayList;
@@ -133,12 +133,12 @@ final class Queries {
     if (script == null || runner.isCopying()) {
       return;
     }
-    String text = script.takeStatement();
-    if (text == null) {
+    if (!script.hasStatement()) {
       steps.next(transaction::commitImplicit, this::ready);
       return;
     }
     steps.next(this::continueScript);
+    String text = script.takeStatement();
     Statement statement = new Statement(text, Translation.of(text), new int[0]);
     Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
     prepared.add("", portal);
@@ -172,7 +172,7 @@ final class Queries {
     if (name.isEmpty()) {
       prepared.closeStatement(name);
     }
-    String text = sql.takeStatement();
+    String text = sql.hasStatement() ? sql.takeStatement() : "";
     if (sql.hasStatement()) {
       throw PgError.syntax("cannot insert multiple commands into a prepared statement");
     }
@@ -233,7 +233,7 @@ final class Queries {
           statement.toldParameters = true;
           replies.parameterDescription(
               Arrays.stream(statement.parameterTypes).map(Queries::told).toArray());
-          statement.learn(columns, List.of());
+          prepared.foresee(statement, columns);
           statement.describe(Formats.TEXT, replies);
         });
   }
@@ -246,7 +246,7 @@ final class Queries {
     runner.columns(
         portal.statement.command,
         columns -> {
-          portal.statement.learn(columns, List.of());
+          prepared.foresee(portal.statement, columns);
           portal.statement.describe(portal.formats, replies);
         });
   }

@@ -97,7 +97,12 @@ final class Runner {
               transaction.execute(
                   statement,
                   portal.arguments,
-                  result -> portal.ran(sql.tag(), result, describing)));
+                  result -> {
+                    portal.ran(sql.tag(), result, describing);
+                    if (describing && sql.parameters() > 0) {
+                      prepared.remember(portal.statement);
+                    }
+                  }));
     }
     // A write whose rows may yet be refused must not have committed by then.
     boolean mayBeRefused =

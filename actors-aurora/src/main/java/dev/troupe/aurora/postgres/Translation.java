@@ -1,6 +1,6 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.port.Tokens;
+import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.Command.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,14 +23,14 @@ final class Translation {
   }
 
   /**
-   * @param statement a single one without its semicolon, or null for none
+   * @param statement a single one without its semicolon; may be empty
    */
   static Command of(String statement) {
-    return statement == null ? new Command.Empty() : new Translation(statement).command();
+    return statement.isEmpty() ? new Command.Empty() : new Translation(statement).command();
   }
 
   private Command command() {
-    String verb = in.takeWord();
+    String verb = keyword();
     return switch (verb) {
       case "SELECT", "VALUES", "EXPLAIN" -> asItIs(Kind.QUERY, "SELECT");
       case "INSERT", "REPLACE" -> asItIs(Kind.WRITE, "INSERT");
@@ -40,7 +40,7 @@ final class Translation {
       case "COMMIT", "END" -> afterTransaction().ended(new Command.Commit());
       case "ROLLBACK", "ABORT" -> afterTransaction().rollback();
       case "SET" -> set();
-      case "RESET" -> ended(new Command.SetVariable(in.accept("ALL") ? null : name(), null, verb));
+      case "RESET" -> ended(new Command.SetVariable(in.take("ALL") ? null : name(), null, verb));
       case "SHOW" -> ended(new Command.Show(name()));
       case "DEALLOCATE" -> deallocate();
       case "CREATE" -> create();
@@ -59,16 +59,10 @@ final class Translation {
     }
     StringBuilder numbered = new StringBuilder(sql);
     int highest = 0;
-    for (Tokens all = new Tokens(sql); !all.atEnd(); ) {
-      int at = all.start();
-      if (all.first() != '$') {
-        all.next();
-        continue;
-      }
-      String token = all.take();
-      if (token.matches("\\$[0-9]{1,5}")) {
-        numbered.setCharAt(at, '?');
-        highest = Math.max(highest, Integer.parseInt(token.substring(1)));
+    for (Tokens all = new Tokens(sql); !all.atEnd(); all.next()) {
+      if (sql.charAt(all.start()) == '$' && all.token().matches("\\$[0-9]{1,5}")) {
+        numbered.setCharAt(all.start(), '?');
+        highest = Math.max(highest, Integer.parseInt(all.token().substring(1)));
       }
     }
     if (highest > MAX_PARAMETERS) {
@@ -83,23 +77,23 @@ final class Translation {
 
   private Command with() {
     for (; !in.atEnd() && !in.is("SELECT") && !in.is("VALUES"); in.skip()) {
-      if (in.accept("INSERT") || in.accept("REPLACE", "INTO")) {
+      if (in.take("INSERT") || in.take("REPLACE", "INTO")) {
         return asItIs(Kind.WRITE, "INSERT");
       } else if (in.is("UPDATE") || in.is("DELETE")) {
-        return asItIs(Kind.WRITE, in.takeWord());
+        return asItIs(Kind.WRITE, keyword());
       }
     }
     return asItIs(Kind.QUERY, "SELECT");
   }
 
   private Command begin(String verb) {
-    boolean immediate = verb.equals("BEGIN") && in.acceptAny("IMMEDIATE", "EXCLUSIVE");
-    var unused = in.accept("DEFERRED");
+    boolean immediate = verb.equals("BEGIN") && in.takeAny("IMMEDIATE", "EXCLUSIVE");
+    in.take("DEFERRED");
     return new Command.Begin(immediate ? "BEGIN IMMEDIATE" : "BEGIN", afterTransaction().modes());
   }
 
   private Translation afterTransaction() {
-    var unused = in.acceptAny("TRANSACTION", "WORK");
+    in.takeAny("TRANSACTION", "WORK");
     return this;
   }
 
@@ -107,16 +101,16 @@ final class Translation {
   private Boolean modes() {
     Boolean readOnly = null;
     while (!in.atEnd()) {
-      if (in.accept("READ", "ONLY")) {
+      if (in.take("READ", "ONLY")) {
         readOnly = true;
-      } else if (in.accept("READ", "WRITE")) {
+      } else if (in.take("READ", "WRITE")) {
         readOnly = false;
-      } else if (!(in.accept("ISOLATION", "LEVEL")
-          || in.accept("REPEATABLE", "READ")
-          || in.accept("READ", "COMMITTED")
-          || in.accept("READ", "UNCOMMITTED")
-          || in.accept("NOT", "DEFERRABLE")
-          || in.acceptAny("SERIALIZABLE", "DEFERRABLE", ","))) {
+      } else if (!(in.take("ISOLATION", "LEVEL")
+          || in.take("REPEATABLE", "READ")
+          || in.take("READ", "COMMITTED")
+          || in.take("READ", "UNCOMMITTED")
+          || in.take("NOT", "DEFERRABLE")
+          || in.takeAny("SERIALIZABLE", "DEFERRABLE", ","))) {
         throw unexpected();
       }
     }
@@ -130,52 +124,52 @@ final class Translation {
   }
 
   private Command set() {
-    if (in.accept("SESSION", "CHARACTERISTICS", "AS", "TRANSACTION")) {
+    if (in.take("SESSION", "CHARACTERISTICS", "AS", "TRANSACTION")) {
       Boolean readOnly = modes();
       return readOnly == null
           ? new Command.SetTransaction(null)
           : new Command.SetVariable(Variables.READ_ONLY, readOnly ? "on" : "off", "SET");
-    } else if (in.accept("TRANSACTION")) {
+    } else if (in.take("TRANSACTION")) {
       return new Command.SetTransaction(modes());
-    } else if (in.accept("LOCAL")) {
+    } else if (in.take("LOCAL")) {
       throw PgError.unsupported("SET LOCAL");
     }
-    var unused = in.accept("SESSION");
+    in.take("SESSION");
     String name = name();
-    unused = in.acceptAny("TO", "=");
-    if (in.accept("DEFAULT")) {
+    in.takeAny("TO", "=");
+    if (in.take("DEFAULT")) {
       return ended(new Command.SetVariable(name, null, "SET"));
     }
     StringBuilder value = new StringBuilder(word());
     while (!in.atEnd()) {
-      value.append(in.accept(",") ? ", " : word());
+      value.append(in.take(",") ? ", " : word());
     }
     return new Command.SetVariable(name, value.toString(), "SET");
   }
 
   private String name() {
-    if (in.accept("TIME", "ZONE")) {
+    if (in.take("TIME", "ZONE")) {
       return "timezone";
-    } else if (in.accept("TRANSACTION", "ISOLATION", "LEVEL")) {
+    } else if (in.take("TRANSACTION", "ISOLATION", "LEVEL")) {
       return "transaction_isolation";
     }
-    return in.accept("NAMES") ? "client_encoding" : word().toLowerCase(Locale.ROOT);
+    return in.take("NAMES") ? "client_encoding" : word().toLowerCase(Locale.ROOT);
   }
 
   private Command deallocate() {
-    var unused = in.accept("PREPARE");
-    return ended(new Command.Deallocate(in.accept("ALL") ? null : word()));
+    in.take("PREPARE");
+    return ended(new Command.Deallocate(in.take("ALL") ? null : word()));
   }
 
   /** Leaves out a table's {@code WITH (fillfactor = n)}. */
   private Command create() {
-    var unused = in.acceptAny("UNIQUE", "TEMP", "TEMPORARY", "VIRTUAL");
-    String tag = "CREATE " + in.takeWord();
+    in.takeAny("UNIQUE", "TEMP", "TEMPORARY", "VIRTUAL");
+    String tag = "CREATE " + keyword();
     for (; tag.equals("CREATE TABLE") && !in.atEnd(); in.skip()) {
       int at = in.start();
-      if (in.accept("WITH", "(", "fillfactor", "=")) {
+      if (in.take("WITH", "(", "fillfactor", "=")) {
         in.next();
-        if (in.accept(")") && in.atEnd()) {
+        if (in.take(")") && in.atEnd()) {
           return write(tag, List.of(sql.substring(0, at)));
         }
       }
@@ -184,8 +178,8 @@ final class Translation {
   }
 
   private Command drop() {
-    String tag = "DROP " + in.takeWord();
-    String each = in.accept("IF", "EXISTS") ? tag + " IF EXISTS " : tag + " ";
+    String tag = "DROP " + keyword();
+    String each = in.take("IF", "EXISTS") ? tag + " IF EXISTS " : tag + " ";
     List<String> names = tables();
     return names.size() == 1
         ? asItIs(Kind.WRITE, tag)
@@ -194,11 +188,10 @@ final class Translation {
 
   /** SQLite cannot add a primary key to a table, but an index keeps the values unique. */
   private Command alter() {
-    if (in.accept("TABLE")) {
-      int from = in.start();
+    if (in.take("TABLE")) {
+      String table = in.token();
       String index = '"' + word().replace("\"", "\"\"") + "_pkey\"";
-      String table = sql.substring(from, in.previousEnd());
-      if (in.accept("ADD", "PRIMARY", "KEY")) {
+      if (in.take("ADD", "PRIMARY", "KEY")) {
         String columns = sql.substring(in.start());
         return write(
             "ALTER TABLE", List.of("CREATE UNIQUE INDEX " + index + " ON " + table + columns));
@@ -208,7 +201,7 @@ final class Translation {
   }
 
   private Command truncate() {
-    var unused = in.accept("TABLE");
+    in.take("TABLE");
     return ended(write("TRUNCATE TABLE", tables().stream().map("DELETE FROM "::concat).toList()));
   }
 
@@ -217,7 +210,7 @@ final class Translation {
     if (in.atEnd() || in.is("main") || in.is("temp") || in.is("INTO")) {
       return asItIs(Kind.OTHER, "VACUUM");
     }
-    boolean analyze = in.accept("ANALYZE");
+    boolean analyze = in.take("ANALYZE");
     if (analyze && in.atEnd()) {
       return write("VACUUM", List.of("ANALYZE"));
     }
@@ -228,12 +221,10 @@ final class Translation {
   private Command copy() {
     String table = in.is("(") ? "" : table();
     String columns = "*";
-    if (in.accept("(")) {
+    if (in.take("(")) {
       columns = table.isEmpty() ? "" : String.join(", ", tables());
     }
-    if (table.isEmpty()
-        || !(columns.equals("*") || in.accept(")"))
-        || !in.accept("FROM", "STDIN")) {
+    if (table.isEmpty() || !(columns.equals("*") || in.take(")")) || !in.take("FROM", "STDIN")) {
       throw PgError.unsupported("COPY other than FROM STDIN");
     }
     return new Command.Copy(table, columns, copyFormat());
@@ -246,18 +237,18 @@ final class Translation {
     String delimiter = null;
     String nothing = null;
     while (!in.atEnd()) {
-      if (in.acceptAny("WITH", "(", ")", ",") || in.accept("FORMAT", "text")) {
+      if (in.takeAny("WITH", "(", ")", ",") || in.take("FORMAT", "text")) {
         continue;
       }
-      if (in.accept("CSV") || in.accept("FORMAT", "csv") || in.accept("FORMAT", "'csv'")) {
+      if (in.take("CSV") || in.take("FORMAT", "csv") || in.take("FORMAT", "'csv'")) {
         csv = true;
-      } else if (in.accept("HEADER")) {
+      } else if (in.take("HEADER")) {
         header = truth();
-      } else if (in.accept("FREEZE")) {
-        var unused = truth();
-      } else if (in.accept("DELIMITER", "AS") || in.accept("DELIMITER")) {
-        delimiter = in.accept("E", "'\\t'") ? "\t" : word();
-      } else if (in.accept("NULL", "AS") || in.accept("NULL")) {
+      } else if (in.take("FREEZE")) {
+        truth();
+      } else if (in.take("DELIMITER", "AS") || in.take("DELIMITER")) {
+        delimiter = in.take("E", "'\\t'") ? "\t" : word();
+      } else if (in.take("NULL", "AS") || in.take("NULL")) {
         nothing = word();
       } else {
         throw PgError.unsupported("COPY with " + sql.substring(in.start()));
@@ -272,31 +263,43 @@ final class Translation {
   }
 
   private boolean truth() {
-    return in.acceptAny("true", "on", "1") || !in.acceptAny("false", "off", "0");
+    return in.takeAny("true", "on", "1") || !in.takeAny("false", "off", "0");
   }
 
   private List<String> tables() {
     List<String> names = new ArrayList<>();
     do {
       names.add(table());
-    } while (names.size() < MAX_NAMES && in.accept(","));
+    } while (names.size() < MAX_NAMES && in.take(","));
     return names;
   }
 
   /** As it is written. */
   private String table() {
-    int from = in.start();
-    do {
-      var unused = word();
-    } while (in.accept("."));
-    return sql.substring(from, in.previousEnd());
+    String first = token();
+    return in.take(".") ? first + "." + token() : first;
   }
 
+  private String keyword() {
+    return token().toUpperCase(Locale.ROOT);
+  }
+
+  /** Without its quotes. */
   private String word() {
+    String token = token();
+    String quote = token.substring(0, 1);
+    return token.length() < 2 || !"'\"`[".contains(quote)
+        ? token
+        : token.substring(1, token.length() - 1).replace(quote + quote, quote);
+  }
+
+  private String token() {
     if (in.atEnd()) {
       throw unexpected();
     }
-    return in.takeUnquoted();
+    String token = in.token();
+    in.next();
+    return token;
   }
 
   private Command ended(Command command) {
@@ -308,6 +311,6 @@ final class Translation {
 
   private PgError unexpected() {
     return PgError.syntax(
-        in.atEnd() ? "incomplete input" : "near \"" + in.take() + "\": syntax error");
+        in.atEnd() ? "incomplete input" : "near \"" + in.token() + "\": syntax error");
   }
 }

@@ -4,8 +4,8 @@ import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.aurora.session.MemoryAurora;
 import dev.troupe.aurora.port.Ports;
+import dev.troupe.aurora.session.MemoryAurora;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -57,7 +57,8 @@ class PgjdbcTest {
     db = PostgresPortTest.connect(port, "db");
     sql = db.createStatement();
     sql.execute("DROP TABLE IF EXISTS child, t");
-    sql.execute("CREATE TABLE t (id INTEGER PRIMARY KEY, a TEXT NOT NULL DEFAULT '' CHECK (a != '!'))");
+    sql.execute(
+        "CREATE TABLE t (id INTEGER PRIMARY KEY, a TEXT NOT NULL DEFAULT '' CHECK (a != '!'))");
   }
 
   @AfterEach
@@ -86,13 +87,21 @@ class PgjdbcTest {
         "CREATE TABLE child (i BIGINT, r REAL, d DECIMAL(9,2), s VARCHAR(9), b BLOB, y BOOLEAN,"
             + " u UUID, n INT, w TIMESTAMP)");
     PreparedStatement insert =
-        db.prepareStatement("INSERT INTO child VALUES (?,?,?,?,?,?,?,?,?) RETURNING *, -r, length(s)");
+        db.prepareStatement(
+            "INSERT INTO child VALUES (?,?,?,?,?,?,?,?,?) RETURNING *, -r, length(s)");
     UUID uuid = new UUID(-1, 2);
     Timestamp time = Timestamp.valueOf("2020-02-29 12:00:01.5");
     for (int run = 0; run < 8; run++) {
       Object[] sent = {
-        Long.MIN_VALUE, 0.1, BigDecimal.valueOf(run * 50L, 2), "007 𝄞", new byte[] {0, -1},
-        run % 2 == 0, uuid, null, time
+        Long.MIN_VALUE,
+        0.1,
+        BigDecimal.valueOf(run * 50L, 2),
+        "007 𝄞",
+        new byte[] {0, -1},
+        run % 2 == 0,
+        uuid,
+        null,
+        time
       };
       for (int i = 0; i < sent.length; i++) {
         insert.setObject(i + 1, sent[i]);
@@ -102,7 +111,16 @@ class PgjdbcTest {
       assertThat(row.remove(8)).asString().startsWith("2020-02-29 12:00:01.5");
       assertThat(row)
           .containsExactly(
-              Long.MIN_VALUE, 0.1, run / 2.0, "007 𝄞", sent[4], sent[5], "" + uuid, null, -0.1, 5L);
+              Long.MIN_VALUE,
+              0.1,
+              run / 2.0,
+              "007 𝄞",
+              sent[4],
+              sent[5],
+              "" + uuid,
+              null,
+              -0.1,
+              5L);
     }
   }
 
@@ -155,8 +173,8 @@ class PgjdbcTest {
       textBlock =
           """
           42601 | SELEC 1
-          42P01 | SELECT * FROM nothing
-          42703 | SELECT nothing FROM t
+          42P01 | SELECT * FROM absent
+          42703 | SELECT absent FROM t
           42883 | SELECT now()
           42P07 | CREATE TABLE t (a)
           23505 | INSERT INTO t (id) VALUES (1), (1)
@@ -216,7 +234,9 @@ class PgjdbcTest {
   void copyIsWholeOrAbsentAndNamesTheBadLine() throws Exception {
     CopyManager copy = db.unwrap(PGConnection.class).getCopyAPI();
     String rows =
-        IntStream.rangeClosed(1, 3_000).mapToObj(i -> i + "\ta\\tb\n").collect(Collectors.joining());
+        IntStream.rangeClosed(1, 3_000)
+            .mapToObj(i -> i + "\ta\\tb\n")
+            .collect(Collectors.joining());
 
     assertThatThrownBy(() -> copy.copyIn("COPY t FROM STDIN", new StringReader(rows + "0\n")))
         .hasMessageContaining("line 3001: 1 values for 2 columns");
