@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
       TxCommand.class,
       ZooKeeperCommand.class,
       CraqCommand.class,
+      AuroraCommand.class,
       FailoverCommand.class,
       RecoveryCommand.class,
       SnapshotCommand.class,
