@@ -190,7 +190,7 @@ public final class Engine {
 
   private static SqlException tooDeep() {
     return new SqlException(
-        Reason.TOO_LARGE, "the statement is nested too deeply for the stack of its thread (-Xss)");
+        Reason.TOO_LARGE, "the statement is nested too deeply for the engine's stack of 2 MiB");
   }
 
   private synchronized void setRunner(Thread thread, Supplier<SqlException> reason) {

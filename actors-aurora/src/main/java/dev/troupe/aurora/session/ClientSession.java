@@ -272,11 +272,11 @@ final class ClientSession implements SqlSession {
     last.getAndSet(finished)
         .thenRun(
             () -> {
-              forwarder.clearCancel();
               attempt(work)
                   .whenComplete(
                       (value, error) -> {
                         queued.decrementAndGet();
+                        forwarder.nextCall();
                         if (error == null) {
                           result.complete(value);
                         } else {
@@ -311,13 +311,13 @@ final class ClientSession implements SqlSession {
 
   @Override
   public void cancel() {
-    forwarder.cancel();
+    forwarder.cancel(() -> queued.get() > 0);
   }
 
   @Override
   public void close() {
     closed = true;
-    forwarder.cancel();
+    cancel();
     last.get().thenRun(forwarder::close);
   }
 }

@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /**
  * Carries one session's calls, one at a time, to the node that can serve them. It tries again only
@@ -24,7 +26,8 @@ final class Forwarder {
   private final boolean readsAtReplica;
   private final AtomicReference<Route> held = new AtomicReference<>();
   private volatile Context context = Context.INITIAL;
-  private volatile boolean cancelled;
+  private final AtomicLong call = new AtomicLong();
+  private volatile long cancelledCall = -1;
   private volatile Delivery current;
 
   Forwarder(Router router, boolean readsAtReplica) {
@@ -59,16 +62,25 @@ final class Forwarder {
     return delivery.done;
   }
 
-  void clearCancel() {
-    cancelled = false;
+  /** A call of the session, which may be a whole script, has ended. */
+  void nextCall() {
+    call.incrementAndGet();
   }
 
-  void cancel() {
-    cancelled = true;
-    Delivery delivery = current;
-    if (delivery != null) {
-      delivery.cancel.run();
+  /** Cancels the session's oldest call that has not ended, even if it has not begun. */
+  void cancel(BooleanSupplier hasCall) {
+    long oldest = call.get();
+    if (hasCall.getAsBoolean()) {
+      cancelledCall = oldest;
+      Delivery delivery = current;
+      if (delivery != null && isCancelled()) {
+        delivery.cancel.run();
+      }
     }
+  }
+
+  private boolean isCancelled() {
+    return cancelledCall == call.get();
   }
 
   void close() {
@@ -99,12 +111,12 @@ final class Forwarder {
       if (router.isStopped()) {
         giveUp(new SqlException(Reason.UNAVAILABLE, "this node has stopped"));
         return;
-      } else if (cancelled && op != Op.ROLLBACK) {
+      } else if (isCancelled() && op != Op.ROLLBACK) {
         giveUp(Run.cancelled());
         return;
       }
       // After a failure at a replica the writer is asked, and then a replica again.
-      boolean atWriter = !readsAtReplica || op.writes || attempts % 2 == 1;
+      boolean atWriter = op.writes || attempts % 2 == 1 || !(readsAtReplica || mayFallBack());
       Optional<Route> found = Optional.ofNullable(held.getAndSet(null));
       Optional<Route> route =
           found.or(() -> (atWriter ? router.writer() : router.replica()).flatMap(router::borrow));
@@ -115,21 +127,32 @@ final class Forwarder {
       }
     }
 
+    /** Reads need three segments and writes four, so reads can outlast the writer (§2.1). */
+    private boolean mayFallBack() {
+      Duration limit = settings().replicaReadsAfter();
+      return op != Op.EXPORT
+          && (router.withoutWriter().compareTo(limit) > 0 || (attempts > 0 && lasts(limit)));
+    }
+
+    private boolean lasts(Duration limit) {
+      return router.database.clock.monotonicNanos() - began > limit.toNanos();
+    }
+
     private void call(Route route, boolean atWriter) {
       Target target = route.target();
       Phase phase = context.phase();
       boolean needsWriter = phase.isHeld() ? phase == Phase.WRITING : atWriter;
-      Call call = new Call(op, query, context.having(router.seen.get()), atWriter, earlier);
+      Call next = new Call(op, query, context.having(router.seen.get()), atWriter, earlier);
       AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
       cancel = () -> stop.get().run(); // set first, because the outcome may begin another attempt
       stop.set(
           route
               .link()
               .call(
-                  call,
-                  () -> needsWriter ? router.isWriter(target) : router.isReachable(target),
+                  next,
+                  () -> router.isReachable(target) && (!needsWriter || router.isWriter(target)),
                   outcome -> on(route, outcome)));
-      if (cancelled && op != Op.ROLLBACK) {
+      if (isCancelled() && op != Op.ROLLBACK) {
         stop.get().run();
       }
     }
@@ -184,7 +207,7 @@ final class Forwarder {
 
     private void retry(String why) {
       Duration limit = settings().unavailableAfter();
-      if (router.database.clock.monotonicNanos() - began > limit.toNanos()) {
+      if (lasts(limit)) {
         String time = SqlSettings.named(limit, "unavailable-after");
         giveUp(
             new SqlException(

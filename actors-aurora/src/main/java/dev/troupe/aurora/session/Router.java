@@ -2,6 +2,7 @@ package dev.troupe.aurora.session;
 
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.net.Address;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +40,7 @@ final class Router {
   private volatile Consumer<SqlHost.Command> host;
   private volatile List<Address> nodes = List.of();
   private volatile boolean stopped;
+  private volatile long ticksWithoutWriter;
   private long ticks;
 
   /** {@code reachable} gives the hosts of all nodes that run the database and seem alive. */
@@ -78,6 +80,11 @@ final class Router {
 
   boolean isWriter(Target target) {
     return writer().filter(target::equals).isPresent();
+  }
+
+  /** For how long no writer has been reachable. */
+  Duration withoutWriter() {
+    return SqlHost.TICK.multipliedBy(ticksWithoutWriter);
   }
 
   boolean isReachable(Target target) {
@@ -149,6 +156,8 @@ final class Router {
 
   void tick() {
     nodes = reachable.get();
+    boolean hasWriter = writer().filter(it -> isSelf(it.node()) || isReachable(it)).isPresent();
+    ticksWithoutWriter = hasWriter ? 0 : ticksWithoutWriter + 1;
     due().forEach(Runnable::run);
   }
 

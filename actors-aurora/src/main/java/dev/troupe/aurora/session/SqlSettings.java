@@ -17,6 +17,7 @@ public record SqlSettings(
     Duration idleTransaction,
     Duration idleWriter,
     Duration unavailableAfter,
+    Duration replicaReadsAfter,
     long maxStatementBytes,
     int maxActiveSessions) {
 
@@ -40,6 +41,7 @@ public record SqlSettings(
         config.duration("idle-transaction"),
         config.duration("idle-writer"),
         config.duration("unavailable-after"),
+        config.duration("replica-reads-after"),
         config.bytes("max-statement-bytes", 1024, 16 * MIB),
         config.count("max-active-sessions", 1, 1_000_000));
   }

@@ -24,6 +24,9 @@ public final class MemoryAurora implements AutoCloseable {
   /** How many copies of a message arrive at a node. */
   volatile BiFunction<String, KryoMessage, Integer> copies = (node, message) -> 1;
 
+  /** The node that the failure detector suspects. */
+  volatile String away = "";
+
   private final Map<String, ActorSystem<Void>> systems = new ConcurrentHashMap<>();
   private final Map<String, SqlNode> nodes = new ConcurrentHashMap<>();
   private final Map<String, Consumer<Object>> hosts = new ConcurrentHashMap<>();
@@ -40,7 +43,14 @@ public final class MemoryAurora implements AutoCloseable {
       ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), self.node(), config);
       systems.put(self.node(), system);
       Network network = network(self, KryoCodec.of(system));
-      nodes.put(self.node(), new SqlNode(system, volume.on(self.node()), network, self, () -> all));
+      nodes.put(
+          self.node(),
+          new SqlNode(
+              system,
+              volume.on(self.node()),
+              network,
+              self,
+              () -> all.stream().filter(it -> !it.node().equals(away)).toList()));
     }
   }
 
