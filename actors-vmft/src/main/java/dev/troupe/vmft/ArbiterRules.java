@@ -21,10 +21,12 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
   Optional<Guest> onPetition(Petition petition) {
     return table
         .guest(petition.guest())
-        .filter(guest -> guest.is(Phase.RUNNING))
-        .filter(guest -> guest.epoch() == petition.epoch())
-        .filter(guest -> guest.copies().contains(petition.copy()))
+        .filter(guest -> guest.is(Phase.RUNNING) && isFirst(guest, petition))
         .map(guest -> granted(guest, petition));
+  }
+
+  private static boolean isFirst(Guest guest, Petition petition) {
+    return guest.epoch() == petition.epoch() && guest.copies().contains(petition.copy());
   }
 
   private static Guest granted(Guest guest, Petition petition) {

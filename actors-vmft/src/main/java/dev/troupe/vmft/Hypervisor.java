@@ -124,6 +124,7 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     for (long id : List.copyOf(slots.keySet())) {
       if (!ids.contains(id)) {
         Slot removed = slots.remove(id);
+        getContext().unwatch(removed.gateway);
         getContext().stop(removed.gateway);
         removed.copy.ifPresent(getContext()::stop);
       }
@@ -146,10 +147,15 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     }
   }
 
+  /** Its failure ends this actor too, which the node notices. */
   private ActorRef<Gateway.Input> spawnGateway(Guest guest) {
-    return getContext()
-        .spawn(
-            Gateway.create(host, ports, getContext().getSelf(), guest), Gateway.name(guest.id()));
+    ActorRef<Gateway.Input> gateway =
+        getContext()
+            .spawn(
+                Gateway.create(host, ports, getContext().getSelf(), guest),
+                Gateway.name(guest.id()));
+    getContext().watch(gateway);
+    return gateway;
   }
 
   private void startCopyIfDue(Slot slot) {

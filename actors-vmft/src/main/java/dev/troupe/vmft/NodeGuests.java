@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +37,8 @@ final class NodeGuests implements Guests {
   private final Host host;
   private final Spawner spawner;
   private final ActorRef<Client.Input> client;
-  private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+  private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile Optional<Hosting> hosting = Optional.empty();
   private volatile List<GuestStatus> lastHeard = List.of();
   private volatile boolean isReady;
@@ -86,11 +87,16 @@ final class NodeGuests implements Guests {
   /** Ends all calls, and completes when the copies have written their checkpoints. */
   CompletableFuture<Void> leave() {
     isClosed = true;
-    open.forEach(NodeGuests::failAsClosed);
-    CompletableFuture<Void> left = new CompletableFuture<>();
+    open.values().forEach(NodeGuests::failAsClosed);
+
     hosting.ifPresentOrElse(
         own -> own.hypervisor().tell(new Hypervisor.Leave(left)), () -> left.complete(null));
     return left;
+  }
+
+  /** The actors have ended, in order or not. */
+  void onTerminated() {
+    leave().complete(null);
   }
 
   private static void failAsClosed(CompletableFuture<?> call) {
@@ -221,8 +227,9 @@ final class NodeGuests implements Guests {
 
   private <T> CompletableFuture<T> opened() {
     CompletableFuture<T> call = new CompletableFuture<>();
-    open.add(call);
-    var unused = call.whenComplete((result, failure) -> open.remove(call));
+    Object key = new Object();
+    open.put(key, call);
+    var unused = call.whenComplete((result, failure) -> open.remove(key));
     if (isClosed) {
       failAsClosed(call);
     }

@@ -93,7 +93,7 @@ public final class VmNode implements Extension {
                   return system.systemActorOf(behavior, name, Props.empty());
                 }
               });
-      system.classicSystem().registerOnTermination(guests::leave);
+      system.classicSystem().registerOnTermination(guests::onTerminated);
       return new StandBy(host, guests, List.copyOf(actors));
     }
   }

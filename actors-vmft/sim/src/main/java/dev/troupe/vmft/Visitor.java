@@ -1,0 +1,115 @@
+package dev.troupe.vmft;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.vmft.Packet.Kind;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** A client on one connection to a gateway, in the place of a socket. */
+final class Visitor implements Ports.Socket {
+  private record Request(long boot, long highestSeen) {}
+
+  private final VmWorld world;
+  private final long number;
+  private final String node;
+  private final int life;
+  private final ActorRef<Gateway.Input> gateway;
+  private final Deque<Request> unanswered = new ArrayDeque<>();
+  private final StringBuilder text = new StringBuilder();
+  private int taken;
+  private boolean isClosed;
+
+  boolean isFinished;
+  boolean wasClosedByGateway;
+  int asked;
+  int answered;
+  long lastCount;
+
+  /** Connects to a node whose port is open. */
+  Visitor(VmWorld world, long number, String node) {
+    this.world = world;
+    this.number = number;
+    this.node = node;
+    this.life = world.sim.node(node).lives();
+    this.gateway = world.gateway(node).orElseThrow();
+    tell(new Gateway.Accepted(number, this));
+  }
+
+  /** A connection ends with its gateway's node. */
+  boolean isOpen() {
+    SimNode there = world.sim.node(node);
+    return !isClosed && there.isUp() && there.lives() == life;
+  }
+
+  boolean isWaiting() {
+    return isOpen() && (isFinished || !unanswered.isEmpty());
+  }
+
+  void ask(int requests) {
+    long boot = world.guest().course().boot();
+    for (int i = 0; i < requests; i++) {
+      unanswered.add(new Request(boot, world.judge.highest(boot)));
+    }
+    asked += requests;
+    send(Packet.data(number, "\n".repeat(requests).getBytes(UTF_8)));
+  }
+
+  /** Sends no more, and waits for the guest to close. */
+  void finish() {
+    isFinished = true;
+    send(Packet.of(Kind.FINISH, number));
+  }
+
+  void reset() {
+    send(Packet.of(Kind.CLOSE, number));
+    isClosed = true;
+  }
+
+  private void send(Packet packet) {
+    tell(new Gateway.FromClient(packet));
+  }
+
+  private void tell(Gateway.Input message) {
+    if (isOpen()) {
+      gateway.tell(message);
+    }
+  }
+
+  @Override
+  public void deliver(Packet packet) {
+    if (!isOpen() || Sim.isUnwinding()) {
+      return;
+    }
+    if (packet.kind() == Kind.CLOSE) {
+      isClosed = true;
+      wasClosedByGateway = !isFinished || !unanswered.isEmpty();
+    }
+    text.append(new String(packet.bytes(), UTF_8));
+    for (int end = text.indexOf("\n"); end >= 0; end = text.indexOf("\n")) {
+      onAnswer(text.substring(0, end));
+      text.delete(0, end + 1);
+    }
+    taken += packet.bytes().length;
+    if (taken >= Packet.LEAST_CREDIT) {
+      send(Packet.credit(number, taken));
+      taken = 0;
+    }
+  }
+
+  private void onAnswer(String line) {
+    long boot = world.invariants.bootOf(number);
+    long count = world.judge.onAnswer(boot, line);
+    Request request = unanswered.poll();
+    world.require(request != null, "a request has one answer", line);
+    world.require(count > lastCount, "a connection's answers keep their order", line);
+    if (request != null && request.boot() == boot) {
+      world.require(count > request.highestSeen(), "a request follows the answers before it", line);
+    }
+    lastCount = count;
+    answered++;
+  }
+}

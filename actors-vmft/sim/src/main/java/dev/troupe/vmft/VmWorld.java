@@ -1,0 +1,317 @@
+package dev.troupe.vmft;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.net.Address;
+import dev.troupe.net.sim.FilteredNetwork;
+import dev.troupe.net.sim.SimulatedNetwork;
+import dev.troupe.net.sim.WatchedNetwork;
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNode;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
+import dev.troupe.vmft.GuestStatus.Endpoint;
+import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.machine.Loader;
+import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Program;
+import dev.troupe.vmft.wasm.WasmLoader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** The arbiter on the node m, and one guest, the built-in counter, on n1 to n3. */
+final class VmWorld implements AutoCloseable {
+  static final String ARBITER = "m";
+  static final List<String> HOSTS = List.of("n1", "n2", "n3");
+  static final String GUEST = "counter";
+  static final String MACHINES = "vm-machines";
+  static final Duration LIMIT = Duration.ofSeconds(20);
+
+  /** Short times, so that faults outlast them. */
+  private static final String SMALL =
+      """
+      troupe.vm { failure-timeout = 300ms, hash-every = 200ms, max-lag = 100ms, call-timeout = 20s }
+      troupe.vm.gateway.timeout = 60s
+      vm-machines = ${pekko.actor.default-dispatcher} { simulated-delay-min = 20us, simulated-delay-max = 3ms }
+      """;
+
+  private static final Map<String, SimSettings> SETTINGS = new ConcurrentHashMap<>();
+  private static final byte[] FILE = WasmLoader.counter();
+
+  /** Compiled once for all runs. */
+  private static final Program PROGRAM = WasmLoader.of(ConfigFactory.load()).load(FILE);
+
+  /** A message between two nodes. */
+  record Sent(String from, String to, boolean isToGateway, VmMessage message) {}
+
+  final Sim sim;
+  final Invariants invariants = new Invariants(this);
+  final Judge judge = new Judge(this);
+
+  /** Sees each message; one for which it says false is lost. */
+  Predicate<Sent> carries = sent -> true;
+
+  /** The guest crashes at an input for which this says true. */
+  Predicate<Input> crashesGuestAt = input -> false;
+
+  private final Map<String, NodeGuests> guests = new HashMap<>();
+  private final Map<String, ActorRef<Gateway.Input>> gateways = new HashMap<>();
+
+  private final List<WatchedMachine> machines = new ArrayList<>();
+  private final Map<String, Integer> orderlyStops = new HashMap<>();
+  private final Set<String> leaving = new HashSet<>();
+  private final Map<String, Long> counts = new TreeMap<>();
+
+  VmWorld(long seed, String replay, String settings) {
+    sim =
+        Sim.seeded(
+            seed,
+            SETTINGS
+                .computeIfAbsent(SMALL + settings, SimSettings.defaults()::withNodeConfig)
+                .withReplayHint(replay));
+    addNode(ARBITER);
+    HOSTS.forEach(this::addNode);
+  }
+
+  private void addNode(String name) {
+    sim.node(
+        name,
+        node ->
+            Behaviors.<Runnable>setup(
+                context -> {
+                  start(context, node);
+                  return Behaviors.receiveMessage(
+                      work -> {
+                        work.run();
+                        return Behaviors.same();
+                      });
+                }));
+  }
+
+  private void start(ActorContext<Runnable> root, SimNodeContext node) throws IOException {
+    String name = node.nodeName();
+    SimulatedNetwork network = new SimulatedNetwork(node);
+    Host host =
+        new Host(
+            name,
+            node.random().nextLong(1, Long.MAX_VALUE),
+            VmSettings.of(root.getSystem().settings().config()),
+            new WatchedNetwork(
+                new FilteredNetwork(network, leftToCarry -> false),
+                (to, message) -> carry(network, to, (VmMessage) message)),
+            network,
+            node.random(),
+            root.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(MACHINES)),
+            any -> true,
+            () -> Optional.of(ARBITER));
+    invariants.onStart(name, host.life());
+    leaving.remove(name);
+    gateways.remove(name);
+    guests.put(name, new NodeGuests(host, root::spawn));
+    if (name.equals(ARBITER)) {
+      root.spawn(Arbiter.create(host, any -> false), Arbiter.NAME);
+    } else {
+      guests
+          .get(name)
+          .hostGuests(new SimFolder(node.files()), loader(name), ports(name), () -> HOSTS);
+    }
+    root.getChildren().forEach(root::watch); // else the next crash would hide an actor's end
+  }
+
+  private Loader loader(String node) {
+    return new Loader() {
+      @Override
+      public void check(byte[] file) {
+        require(Arrays.equals(file, FILE), "a program arrives whole", node);
+      }
+
+      @Override
+      public Program load(byte[] file) {
+        check(file);
+        return (arguments, environment) -> {
+          WatchedMachine machine =
+              new WatchedMachine(
+                  PROGRAM.boot(arguments, environment),
+                  node,
+                  sim.node(node).lives(),
+                  input -> crashesGuestAt.test(input));
+          machines.add(machine);
+          return machine;
+        };
+      }
+    };
+  }
+
+  private Ports ports(String node) {
+    return (spec, gateway) -> {
+      gateways.put(node, gateway);
+      gateway.tell(new Gateway.Listening(new Endpoint(node, node, spec.port(), "")));
+      return () -> gateways.remove(node, gateway);
+    };
+  }
+
+  private void carry(SimulatedNetwork network, Address to, VmMessage message) {
+    if (Sim.isUnwinding()) {
+      return;
+    }
+    boolean isToGateway = to.actor().startsWith("vm-gateway");
+    Sent sent = new Sent(network.world().nodeName(), to.node(), isToGateway, message);
+    invariants.see(sent);
+    if (carries.test(sent)) {
+      network.send(to, message);
+    }
+  }
+
+  /** Starts the guest, and runs until it has a backup. */
+  void runGuest() {
+    call("n1", it -> it.run(GuestSpec.of(GUEST, 80), FILE));
+    awaitProtected();
+  }
+
+  /** As the arbiter has last sent it. */
+  Guest guest() {
+    return invariants.guest();
+  }
+
+  String primary() {
+    return guest().pair().primary().node();
+  }
+
+  String backup() {
+    return guest().pair().backup().orElseThrow().node();
+  }
+
+  /** The node without a copy. */
+  String third() {
+    return HOSTS.stream()
+        .filter(node -> guest().copies().stream().noneMatch(copy -> copy.node().equals(node)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** The open port of a node that is up. */
+  Optional<ActorRef<Gateway.Input>> gateway(String node) {
+    return Optional.ofNullable(gateways.get(node)).filter(open -> sim.node(node).isUp());
+  }
+
+  /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */
+  <T> CompletableFuture<T> on(String node, Function<NodeGuests, CompletionStage<T>> call) {
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    CompletableFuture<T> result = begun.thenCompose(now -> call.apply(guests.get(node)));
+    sim.node(node).tell((Runnable) () -> begun.complete(null));
+    return result;
+  }
+
+  <T> T call(String node, Function<NodeGuests, CompletionStage<T>> call) {
+    return sim.await(on(node, call), LIMIT);
+  }
+
+  GuestStatus status() {
+    return call(ARBITER, it -> it.status(GUEST));
+  }
+
+  void awaitProtected() {
+    sim.runUntil("the guest gets a backup", invariants::isProtected, LIMIT);
+  }
+
+  /** The node writes its checkpoints, ends, and comes back after a while. */
+  void stopInOrder(String node, Duration away) {
+    SimNode it = sim.node(node);
+    if (!it.isUp() || !leaving.add(node)) {
+      return;
+    }
+    int life = it.lives();
+    Runnable end =
+        () -> {
+          if (it.isUp() && it.lives() == life) {
+            orderlyStops.merge(node, 1, Integer::sum);
+            it.crash();
+            restartAfter(node, away);
+          }
+        };
+    var unused = on(node, NodeGuests::leave).thenRun(() -> sim.schedule(Duration.ZERO, end));
+  }
+
+  void restartAfter(String node, Duration away) {
+    sim.schedule(
+        away,
+        () -> {
+          if (!sim.node(node).isUp()) {
+            sim.node(node).restart();
+          }
+        });
+  }
+
+  boolean isLeaving(String node) {
+    return leaving.contains(node);
+  }
+
+  /** How often the node has ended without its checkpoints. */
+  int crashes(String node) {
+    SimNode it = sim.node(node);
+    return it.lives() - (it.isUp() ? 1 : 0) - orderlyStops.getOrDefault(node, 0);
+  }
+
+  private List<WatchedMachine> live(String node) {
+    int life = sim.node(node).lives();
+    return machines.stream().filter(machine -> machine.isLiveOn(node, life)).toList();
+  }
+
+  int liveMachines(String node) {
+    return live(node).size();
+  }
+
+  /** The system calls that the node's machine has made. */
+  long position(String node) {
+    return live(node).get(0).position();
+  }
+
+  /** Changes a byte that the guest never uses, so that only a hash can tell. */
+  void corruptBackup() {
+    Machine machine = live(backup()).get(0);
+    int last = machine.pages() - 1;
+    byte[] page = new byte[Machine.PAGE_BYTES];
+    machine.page(last).get(page);
+    page[page.length - 1]++;
+    machine.writePage(last, page);
+    invariants.excuse(guest().pair().backup().orElseThrow());
+  }
+
+  void require(boolean holds, String rule, Object what) {
+    if (!holds) {
+      sim.found(rule, String.valueOf(what));
+    }
+  }
+
+  void count(String what) {
+    counts.merge(what, 1L, Long::sum);
+  }
+
+  Counts counts() {
+    return new Counts(counts);
+  }
+
+  @Override
+  public void close() {
+    sim.close();
+    machines.forEach(Machine::halt);
+  }
+}
