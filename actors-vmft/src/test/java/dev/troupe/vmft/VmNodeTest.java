@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.dylibso.chicory.wabt.Wat2Wasm;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.vmft.GuestStatus.State;
 import dev.troupe.vmft.VmException.Reason;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real nodes with real sockets, and the built-in counter. */
@@ -88,11 +90,12 @@ class VmNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void aClientThatSendsWithoutReadingIsHeldBackAndLosesNothing() throws IOException {
     start(2, "");
     join(guests("n1").run(SPEC, WasmLoader.counter()));
     int requests = 30_000; // the answers fill every window on the way many times
-    GuestStatus ready = await("n1", now -> now.isReady() && now.gateways().size() == 2);
+    GuestStatus ready = await("n1", VmNodeTest::isOpenOnTwo);
     try (Visitor visitor = new Visitor(ready.gateway("n2").orElseThrow())) {
       visitor.socket.getOutputStream().write("\n".repeat(requests).getBytes(UTF_8));
       visitor.socket.shutdownOutput();
@@ -139,6 +142,72 @@ class VmNodeTest {
       }
       assertThat(join(guests.status(NAME)).gateways().get(0).problem()).contains("port " + port);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void aGuestThatComputesForLongHoldsUpNeitherHeartbeatsNorAnotherGuest() throws IOException {
+    start(2, "troupe.vm.wasm.max-run = 4s"); // longer than the failure timeout
+    join(guests("n1").run(GuestSpec.of("other", 0), WasmLoader.counter()));
+    join(guests("n1").run(SPEC, afterAccepting("(loop (br 0))")));
+    GuestStatus other = join(guests("n1").await("other", VmNodeTest::isOpenOnTwo, LIMIT));
+    GuestStatus ready = await("n1", VmNodeTest::isOpenOnTwo);
+
+    try (Visitor spinning = new Visitor(ready.gateways().get(0));
+        Visitor visitor = new Visitor(other.gateways().get(0))) {
+      assertThat(visitor.visit()).isEqualTo(1);
+      assertThat(spinning.next()).isEqualTo(-1);
+      assertThat(visitor.visit()).isEqualTo(2);
+    }
+
+    GuestStatus ended = await("n1", now -> now.state() == State.FAILED);
+    assertThat(ended.detail()).contains("endless loop");
+    assertThat(ended.epoch()).isEqualTo(ready.epoch());
+  }
+
+  @Test
+  @Tag("slow")
+  void theLastOutputOfAGuestThatExitsReachesItsClient() throws IOException {
+    start(2, "");
+    String answerAndExit =
+        """
+        (drop (call $write (i32.load (i32.const 16)) (i32.const 0) (i32.const 1) (i32.const 20)))
+        (call $exit (i32.const 3))
+        """;
+    join(guests("n1").run(SPEC, afterAccepting(answerAndExit)));
+
+    try (Visitor visitor = new Visitor(await("n1", VmNodeTest::isOpenOnTwo).gateways().get(1))) {
+      assertThat(new String(visitor.socket.getInputStream().readAllBytes(), UTF_8))
+          .isEqualTo("bye");
+    }
+    assertThat(await("n1", now -> now.state() == State.EXITED).detail()).endsWith("code 3");
+  }
+
+  private static boolean isOpenOnTwo(GuestStatus guest) {
+    return guest.isReady() && guest.gateways().size() == 2;
+  }
+
+  /** A guest that waits for a client, whose descriptor is then at 16. "bye" has its vector at 0. */
+  private static byte[] afterAccepting(String code) {
+    return Wat2Wasm.parse(
+        """
+        (module
+          (import "wasi_snapshot_preview1" "sock_accept" (func $accept (param i32 i32 i32) (result i32)))
+          (import "wasi_snapshot_preview1" "fd_write" (func $write (param i32 i32 i32 i32) (result i32)))
+          (import "wasi_snapshot_preview1" "proc_exit" (func $exit (param i32)))
+          (memory 2)
+          (data (i32.const 0) "\\08\\00\\00\\00\\03\\00\\00\\00bye")
+          (global $unwinding (mut i32) (i32.const 0))
+          (func (export "asyncify_start_unwind") (param i32) (global.set $unwinding (i32.const 1)))
+          (func (export "asyncify_stop_unwind") (global.set $unwinding (i32.const 0)))
+          (func (export "asyncify_start_rewind") (param i32))
+          (func (export "asyncify_stop_rewind"))
+          (func (export "_start")
+            (drop (call $accept (i32.const 3) (i32.const 0) (i32.const 16)))
+            (if (global.get $unwinding) (then (return)))
+        """
+            + code
+            + "))");
   }
 
   private void start(int nodes, String settings) {

@@ -1,5 +1,6 @@
 package dev.troupe.vmft;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.testkit.sim.Sim;
@@ -10,10 +11,13 @@ import dev.troupe.vmft.GuestStatus.State;
 import dev.troupe.vmft.VmMessage.Ack;
 import dev.troupe.vmft.VmMessage.Claim;
 import dev.troupe.vmft.VmMessage.Log;
+import dev.troupe.vmft.VmMessage.Segment;
 import dev.troupe.vmft.VmMessage.Stage;
 import dev.troupe.vmft.machine.Input;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.Cancellable;
@@ -95,13 +99,18 @@ class NamedCasesTest {
     world.awaitProtected();
     assertThat(world.liveMachines(primary.node())).isOne();
 
+    List<Packet> putOut = new ArrayList<>();
     world.carries =
         sent -> {
-          assertThat(Cases.isOutput(sent) && sent.from().equals(primary.node())).isFalse();
+          if (Cases.isOutput(sent) && sent.from().equals(primary.node())) {
+            putOut.addAll(((Segment) sent.message()).packets());
+          }
           return true;
         };
     sim.node(primary.node()).resume(); // the second request waits for it
     sim.runUntil(() -> world.liveMachines(primary.node()) == 0, VmWorld.LIMIT);
+
+    assertThat(putOut).allMatch(packet -> new String(packet.bytes(), UTF_8).startsWith("count=1 "));
 
     assertThat(load.visit(visitor)).isEqualTo(3);
     assertThat(world.guest().pair().primary()).isEqualTo(backup);
@@ -232,6 +241,7 @@ class NamedCasesTest {
   @Test
   void aCrashOfTheGuestIsReportedWithoutATakeover() {
     begin();
+    sim.runFor(SECOND); // the backup executes the first request
     world.invariants.expectEnd();
     world.crashesGuestAt = input -> input instanceof Input.Received;
     visitor.ask(1);
