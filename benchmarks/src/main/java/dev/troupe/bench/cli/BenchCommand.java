@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
       ZooKeeperCommand.class,
       CraqCommand.class,
       AuroraCommand.class,
+      VmCommand.class,
       FailoverCommand.class,
       RecoveryCommand.class,
       SnapshotCommand.class,
