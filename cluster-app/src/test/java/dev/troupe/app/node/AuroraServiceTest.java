@@ -15,11 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.JDBC;
 
 /** The role {@code aurora} on nodes, and {@code troupe sql}. */
 @Timeout(300)
@@ -100,7 +101,7 @@ class AuroraServiceTest {
     assertThat(troupe.run(FAILED, "sql", "import", "--replace", "" + folder.resolve("q.sql")))
         .contains("SQLite");
     assertThat(count("t")).isEqualTo(3);
-    try (Connection sqlite = DriverManager.getConnection("jdbc:sqlite:" + file);
+    try (Connection sqlite = JDBC.createConnection("jdbc:sqlite:" + file, new Properties());
         Statement statement = sqlite.createStatement()) {
       statement.execute("PRAGMA journal_mode = WAL");
       statement.execute("CREATE TABLE large AS SELECT randomblob(500000) FROM t");
@@ -125,7 +126,7 @@ class AuroraServiceTest {
     try (InputStream in = new GZIPInputStream(Files.newInputStream(zipped))) {
       Files.copy(in, plain);
     }
-    try (Connection sqlite = DriverManager.getConnection("jdbc:sqlite:" + plain);
+    try (Connection sqlite = JDBC.createConnection("jdbc:sqlite:" + plain, new Properties());
         Statement statement = sqlite.createStatement();
         ResultSet row =
             statement.executeQuery("SELECT * FROM pragma_integrity_check, pragma_page_count")) {
