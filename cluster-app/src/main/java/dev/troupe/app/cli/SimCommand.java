@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
       SimZooKeeperCommand.class,
       SimCraqCommand.class,
       SimAuroraCommand.class,
+      SimVmCommand.class,
       SimCommand.Listing.class
     })
 final class SimCommand implements Runnable {
