@@ -87,7 +87,6 @@ public record ServiceClient(Place node, String role) {
         .read()
         .ifPresent(secret -> http.setRequestProperty(RouteSecret.HEADER, secret));
     http.setRequestProperty("Content-Type", "application/octet-stream");
-    http.setRequestProperty("Connection", "close");
     http.setInstanceFollowRedirects(false);
     http.setConnectTimeout(SILENCE_MILLIS);
     http.setReadTimeout(SILENCE_MILLIS);
