@@ -8,16 +8,17 @@ import dev.troupe.cluster.testkit.TroupeCluster;
 import java.net.JarURLConnection;
 import java.net.URL;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.sqlite.JDBC;
 
 /**
  * SQLite's suite sqllogictest through pgjdbc and three nodes, beside native SQLite. Its 622 files
@@ -48,7 +49,7 @@ class SqlLogicTest {
         byte[] text = suite.getInputStream(suite.getEntry(name)).readAllBytes();
         LogicScript script = new LogicScript(new String(text, UTF_8));
         try (Connection ours = PostgresPortTest.connect(port, "db");
-            Connection peer = DriverManager.getConnection("jdbc:sqlite::memory:")) {
+            Connection peer = JDBC.createConnection("jdbc:sqlite::memory:", new Properties())) {
           Map<Integer, String> failed = script.run(ours);
           Map<Integer, String> peerFailed = script.run(peer);
           long[] counts = {
