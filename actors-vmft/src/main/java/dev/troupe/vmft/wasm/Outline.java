@@ -4,14 +4,16 @@ import static dev.troupe.vmft.wasm.ModuleRules.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import run.endive.wasm.Encoding;
 import run.endive.wasm.types.SectionId;
 
 /**
- * A first walk over a module's file, which allocates next to nothing. Endive's parser makes arrays
- * of the sizes that a file declares, so one wrong byte could exhaust the heap and end the node.
- * This walk holds each such size against the file, and estimates the heap that parsing will take.
+ * A first walk over a module's file, which decodes next to nothing. Endive's parser makes arrays of
+ * the sizes that a file declares, so one wrong byte could exhaust the heap and end the node. This
+ * walk holds each such size against the file, and estimates the heap that parsing will take.
  */
 final class Outline {
   private static final long MAGIC_AND_VERSION = 0x0061736d_01000000L;
@@ -19,11 +21,10 @@ final class Outline {
   private static final int END = 0x0b;
   private static final int FUNCTION_TYPE = 0x60;
 
-  // Measured: an instruction of about two bytes becomes objects of about eighty.
-  private static final int HEAP_PER_CODE_BYTE = 40;
   private static final int HEAP_PER_BYTE_OF_ONE_FUNCTION = 300;
   private static final int HEAP_PER_ITEM = 200;
 
+  private final List<ByteBuffer> functions = new ArrayList<>();
   private ByteBuffer in;
   private long keptBytes;
   private long codeBytes;
@@ -47,16 +48,19 @@ final class Outline {
     }
   }
 
-  /** The heap that is needed until the module has been compiled. */
-  long heapToCompile() {
-    return keptBytes
-        + codeBytes * HEAP_PER_CODE_BYTE
-        + largestFunction * HEAP_PER_BYTE_OF_ONE_FUNCTION;
+  /** The heap for all but the instructions, and for the work on the largest function. */
+  long heapToParse() {
+    return keptBytes + largestFunction * HEAP_PER_BYTE_OF_ONE_FUNCTION;
   }
 
-  /** The heap that is needed afterwards. */
+  /** The heap that is needed once the module is compiled. */
   long heapToKeep() {
     return keptBytes + codeBytes;
+  }
+
+  /** The bodies of the functions, each up to its limit. */
+  List<ByteBuffer> functions() {
+    return functions;
   }
 
   /** Such as {@code go1.26.3}, if Go's compiler has made the module. */
@@ -161,6 +165,7 @@ final class Outline {
           keptBytes += 8 * number(); // so many locals
           valueType();
         });
+    functions.add(body);
     codeBytes += body.remaining();
     largestFunction = Math.max(largestFunction, body.remaining());
     in = rest;

@@ -3,22 +3,19 @@ package dev.troupe.vmft.wasm;
 import com.typesafe.config.Config;
 import dev.troupe.vmft.machine.Loader;
 import dev.troupe.vmft.machine.Program;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.function.Function;
 import org.apache.pekko.annotation.InternalApi;
 import run.endive.runtime.Instance;
-import run.endive.wasm.Parser;
 import run.endive.wasm.WasmModule;
-import run.endive.wasm.types.SectionId;
 
 /** Checks and compiles WebAssembly modules. Its machines share one part of the heap. */
 @InternalApi
 public final class WasmLoader implements Loader {
-  /** Modules that need more heap than this take turns, so that they do not refuse each other. */
-  private static final long LARGE = 16 << 20;
+  /** Files with more bytes than this take turns, so that they do not refuse each other. */
+  private static final int LARGE = 1 << 20;
 
   private final WasmSettings settings;
   private final HeapShare share;
@@ -66,7 +63,7 @@ public final class WasmLoader implements Loader {
     try {
       Outline outline = new Outline(file);
       outline.goVersion().ifPresent(GoStack::checkVersion);
-      if (outline.heapToCompile() <= LARGE) {
+      if (file.length <= LARGE) {
         return parse(file, outline, use);
       }
       synchronized (turn) {
@@ -87,12 +84,7 @@ public final class WasmLoader implements Loader {
 
   private <T> T parse(byte[] file, Outline outline, Function<Checked, T> use) {
     try (HeapShare.Account heap = share.open(this)) {
-      heap.add(outline.heapToCompile());
-      Parser.Builder parser = Parser.builder();
-      for (int id = SectionId.TYPE; id <= SectionId.DATA_COUNT; id++) {
-        parser.includeSectionId(id); // but no custom section, as the outline has not checked those
-      }
-      WasmModule module = parser.build().parse(() -> new ByteArrayInputStream(file));
+      WasmModule module = ModuleReader.read(file, outline, heap);
       ModuleRules.check(module, settings);
       var stacks = outline.goVersion().isPresent() ? GoStack.of(module) : AsyncifyStack.of(module);
       return use.apply(new Checked(outline, module, stacks));

@@ -15,8 +15,6 @@ import run.endive.runtime.ImportValues;
 import run.endive.runtime.Instance;
 import run.endive.wasm.WasmEngineException;
 import run.endive.wasm.WasmModule;
-import run.endive.wasm.types.CodeSection;
-import run.endive.wasm.types.FunctionBody;
 import run.endive.wasm.types.Import;
 import run.endive.wasm.types.MemoryLimits;
 
@@ -26,7 +24,6 @@ final class WasmProgram implements Program {
   private static final int MOST_INSTRUCTIONS = 20_000;
 
   private static final int FUNCTIONS_PER_CLASS = 512;
-  private static final FunctionBody COMPILED = new FunctionBody(List.of(), List.of());
 
   private final WasmModule module;
   private final Function<Instance, run.endive.runtime.Machine> code;
@@ -44,7 +41,7 @@ final class WasmProgram implements Program {
     WasmModule whole = checked.module();
     Compiled compiled = compile(whole, MOST_INSTRUCTIONS);
     this.code = compiled.code();
-    this.module = withOnlyBodies(whole, compiled.interpreted());
+    this.module = ModuleReader.withOnlyBodies(whole, compiled.interpreted());
     this.stacks = checked.stacks();
     this.calls =
         whole.importSection().stream().map(each -> SystemCall.of(each).orElseThrow()).toList();
@@ -79,29 +76,6 @@ final class WasmProgram implements Program {
       }
       throw e;
     }
-  }
-
-  /**
-   * Parsed instructions fill 200 MB for a web server in Go, and only the interpreter needs them.
-   */
-  private static WasmModule withOnlyBodies(WasmModule whole, Set<Integer> kept) {
-    CodeSection.Builder bodies = CodeSection.builder();
-    int function = whole.importSection().importCount();
-    for (FunctionBody body : whole.codeSection().functionBodies()) {
-      bodies.addFunctionBody(kept.contains(function++) ? body : COMPILED);
-    }
-    return WasmModule.builder()
-        .withValidation(false)
-        .setTypeSection(whole.typeSection())
-        .setImportSection(whole.importSection())
-        .setFunctionSection(whole.functionSection())
-        .setTableSection(whole.tableSection())
-        .setMemorySection(whole.memorySection().orElseThrow())
-        .setGlobalSection(whole.globalSection())
-        .setElementSection(whole.elementSection())
-        .setDataSection(whole.dataSection())
-        .setCodeSection(bodies.build())
-        .build();
   }
 
   @Override
