@@ -55,7 +55,7 @@
 
   <build>
     <plugins>
-      <!-- Makes the demo's guest from its text. In a JVM of its own, so that wabt stays a
+      <!-- Makes the demo's guest from WebAssembly text. In a JVM of its own, so that wabt stays a
            dependency of the tests alone. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

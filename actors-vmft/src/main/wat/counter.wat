@@ -24,7 +24,7 @@
   ;;   512  the answer, which is built backwards from 1024
   ;;  1024  received bytes     4096  for each descriptor, the state of its request
   ;; 16384  subscriptions: the timer, the listener, then the clients      98304  events
-  (memory (export "memory") 3)
+  (memory (export "memory") 3 3)
   (data (i32.const 0) "\00\04\00\00\00\0c\00\00" "\80\01\00\00\09\00\00\00")
   (data (i32.const 256) "count= ticks= time= random= previous=\n")
   (data (i32.const 304) "HTTP/1.1 200 OK\r\nContent-Length: \r\n\r\n")

@@ -13,8 +13,9 @@ import run.endive.wasm.types.ActiveDataSegment;
 import run.endive.wasm.types.DataSegment;
 
 /**
- * A guest's memory, as one array. Unlike Endive's own, it asks the node's share of the heap before
- * it grows, shows its pages without a copy, and has room behind its end for a saved stack.
+ * A guest's memory, as one array. Unlike Endive's own, it reserves its limit in the node's share of
+ * the heap, so that no guest fails for what another takes. It also shows its pages without a copy,
+ * and has room behind its end for a saved stack.
  */
 @SuppressWarnings("removal") // the interface still demands its methods for threads
 final class GuestMemory implements Memory {
@@ -30,13 +31,14 @@ final class GuestMemory implements Memory {
   private int maximumPages;
   private DataSegment[] segments = {};
   private byte[] bytes = {};
+  private int reservedPages;
   private int pages;
   private int end;
 
   GuestMemory(int initialPages, int maximumPages, HeapShare share) {
     this.heap = share.open(this);
     this.initialPages = initialPages;
-    this.maximumPages = maximumPages;
+    limitTo(maximumPages);
     growTo(initialPages);
   }
 
@@ -52,7 +54,7 @@ final class GuestMemory implements Memory {
     }
   }
 
-  /** Fails at the guest's own limit, and so on both copies. A full node throws instead. */
+  /** Fails only at the guest's own limit, and so on both copies. */
   @Override
   public int grow(int more) {
     int before = pages;
@@ -65,11 +67,15 @@ final class GuestMemory implements Memory {
 
   void growTo(int wanted) {
     if (wanted * PAGE_SIZE + SPARE_BYTES > bytes.length) {
-      // With a quarter to spare, as malloc grows by single pages.
-      int capacity = Math.max(wanted, Math.min(maximumPages, pages + pages / 4)) * PAGE_SIZE;
-      heap.add(capacity + SPARE_BYTES);
-      heap.add(-bytes.length);
-      bytes = Arrays.copyOf(bytes, capacity + SPARE_BYTES);
+      // With some to spare, as malloc grows by single pages. The old array is not reserved for, so
+      // it
+      // must stay small: at most half of the limit, and one at a time.
+      reserve(wanted);
+      int capacity = Math.max(wanted, pages + pages / 2);
+      capacity = capacity > reservedPages / 2 ? reservedPages : capacity;
+      synchronized (GuestMemory.class) {
+        bytes = Arrays.copyOf(bytes, capacity * PAGE_SIZE + SPARE_BYTES);
+      }
     }
     if (wanted > pages) {
       Arrays.fill(bytes, pages * PAGE_SIZE, pages * PAGE_SIZE + SPARE_BYTES, (byte) 0);
@@ -79,7 +85,16 @@ final class GuestMemory implements Memory {
   }
 
   void limitTo(int most) {
+    reserve(most);
     maximumPages = most;
+  }
+
+  /** A copy of a guest from another node may have more than this node's own limit. */
+  private void reserve(int most) {
+    if (most > reservedPages) {
+      heap.add((long) (most - reservedPages) * PAGE_SIZE + (reservedPages == 0 ? SPARE_BYTES : 0));
+      reservedPages = most;
+    }
   }
 
   /** Makes the room behind the end accessible, and gives its address. */

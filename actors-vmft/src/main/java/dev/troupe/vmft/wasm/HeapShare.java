@@ -4,12 +4,16 @@ import java.lang.ref.WeakReference;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** The part of the heap that guests may fill. It says no before the node runs out of memory. */
 final class HeapShare {
+  private static final long BETWEEN_COLLECTIONS = TimeUnit.MINUTES.toNanos(1);
+
   private final Set<Account> accounts = new HashSet<>();
   private final long total;
   private long used;
+  private long collectedAt = System.nanoTime() - BETWEEN_COLLECTIONS;
 
   HeapShare(long total) {
     this.total = total;
@@ -22,8 +26,8 @@ final class HeapShare {
     Full(long wanted, long free) {
       super(
           ("the node's heap has no room for %d MiB more, as %d MiB are left for guests;"
-                  + " give the node a larger heap")
-              .formatted((wanted + (1 << 20) - 1) >> 20, free >> 20));
+                  + " give the node a larger heap, or lower %s.max-memory")
+              .formatted((wanted + (1 << 20) - 1) >> 20, free >> 20, WasmSettings.SECTION));
     }
   }
 
@@ -39,7 +43,7 @@ final class HeapShare {
     /** Takes more, or gives back if the number is negative. Throws {@link Full}. */
     void add(long bytes) {
       synchronized (HeapShare.this) {
-        if (bytes > total - used && bytes <= total) {
+        if (bytes > total - used && bytes <= total && isTimeToCollect()) {
           System.gc(); // only a full collection finds the programs that no guest uses any more
           closeCollected();
         }
@@ -68,6 +72,13 @@ final class HeapShare {
     Account account = new Account(owner);
     accounts.add(account);
     return account;
+  }
+
+  /** Rarely, as it stops the node, and whoever is refused tries again. */
+  private boolean isTimeToCollect() {
+    boolean due = System.nanoTime() - collectedAt >= BETWEEN_COLLECTIONS;
+    collectedAt = due ? System.nanoTime() : collectedAt;
+    return due;
   }
 
   private void closeCollected() {

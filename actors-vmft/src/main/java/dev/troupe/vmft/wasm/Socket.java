@@ -71,7 +71,8 @@ final class Socket {
     out.writeBoolean(shutDown);
     out.writeBoolean(reset);
     out.writeInt(untaken);
-    Registers.writeBytes(out, Arrays.copyOfRange(received, from, to));
+    out.writeInt(unread());
+    out.write(received, from, unread());
   }
 
   static Socket read(DataInputStream in) throws IOException {

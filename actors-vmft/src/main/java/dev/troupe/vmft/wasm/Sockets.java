@@ -85,6 +85,11 @@ final class Sockets {
     return socket == null ? 0 : socket.unread();
   }
 
+  /** About what {@link #write} writes. */
+  int bytes() {
+    return connections.values().stream().mapToInt(socket -> 32 + socket.unread()).sum();
+  }
+
   boolean isOpen(int fd) {
     return fd >= 0 && fd < descriptors.size() && descriptors.get(fd) != null;
   }
@@ -129,7 +134,7 @@ final class Sockets {
 
   int receive(int fd, int vectors, int count, int flags, int resultAt, Turn turn) {
     int wanted = lengthOf(vectors, count);
-    if (!isOpen(fd) || fd == LISTENER || wanted < 0) {
+    if (!isOpen(fd) || (fd > 0 && fd <= LISTENER) || wanted < 0) {
       return refusal(fd);
     }
     Socket socket = descriptors.get(fd);
@@ -150,7 +155,7 @@ final class Sockets {
 
   int send(int fd, int vectors, int count, int resultAt, Turn turn) {
     int wanted = lengthOf(vectors, count);
-    if (!isOpen(fd) || fd == LISTENER || wanted < 0) {
+    if (!isOpen(fd) || fd == 0 || fd == LISTENER || wanted < 0) {
       return refusal(fd);
     }
     Socket socket = descriptors.get(fd);
@@ -174,7 +179,7 @@ final class Sockets {
   }
 
   private int refusal(int fd) {
-    return !isOpen(fd) ? BADF : fd == LISTENER ? NOTCONN : INVAL;
+    return !isOpen(fd) || fd < LISTENER ? BADF : fd == LISTENER ? NOTCONN : INVAL;
   }
 
   private static int blocked(Socket socket, Turn turn) {
@@ -234,6 +239,9 @@ final class Sockets {
       return fd >= 0 && fd < LISTENER ? Errno.NOTSOCK : refusal(fd);
     }
     Socket socket = descriptors.get(fd);
+    if (how < SHUT_READING || how > (SHUT_READING | SHUT_WRITING)) {
+      return INVAL;
+    }
     socket.finished |= (how & SHUT_READING) != 0;
     if ((how & SHUT_WRITING) != 0 && !socket.shutDown && !socket.reset) {
       socket.shutDown = true;

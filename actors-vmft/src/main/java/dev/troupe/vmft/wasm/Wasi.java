@@ -29,6 +29,7 @@ final class Wasi {
   private static final int EVENT_BYTES = 32;
   private static final byte CLOCK_EVENT = 0;
   private static final byte READ_EVENT = 1;
+  private static final byte WRITE_EVENT = 2;
   private static final long NOT_WAITING = -1;
 
   /** The guest has called {@code proc_exit}. */
@@ -165,7 +166,9 @@ final class Wasi {
     int ready = 0;
     for (int at = subscriptions; at < end; at += SUBSCRIPTION_BYTES) {
       byte kind = memory.read(at + 8);
-      if (kind != CLOCK_EVENT) {
+      if (kind < CLOCK_EVENT || kind > WRITE_EVENT) {
+        return INVAL;
+      } else if (kind != CLOCK_EVENT) {
         int fd = memory.readInt(at + 16);
         int bytes = sockets.ready(fd, kind == READ_EVENT);
         if (bytes != Sockets.NOT_READY) {

@@ -72,7 +72,8 @@ public final class WasmLoader implements Loader {
     } catch (IllegalArgumentException refusal) {
       throw refusal;
     } catch (HeapShare.Full full) {
-      throw new IllegalArgumentException("the module is too large: " + full.getMessage(), full);
+      throw new IllegalArgumentException(
+          "the module cannot be compiled: " + full.getMessage(), full);
     } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
       // Endive has exceptions of many kinds for a bad module, and the JVM verifies its code as
       // well.

@@ -68,8 +68,6 @@ final class WasmMachine implements Machine {
       throw (RuntimeException) failed.getCause();
     } catch (WasmInterruptedException e) {
       return new Step.Crashed(watchdog.reason());
-    } catch (HeapShare.Full full) {
-      return new Step.Crashed("too much memory: " + full.getMessage());
     } catch (RuntimeException | StackOverflowError e) {
       return new Step.Crashed(reasonOf(e));
     } finally {
@@ -127,7 +125,8 @@ final class WasmMachine implements Machine {
 
   @Override
   public byte[] registers() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    ByteArrayOutputStream bytes =
+        new ByteArrayOutputStream(stack.saved().length + sockets.bytes() + 1024);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(FORMAT);
       out.writeLong(position);

@@ -48,7 +48,7 @@ final class WasmProgram implements Program {
     this.settings = settings;
     this.share = share;
     // A segment that lies outside its memory or table shows only here.
-    ((GuestMemory) instantiate((function, call, arguments) -> arguments).memory()).release();
+    ((GuestMemory) instantiate((function, call, arguments) -> arguments, 0).memory()).release();
     share.open(module).add(checked.outline().heapToKeep());
   }
 
@@ -84,6 +84,10 @@ final class WasmProgram implements Program {
   }
 
   Instance instantiate(Host host) {
+    return instantiate(host, settings.maxPages());
+  }
+
+  private Instance instantiate(Host host, int maxPages) {
     ImportValues.Builder imports = ImportValues.builder();
     for (int i = 0; i < calls.size(); i++) {
       int function = i;
@@ -99,14 +103,13 @@ final class WasmProgram implements Program {
     return Instance.builder(module)
         .withStart(false)
         .withImportValues(imports.build())
-        .withMemoryFactory(this::memory)
+        .withMemoryFactory(limits -> memory(limits, maxPages))
         .withMachineFactory(code)
         .build();
   }
 
-  private GuestMemory memory(MemoryLimits limits) {
-    return new GuestMemory(
-        limits.initialPages(), Math.min(limits.maximumPages(), settings.maxPages()), share);
+  private GuestMemory memory(MemoryLimits limits, int maxPages) {
+    return new GuestMemory(limits.initialPages(), Math.min(limits.maximumPages(), maxPages), share);
   }
 
   CallStack stackOf(Instance instance) {

@@ -5,6 +5,7 @@ import static dev.troupe.vmft.wasm.Texts.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.troupe.vmft.machine.Chance;
@@ -115,23 +116,25 @@ class LimitsTest {
   }
 
   @Test
-  void aFullNodeEndsTheGuestThatGrowsAndHaltMakesRoom() {
-    Program program = new WasmLoader(Texts.SETTINGS, 12 << 20).load(starting(GROW_TO_THE_LIMIT));
+  void aFullNodeRefusesTheNewcomerAndLetsTheOthersGrowToTheirLimits() {
+    Program program = new WasmLoader(Texts.SETTINGS, 10 << 20).load(starting(GROW_TO_THE_LIMIT));
     Driven first = new Driven(program);
     Driven second = new Driven(program);
+    String refusal =
+        assertThrows(IllegalStateException.class, () -> new Driven(program)).getMessage();
+    assertTrue(refusal.startsWith("the node's heap has no room for 5 MiB more"), refusal);
     assertEquals(new Step.Exited(64), first.runAlone());
-    assertCrashed("too much memory: the node's heap has no room", second.runAlone());
     first.machine.halt();
-    second.machine.halt();
     assertEquals(new Step.Exited(64), new Driven(program).runAlone());
+    assertEquals(new Step.Exited(64), second.runAlone());
+    second.machine.halt();
   }
 
   @Test
   void guestsThatNobodyUsesLeaveTheirRoomToOthers() {
-    WasmLoader loader = new WasmLoader(Texts.SETTINGS, 3 << 20);
-    byte[] file = starting("");
-    for (int i = 0; i < 12; i++) { // each machine takes a sixth
-      assertEquals(new Step.Exited(0), new Driven(loader.load(file)).runAlone());
+    WasmLoader loader = new WasmLoader(Texts.SETTINGS, 6 << 20);
+    for (int i = 0; i < 2; i++) {
+      assertEquals(new Step.Exited(0), new Driven(loader.load(starting(""))).runAlone());
     }
   }
 

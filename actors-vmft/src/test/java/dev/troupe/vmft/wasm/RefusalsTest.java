@@ -71,7 +71,7 @@ class RefusalsTest {
   @Test
   void aSmallFileThatDeclaresBillionsOfLocalsIsNotParsed() {
     assertRefused(
-        "too large", HexFormat.of().parseHex("0061736d01000000" + "0a0a010801ffffffff077f0b"));
+        "has no room", HexFormat.of().parseHex("0061736d01000000" + "0a0a010801ffffffff077f0b"));
   }
 
   /** A node ends when its heap is exhausted, so a huge array is as bad as a wrong exception. */
