@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -133,8 +134,12 @@ public final class VmBench {
                   turn % 2 == 0 ? with : without, load.path(), load.connections(), plan.seconds());
         }
         progress.accept(
-            "  %s: %.0f a second with a backup, %.0f without"
-                .formatted(load.name(), rates[0], rates[1]));
+            String.format(
+                Locale.ROOT,
+                "  %s: %.0f a second with a backup, %.0f without",
+                load.name(),
+                rates[0],
+                rates[1]));
         figures.add(load.name(), VmFigures.WITH_BACKUP, rates[0]);
         figures.add(load.name(), VmFigures.WITHOUT, rates[1]);
         figures.add(load.name(), VmFigures.RATIO, rates[0] / rates[1]);
@@ -178,8 +183,12 @@ public final class VmBench {
       }
       double pause = copied.join().path("pauseMillis").asDouble();
       progress.accept(
-          "  takeover %.0f ms, new backup %.0f ms, longest wait meanwhile %.0f ms"
-              .formatted(takeover, pause, longest));
+          String.format(
+              Locale.ROOT,
+              "  takeover %.0f ms, new backup %.0f ms, longest wait meanwhile %.0f ms",
+              takeover,
+              pause,
+              longest));
       figures.add("takeover, from the kill to an answer", VmFigures.PAUSE, takeover);
       figures.add("new backup, the guest stands still", VmFigures.PAUSE, pause);
       figures.add("new backup, a client's longest wait", VmFigures.PAUSE, longest);
