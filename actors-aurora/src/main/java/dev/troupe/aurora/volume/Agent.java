@@ -60,6 +60,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
   }
 
   private void heartbeat() {
+    long disk = host.disk; // first, so that it never comes without the volume that is on it
     Configuration known = host.saved.isFounded() && isStranger() ? host.saved : host.configuration;
     String zone = host.settings.zone();
     host.sendToManager(
@@ -69,7 +70,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
             host.life,
             known.volume(),
             known.version(),
-            host.disk,
+            disk,
             host.settings.holdSegments(),
             host.full,
             host.instance,

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.VolumeException.Reason;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -103,15 +104,15 @@ final class BufferPool implements Volume {
             unavailable(
                 servesSnapshots()
                     ? "this node has not caught up with the commit " + atLeast
-                    : "this node has reached neither a writer nor three segments of each group"));
+                    : "this node has not reached three segments of each group"));
   }
 
-  /** A writer that has stood still may have been replaced, and first hears the segments again. */
+  /** A writer that was cut off or has stood still may have been replaced, and would be stale. */
   private boolean servesSnapshots() {
     return switch (role.state()) {
-      case FOLLOWING, READ_ONLY -> true;
-      case OPEN ->
-          head != null && host.now() - head.confirmedAt < host.settings.writerTimeout().toNanos();
+      case FOLLOWING -> true;
+      case OPEN -> head != null && isConfirmed();
+      case READ_ONLY -> head == null || isConfirmed();
       case ATTACHING, RECOVERING, FENCED -> false;
     };
   }
@@ -224,7 +225,6 @@ final class BufferPool implements Volume {
     head = new Head();
     head.point = epoch.cut();
     head.nextLsn = epoch.firstLsn();
-    head.confirmedAt = host.now();
   }
 
   /** The records that were appended since the last call. */
@@ -234,9 +234,15 @@ final class BufferPool implements Volume {
     return taken;
   }
 
-  /** A write quorum was still in this writer's epoch at that time. */
+  /** A read quorum of each group was still in this writer's epoch at that time. */
   synchronized void confirm(long at) {
     head.confirmedAt = Math.max(head.confirmedAt, at);
+  }
+
+  /** Whether that was so lately that the manager cannot have missed the writer since. */
+  synchronized boolean isConfirmed() {
+    Duration lasts = host.settings.writerTimeout().minus(host.settings.tick().multipliedBy(3));
+    return head.confirmedAt > 0 && host.now() - head.confirmedAt < lasts.toNanos();
   }
 
   /** The writer's VDL has moved over these records. */

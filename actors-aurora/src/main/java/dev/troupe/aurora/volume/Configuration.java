@@ -4,6 +4,8 @@ import dev.troupe.aurora.volume.ProtectionGroup.Copy;
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
  * @param nextSegment the lowest id that no segment has had
  * @param writer the appointed node, or an empty text
  * @param writerLife which run of that node; a later one has forgotten the LSNs that were given
+ * @param drained the nodes that are to hold nothing, each with the disk that it had then, or 0
  */
 record Configuration(
     long volume,
@@ -23,11 +26,11 @@ record Configuration(
     Epoch epoch,
     String writer,
     long writerLife,
-    List<String> drained)
+    Map<String, Long> drained)
     implements KryoMessage {
 
   static final Configuration NONE =
-      new Configuration(0, 0, new Layout(1, 1), List.of(), 1, Epoch.NONE, "", 0, List.of());
+      new Configuration(0, 0, new Layout(1, 1), List.of(), 1, Epoch.NONE, "", 0, Map.of());
 
   sealed interface Event extends KryoMessage {}
 
@@ -39,10 +42,14 @@ record Configuration(
 
   record LogCut(Point at) implements Event {}
 
-  record DrainedChanged(String node, boolean drained) implements Event {}
+  record DrainedChanged(String node, long disk, boolean drained) implements Event {}
 
   boolean isFounded() {
     return volume != 0;
+  }
+
+  boolean isDrained(String node) {
+    return drained.containsKey(node);
   }
 
   ProtectionGroup group(int number) {
@@ -69,12 +76,12 @@ record Configuration(
       return with(epoch.cutAt(cut.at()), writer, writerLife, drained);
     }
     DrainedChanged changed = (DrainedChanged) event;
-    List<String> nodes = new ArrayList<>(drained);
+    Map<String, Long> nodes = new TreeMap<>(drained);
     nodes.remove(changed.node());
     if (changed.drained()) {
-      nodes.add(changed.node());
+      nodes.put(changed.node(), changed.disk());
     }
-    return with(epoch, writer, writerLife, List.copyOf(nodes));
+    return with(epoch, writer, writerLife, nodes);
   }
 
   private Configuration with(long id, Layout pages, List<ProtectionGroup> all) {
@@ -86,7 +93,7 @@ record Configuration(
     return new Configuration(id, version + 1, pages, all, next, epoch, writer, writerLife, drained);
   }
 
-  private Configuration with(Epoch next, String node, long life, List<String> nodes) {
+  private Configuration with(Epoch next, String node, long life, Map<String, Long> nodes) {
     return new Configuration(
         volume, version + 1, layout, groups, nextSegment, next, node, life, nodes);
   }

@@ -109,7 +109,10 @@ final class GroupWriter {
     progress.sentAt = Math.max(progress.sentAt, ack.sentAt());
     progress.full = ack.full();
     progress.heardAt = ticks;
-    complete = Math.max(complete, group.reachedByWriteQuorum(it -> members.get(it.id()).scl));
+    complete =
+        Math.max(
+            complete,
+            group.reachedBy(ProtectionGroup.WRITE_QUORUM, it -> members.get(it.id()).scl));
     while (!sent.isEmpty() && sent.element().lsn() <= complete) {
       sentBytes -= sent.remove().change().bytes();
       progressAt = ticks;
@@ -179,9 +182,9 @@ final class GroupWriter {
     return !progress.full && ticks - progress.heardAt <= PROBE_TICKS + host.settings.timeoutTicks();
   }
 
-  /** When the newest message left that a write quorum has answered. */
+  /** When the newest message left that a read quorum has answered. */
   long confirmedAt() {
-    return group.reachedByWriteQuorum(member -> members.get(member.id()).sentAt);
+    return group.reachedBy(ProtectionGroup.READ_QUORUM, member -> members.get(member.id()).sentAt);
   }
 
   /** The members that the manager may now count in read quorums. */

@@ -82,8 +82,8 @@ abstract class Instance extends AbstractBehavior<Instance.Input> {
       next = onConfiguration(host.configuration);
     } else if (input == Signal.TICK) {
       parts.reads().onTick();
-      pool.wake();
       next = onTick();
+      pool.wake();
     } else {
       next = onInput(input);
     }

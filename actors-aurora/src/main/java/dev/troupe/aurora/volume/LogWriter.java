@@ -87,6 +87,10 @@ final class LogWriter {
     return groups.stream().allMatch(GroupWriter::hasQuorum);
   }
 
+  long confirmedAt() {
+    return groups.stream().mapToLong(GroupWriter::confirmedAt).min().orElseThrow();
+  }
+
   boolean reaches(long segment, long tail) {
     return groups.stream().anyMatch(group -> group.reaches(segment, tail));
   }

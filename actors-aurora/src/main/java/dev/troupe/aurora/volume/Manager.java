@@ -173,8 +173,9 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
       tell(beat.node(), configuration);
     }
     List<Event> events = new ArrayList<>(proofs(configuration, beat));
-    if (beat.volume() == 0 && beat.disk() != 0 && configuration.drained().contains(beat.node())) {
-      events.add(new DrainedChanged(beat.node(), false)); // a new node of that name
+    long drainedDisk = configuration.drained().getOrDefault(beat.node(), beat.disk());
+    if (beat.disk() != 0 && beat.disk() != drainedDisk) {
+      events.add(new DrainedChanged(beat.node(), 0, false)); // a new node of that name
     }
     return persist(events, now -> {});
   }
@@ -207,10 +208,12 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private Effect<Event, Configuration> onOrder(Configuration configuration, Order order) {
     boolean drain = order.kind() == Order.Kind.DRAIN;
     boolean changes =
-        order.kind() != Order.Kind.STATUS
-            && drain != configuration.drained().contains(order.node());
+        order.kind() != Order.Kind.STATUS && drain != configuration.isDrained(order.node());
     return persist(
-        changes ? List.of(new DrainedChanged(order.node(), drain)) : List.of(),
+        changes
+            ? List.of(
+                new DrainedChanged(order.node(), nodes.diskOf(order.node(), configuration), drain))
+            : List.of(),
         now -> {
           VolumeStatus status = new StatusRules(now, nodes).status();
           host.send(order.from(), AdminClient.NAME, new Described(order.call(), status));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one run of the manager has heard of the nodes. None of it is durable, or needed for safety.
@@ -65,6 +66,16 @@ final class Nodes {
 
   List<Heartbeat> alive() {
     return heard.keySet().stream().map(this::alive).flatMap(Optional::stream).toList();
+  }
+
+  /** The newest that is known, or 0. */
+  long diskOf(String node, Configuration configuration) {
+    return Stream.concat(
+            last(node).map(Heartbeat::disk).stream(),
+            configuration.copies().filter(copy -> copy.node().equals(node)).map(Copy::disk))
+        .filter(disk -> disk != 0)
+        .findFirst()
+        .orElse(0L);
   }
 
   Set<String> names() {

@@ -39,7 +39,7 @@ final class PlacementRules {
     this.candidates =
         nodes.alive().stream()
             .filter(node -> node.holds() && node.disk() != 0 && !node.full())
-            .filter(node -> !configuration.drained().contains(node.node()))
+            .filter(node -> !configuration.isDrained(node.node()))
             .filter(this::hasWorkingDisk)
             .toList();
     configuration.groups().forEach(group -> future(group).forEach(copy -> count(copy, 1)));
@@ -136,7 +136,7 @@ final class PlacementRules {
   }
 
   private boolean isLeaving(Copy copy) {
-    return nodes.isLost(copy) || configuration.drained().contains(copy.node());
+    return nodes.isLost(copy) || configuration.isDrained(copy.node());
   }
 
   /** The members once the joiners have taken their places. */

@@ -91,6 +91,6 @@ final class PromotionRules {
   }
 
   private static boolean isDrained(Configuration configuration, Heartbeat node) {
-    return configuration.drained().contains(node.node());
+    return configuration.isDrained(node.node());
   }
 }

@@ -48,12 +48,12 @@ record ProtectionGroup(int number, List<Copy> members, List<Joiner> joiners) {
         >= READ_QUORUM;
   }
 
-  /** The highest value that a write quorum has reached. */
-  long reachedByWriteQuorum(ToLongFunction<Copy> value) {
+  /** The highest value that so many members have reached. */
+  long reachedBy(int quorum, ToLongFunction<Copy> value) {
     long[] values = new long[SEGMENTS];
     Arrays.setAll(values, i -> value.applyAsLong(members.get(i)));
     Arrays.sort(values);
-    return values[SEGMENTS - WRITE_QUORUM];
+    return values[SEGMENTS - quorum];
   }
 
   boolean isWriteQuorum(Predicate<Copy> takesWrites) {

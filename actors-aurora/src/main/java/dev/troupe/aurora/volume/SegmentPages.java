@@ -24,6 +24,9 @@ final class SegmentPages {
   private static final int MOST_DAMAGED = 64;
   private static final int MOST_SCANS = 4;
 
+  /** A read point takes so long from a replica to a segment. */
+  private static final int READERS_GRACE_TICKS = 5;
+
   private final Segment.Parts parts;
   private final Host host;
   private final PageStore store;
@@ -34,6 +37,7 @@ final class SegmentPages {
   private int scans;
   private long ticksSinceMerge;
   private long ticksSinceScrub;
+  private long ticksHeldBack;
   private long scrubFrom;
 
   SegmentPages(Segment.Parts parts, SegmentLog log) {
@@ -71,9 +75,14 @@ final class SegmentPages {
     return writing;
   }
 
-  /** Merges when enough has gathered, or has waited long enough. */
+  /**
+   * Merges when enough has gathered, or has waited long enough. It passes the oldest reader only
+   * when the node stays crowded although all below that reader is merged.
+   */
   void mergeIfDue(long oldestRead, boolean crowded) {
-    long through = crowded ? log.hot.stable() : Math.min(log.hot.stable(), oldestRead);
+    ticksHeldBack = crowded && !writing && oldestRead <= log.hot.merged() ? ticksHeldBack + 1 : 0;
+    long limit = ticksHeldBack > READERS_GRACE_TICKS ? Long.MAX_VALUE : oldestRead;
+    long through = Math.min(log.hot.stable(), limit);
     boolean isTime = ++ticksSinceMerge >= host.settings.ticks(host.settings.mergeEvery());
     boolean isMuch = crowded || log.hot.bytes() >= host.settings.mergeBytes();
     boolean isDue = through > log.hot.merged() ? isTime || isMuch : isTime && log.hasSpentEvents();

@@ -98,7 +98,7 @@ record StatusRules(Configuration configuration, Nodes nodes) {
     zones.forEach(
         (name, zone) -> {
           Optional<Heartbeat> alive = nodes.alive(name);
-          boolean drained = configuration.drained().contains(name);
+          boolean drained = configuration.isDrained(name);
           boolean full = alive.filter(Heartbeat::full).isPresent();
           all.add(new NodeStatus(name, zone, alive.isPresent(), drained, full));
         });

@@ -65,8 +65,8 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     configuration = identity.configuration();
 
     host.full = !disk.hasRoom();
-    host.disk = identity.disk();
     host.saved = configuration;
+    host.disk = identity.disk();
     spawnSaved();
     spawnNew();
     host.network.register(NAME, ToStorage.class, context.getSelf());

@@ -188,6 +188,7 @@ abstract sealed class Writer extends Instance {
 
     @Override
     final Instance onTick() {
+      pool.confirm(log.confirmedAt());
       replicas.onTick(log.vdl());
       log.oldestRead = replicas.oldestRead(pool.oldestRead());
       log.groups.forEach(GroupWriter::onTick);
@@ -209,7 +210,10 @@ abstract sealed class Writer extends Instance {
     private void onAck(Ack ack) {
       long before = log.vdl().lsn();
       List<RedoRecord> durable = log.onAck(ack);
-      pool.confirm(log.groups.get(ack.group()).confirmedAt());
+      if (!pool.isConfirmed()) {
+        pool.confirm(log.confirmedAt());
+        pool.wake();
+      }
       if (!durable.isEmpty()) {
         host.meters.commits.add(durable.stream().filter(RedoRecord::ends).count());
         host.meters.pageBytes.add((long) durable.size() * Volume.PAGE_BYTES);

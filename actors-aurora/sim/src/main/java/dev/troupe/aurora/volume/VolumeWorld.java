@@ -51,6 +51,8 @@ final class VolumeWorld implements AutoCloseable {
         batch-bytes = 600, cache-bytes = 32 KiB, max-redo-bytes = 24 KiB
         merge-bytes = 4 KiB, merge-every = 500ms, scrub-every = 700ms
       }
+      # As the real journal has it. Else the segments of one node would lock each other out for 30 s.
+      troupe.testkit.sim.journal.circuit-breaker.max-failures = 1000
       """;
 
   private static final Map<String, SimSettings> SETTINGS = new ConcurrentHashMap<>();

@@ -1,0 +1,51 @@
+package dev.troupe.aurora.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.testkit.mutant.Mutant;
+import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.SimSeeds;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class AuroraSimulationTest {
+  static final AuroraSimulation SIMULATION =
+      new AuroraSimulation("./troupe sim aurora --seed {seed}[ --keep {keep}]");
+
+  @Test
+  void runsAreSerializableAndReachEveryPart() {
+    Counts all =
+        SimSeeds.upTo(8)
+            .mapToObj(seed -> SIMULATION.run(seed).exercised())
+            .reduce(Counts.NONE, Counts::plus);
+
+    assertThat(
+            List.of(
+                "lost zones",
+                "lost disks",
+                "recoveries that annulled records",
+                "writers killed in their recovery",
+                "replaced segments",
+                "gossiped records",
+                "repaired pages",
+                "damaged pages",
+                "calls that ended with NO_QUORUM",
+                "calls that ended with UNKNOWN_OUTCOME"))
+        .allMatch(part -> all.of(part) > 0);
+  }
+
+  @Test
+  @Tag("slow")
+  void theSameSeedIsTheSameRun() {
+    assertThat(SIMULATION.run(32)).isEqualTo(SIMULATION.run(32));
+  }
+
+  @Test
+  void eachMutantStillHasItsPlaceInTheSources() throws IOException {
+    for (Mutant mutant : MutantHunt.MISTAKES.read()) {
+      assertThat(mutant.source()).contains(mutant.instead());
+    }
+  }
+}

@@ -1,0 +1,236 @@
+package dev.troupe.aurora.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.aurora.volume.Volume.Commit;
+import dev.troupe.aurora.volume.Volume.Snapshot;
+import dev.troupe.aurora.volume.Volume.State;
+import dev.troupe.aurora.volume.Volume.Transaction;
+import dev.troupe.aurora.volume.VolumeException.Reason;
+import dev.troupe.aurora.volume.VolumeMessage.Configured;
+import dev.troupe.aurora.volume.VolumeMessage.Copied;
+import dev.troupe.aurora.volume.VolumeMessage.Cut;
+import dev.troupe.aurora.volume.VolumeMessage.Gossip;
+import dev.troupe.aurora.volume.VolumeMessage.Heartbeat;
+import dev.troupe.aurora.volume.VolumeMessage.PageRead;
+import dev.troupe.aurora.volume.VolumeMessage.Pull;
+import dev.troupe.aurora.volume.VolumeMessage.Surveyed;
+import dev.troupe.aurora.volume.VolumeMessage.Write;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** §4.3: what a new writer keeps, and what becomes of the old one. */
+class RecoveryTest extends Scripted {
+  /** A record of this page fills a message, so each leaves by itself. */
+  private static final byte[] LONG = image(7, 600);
+
+  @Test
+  void theHoleAt103Keeps101And102AndAnnuls104() {
+    List<Long> lsns = loseRecord103(List.of(new long[] {1}, new long[] {2}, new long[] {3}));
+
+    assertThat(lsns).containsExactly(101L, 102L, 103L, 104L);
+    assertThat(world.configuration().epoch().cut().lsn()).isEqualTo(102);
+    assertThat(read(awaitWriter(), 0, 1, 2, 3, 4)).containsExactly(7, 7, 0, 0);
+    assertThat(write(9, 3)).isGreaterThan(104);
+    world.awaitMerged();
+    assertThat(read(awaitWriter(), 0, 1, 2, 3, 4)).containsExactly(7, 7, 9, 0);
+  }
+
+  @Test
+  void aTransactionThatEndsInTheHoleIsAbsentAsAWhole() {
+    List<Long> lsns = loseRecord103(List.of(new long[] {1}, new long[] {2, 3}));
+
+    assertThat(lsns).containsExactly(101L, 103L, 104L);
+    assertThat(world.configuration().epoch().cut().lsn()).isEqualTo(101);
+    assertThat(read(awaitWriter(), 0, 1, 2, 3, 4)).containsExactly(7, 0, 0, 0);
+  }
+
+  /** One segment each gets 101, 102 and 104, and those three are the new writer's read quorum. */
+  private List<Long> loseRecord103(List<long[]> transactions) {
+    start(6, "groups = 1");
+    IntStream.rangeClosed(1, 100).forEach(value -> write(value, 0));
+    String old = world.writer();
+    List<String> quorum = replicas().subList(0, 3);
+    Map<Long, String> reached =
+        Map.of(101L, quorum.get(0), 102L, quorum.get(1), 104L, quorum.get(2));
+    world.carries =
+        sent ->
+            sent.from().equals(old) && !records(sent).isEmpty()
+                ? sent.to().equals(reached.get(records(sent).get(0).lsn()))
+                : !(sent.content() instanceof Pull)
+                    && (!(sent.content() instanceof Surveyed) || quorum.contains(sent.from()));
+    List<Long> lsns = new ArrayList<>();
+    transactions.forEach(pages -> lsns.add(append(old, LONG, pages).lsn()));
+    lsns.add(append(old, LONG, 4).lsn());
+    sim.runFor(Duration.ofMillis(20));
+    sim.node(old).crash();
+    awaitWriter();
+    world.carries = sent -> true;
+    sim.node(old).restart();
+    return lsns;
+  }
+
+  @Test
+  void aCommitThatReachedOnlyOneOfItsGroupsIsAbsentInBoth() {
+    start(3, "");
+    write(1, 0, 2);
+    String old = world.writer();
+    world.carries = sent -> records(sent).stream().noneMatch(record -> record.page() == 2);
+
+    Commit commit = append(old, image(2, 1), 0, 2);
+    sim.runFor(Duration.ofMillis(300));
+    assertThat(commit.durable().toCompletableFuture()).isNotDone();
+    assertThat(read(old, 0, 0, 2)).containsExactly(1, 1);
+    sim.node(old).crash();
+    world.carries = sent -> true;
+
+    assertThat(read(awaitWriter(), 0, 0, 2)).containsExactly(1, 1);
+  }
+
+  @Test
+  void whatARecoveryKeepsOutlivesThatWriterAndTheOnlyDiskThatHadIt() {
+    start(3, "");
+    String old = world.writer();
+    String only = replicas().get(0);
+    world.carries =
+        sent ->
+            !(sent.content() instanceof Pull)
+                && (!sent.from().equals(old) || records(sent).isEmpty() || sent.to().equals(only));
+    append(old, image(5, 1), 0, 2);
+    sim.runFor(Duration.ofMillis(20));
+    sim.node(old).crash();
+    List<VolumeWorld.Sent> cuts = watch(Cut.class);
+
+    sim.runUntil("a cut is proposed", () -> !cuts.isEmpty(), VolumeWorld.LIMIT);
+    sim.node(cuts.get(0).from()).crash();
+    world.loseStore(only, true);
+    world.carries = sent -> true;
+    sim.heal();
+    sim.runFor(Duration.ofSeconds(1));
+    world.awaitSettled();
+
+    assertThat(read(awaitWriter(), 0, 0, 2)).containsExactly(5, 5);
+  }
+
+  @Test
+  void anOldWriterThatWakesCommitsNothingAndFollowsTheNewOne() {
+    start(3, "");
+    write(1, 0);
+    String old = world.writer();
+    Transaction late = await(world.on(old, Volume::begin));
+    sim.node(old).pause();
+    sim.runUntil("a new writer", () -> !world.writer().equals(old), VolumeWorld.LIMIT);
+    long lsn = write(2, 0);
+    world.carries = sent -> !(sent.to().equals(old) && sent.content() instanceof Configured);
+
+    CompletableFuture<Snapshot> stale = world.on(old, volume -> volume.snapshot(0));
+    CompletableFuture<Void> commit =
+        world.on(old, volume -> late.commit(List.of(Change.replace(0, image(3, 1)))).durable());
+    sim.node(old).resume();
+    sim.runFor(Duration.ofMillis(200));
+    world.carries = sent -> true;
+
+    assertThat(failure(commit)).isIn(Reason.UNKNOWN_OUTCOME, Reason.NOT_WRITER);
+    assertThat(await(stale).lsn()).isEqualTo(lsn);
+    assertThat(read(old, 0, 0)).containsExactly(2);
+    assertThat(world.stateOf(old)).isEqualTo(State.FOLLOWING);
+  }
+
+  @Test
+  void aWriterThatIsCutOffServesNoStaleSnapshot() {
+    start(3, "");
+    String old = world.writer();
+
+    sim.network().isolate(old);
+    sim.runUntil("a new writer", () -> !world.writer().equals(old), VolumeWorld.LIMIT);
+    write(1, 0);
+
+    assertThat(failure(world.on(old, volume -> volume.snapshot(0)))).isEqualTo(Reason.UNAVAILABLE);
+    assertThat(world.stateOf(old)).isEqualTo(State.READ_ONLY);
+  }
+
+  @Test
+  void aWriterThatOnlyTheManagerHearsIsReplaced() {
+    start(3, "");
+    String old = world.writer();
+
+    replicas().forEach(other -> sim.network().cut(old, other));
+
+    sim.runUntil("a new writer", () -> !world.writer().equals(old), VolumeWorld.LIMIT);
+    assertThat(read(awaitWriter(), write(1, 0), 0)).containsExactly(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2_000})
+  void aTakeoverMovesNoPageAndTakesUnderTwoSecondsAtAnySize(int pages) {
+    start(3, "writer-timeout = 1200ms, batch-bytes = 64 KiB, max-redo-bytes = 8 MiB");
+    write(1, LongStream.range(0, pages).toArray());
+    write(2, 0);
+    List<VolumeWorld.Sent> sent = watch(Object.class);
+    Duration before = sim.now();
+
+    sim.node(world.writer()).crash();
+    awaitWriter();
+
+    assertThat(sim.now().minus(before)).isLessThan(Duration.ofSeconds(2));
+    assertThat(sent)
+        .noneMatch(it -> it.content() instanceof PageRead || it.content() instanceof Copied);
+    assertThat(sent.stream().mapToInt(it -> records(it).size()).sum()).isLessThan(10);
+    assertThat(read(world.writer(), 0, 0)).containsExactly(2);
+  }
+
+  /** The member that was replaced had the fourth copy, and the new one has not got it yet. */
+  @Test
+  void aNewMemberCountsInNoReadQuorumUntilItHasWhatTheOldOneAcknowledged() {
+    start(6, "groups = 1, replace-after = 60s");
+    String old = world.writer();
+    String joiner = world.addNode();
+    world.awaitSettled();
+    String leaving =
+        world.zoneWith(joiner).stream().filter(it -> !it.equals(old)).findFirst().orElseThrow();
+    List<String> others = new ArrayList<>(replicas());
+    others.removeAll(List.of(joiner, leaving));
+    List<String> with = List.of(old, leaving, others.get(1), others.get(2));
+    world.carries = sent -> !(sent.content() instanceof Heartbeat && sent.from().equals(joiner));
+    await(world.order(admin -> admin.drain(leaving)));
+    sim.runFor(Duration.ofMillis(300));
+    Predicate<VolumeWorld.Sent> onlyFour =
+        sent ->
+            with.contains(sent.to())
+                || !(sent.content() instanceof Write || sent.content() instanceof Gossip);
+    world.carries = world.carries.and(onlyFour);
+    write(1, 0);
+    world.carries = onlyFour;
+    world.awaitStatus("the swap", status -> status.segmentsOn(leaving) == 0);
+
+    crash(List.of(old, others.get(1), others.get(2)));
+    world.carries = sent -> true;
+    sim.runFor(Duration.ofSeconds(3));
+    assertThat(world.configuration().epoch().open()).isFalse();
+    sim.node(others.get(1)).restart();
+
+    assertThat(read(awaitWriter(), 0, 0)).containsExactly(1);
+  }
+
+  @Test
+  void aManagerThatHasLostItsJournalFoundsNoSecondVolume() {
+    start(3, "");
+    write(1, 0);
+
+    sim.node(VolumeWorld.MANAGER).replaceDisk();
+    sim.node(VolumeWorld.MANAGER).restart();
+    sim.runFor(Duration.ofSeconds(2));
+
+    assertThat(await(world.order(VolumeAdmin::status)).groups()).isEmpty();
+    assertThat(read(world.writer(), write(2, 0), 0)).containsExactly(2);
+  }
+}
