@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * §2.3). It waits only for the fourth fastest. The others get what they miss by gossip.
  */
 final class GroupWriter {
-  /** Ticks without a message after which the segments are asked whether they are still there. */
+  /** How often the segments are asked whether they are still there. */
   private static final int PROBE_TICKS = 4;
 
   /** What the writer knows of a segment. */
@@ -31,6 +31,9 @@ final class GroupWriter {
     long heardAt;
     boolean heard;
     boolean full;
+
+    /** Whether its last answer was to a message from long ago. */
+    boolean late;
   }
 
   private final Host host;
@@ -39,7 +42,10 @@ final class GroupWriter {
   private final ArrayDeque<RedoRecord> unsent = new ArrayDeque<>();
   private final ArrayDeque<RedoRecord> sent = new ArrayDeque<>();
   private ProtectionGroup group;
-  private List<String> nodes;
+
+  /** The nodes that get new records. */
+  private List<String> receivers;
+
   private long unsentBytes;
   private long sentBytes;
   private long last;
@@ -65,7 +71,7 @@ final class GroupWriter {
 
   void configure(ProtectionGroup now) {
     group = now;
-    nodes = now.nodes();
+    receivers = now.nodes();
     members.keySet().retainAll(now.members().stream().map(Copy::id).toList());
     for (Copy member : now.members()) {
       if (!members.containsKey(member.id())) {
@@ -95,7 +101,7 @@ final class GroupWriter {
       batch.forEach(record -> sent.add(unsent.remove()));
       unsentBytes -= bytes;
       sentBytes += bytes;
-      sendTo(nodes, batch);
+      sendTo(receivers, batch);
       sentAt = ticks;
     }
   }
@@ -108,6 +114,9 @@ final class GroupWriter {
     progress.scl = Math.max(progress.scl, ack.scl());
     progress.sentAt = Math.max(progress.sentAt, ack.sentAt());
     progress.full = ack.full();
+    progress.late =
+        progress.sentAt > 0
+            && host.now() - progress.sentAt > host.settings.writerTimeout().toNanos();
     progress.heardAt = ticks;
     complete =
         Math.max(
@@ -131,15 +140,22 @@ final class GroupWriter {
       progressAt = ticks;
       resend(this::takesWrites);
     }
-    if (ticks - sentAt >= (hasNews ? 2 : PROBE_TICKS)) {
+    if (ticks % PROBE_TICKS == 0 || (hasNews && ticks - sentAt >= 2)) {
       probe();
     }
+    receivers = group.copies().stream().filter(this::keepsUp).map(Copy::node).distinct().toList();
+  }
+
+  /** Records for a node that is stuck would only pile up on the way, or in its mailboxes. */
+  private boolean keepsUp(Copy copy) {
+    Progress progress = members.get(copy.id());
+    return progress == null || (takesWrites(copy) && !progress.late);
   }
 
   void probe() {
     hasNews = false;
     sentAt = ticks;
-    sendTo(nodes, List.of());
+    sendTo(group.nodes(), List.of());
   }
 
   private void resend(Predicate<Copy> wanted) {
@@ -155,12 +171,12 @@ final class GroupWriter {
     }
   }
 
-  private void sendTo(List<String> receivers, List<RedoRecord> records) {
+  private void sendTo(List<String> nodes, List<RedoRecord> records) {
     Write write = message.apply(records);
-    receivers.forEach(node -> host.sendToSegment(node, group.number(), ToStorage.ALL, write));
+    nodes.forEach(node -> host.sendToSegment(node, group.number(), ToStorage.ALL, write));
     if (!records.isEmpty()) {
-      host.meters.redoMessages.add(receivers.size());
-      host.meters.redoBytes.add(receivers.size() * RedoRecord.bytesInMessage(records));
+      host.meters.redoMessages.add(nodes.size());
+      host.meters.redoBytes.add(nodes.size() * RedoRecord.bytesInMessage(records));
     }
   }
 

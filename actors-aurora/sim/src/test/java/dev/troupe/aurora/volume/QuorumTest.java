@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.aurora.volume.Volume.Commit;
 import dev.troupe.aurora.volume.VolumeException.Reason;
 import dev.troupe.aurora.volume.VolumeMessage.Copied;
+import dev.troupe.aurora.volume.VolumeMessage.Write;
 import dev.troupe.aurora.volume.VolumeStatus.SegmentState;
 import dev.troupe.aurora.volume.VolumeStatus.SegmentStatus;
 import dev.troupe.aurora.volume.VolumeStatus.WriterState;
@@ -108,6 +109,21 @@ class QuorumTest extends Scripted {
     sim.node(replicas().get(0)).disk().slow(Duration.ofMillis(200), Duration.ofMillis(200));
 
     assertThat(timeOfWrites()).isLessThan(usual.plus(usual.dividedBy(10)));
+    world.awaitMerged();
+  }
+
+  @Test
+  void aFrozenNodeIsSentNoMoreRecordsAndCatchesUpAfterwards() {
+    start(3, "replace-after = 60s");
+    String frozen = replicas().get(0);
+    sim.node(frozen).pause();
+    sim.runFor(Duration.ofSeconds(1));
+    List<VolumeWorld.Sent> writes = watch(Write.class);
+
+    write(1, PAGES);
+
+    assertThat(writes).noneMatch(sent -> sent.to().equals(frozen) && !records(sent).isEmpty());
+    sim.node(frozen).resume();
     world.awaitMerged();
   }
 
