@@ -338,7 +338,7 @@ final class BufferPool implements Volume {
       if (bytes > maxTransactionBytes()) {
         throw new VolumeException(
             Reason.TOO_LARGE,
-            "the transaction has %d bytes of redo, and troupe.aurora.volume.max-transaction-bytes allows %d"
+            "the transaction has %s bytes of redo, and troupe.aurora.volume.max-transaction-bytes allows %s"
                 .formatted(bytes, maxTransactionBytes()));
       }
     }

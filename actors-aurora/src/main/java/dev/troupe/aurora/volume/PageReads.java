@@ -155,7 +155,7 @@ final class PageReads {
     }
     return new VolumeException(
         Reason.UNAVAILABLE,
-        "no segment has served the page %d in time; %d have it damaged, and %d are behind"
+        "no segment has served the page %s in time; %s have it damaged, and %s are behind"
             .formatted(page, read.refused(Outcome.DAMAGED), read.refused(Outcome.BEHIND)));
   }
 

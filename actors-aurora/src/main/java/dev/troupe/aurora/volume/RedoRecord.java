@@ -49,6 +49,6 @@ record RedoRecord(long lsn, long previous, long previousInGroup, boolean ends, C
 
   @Override
   public String toString() {
-    return "%d<%d%s page %d".formatted(lsn, previousInGroup, ends ? " ends" : "", page());
+    return "%s<%s%s page %s".formatted(lsn, previousInGroup, ends ? " ends" : "", page());
   }
 }

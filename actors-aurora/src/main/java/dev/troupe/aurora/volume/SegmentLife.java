@@ -52,7 +52,7 @@ final class SegmentLife {
       Checkpoint saved,
       Configuration configuration,
       UnaryOperator<RedoRecord> shared) {
-    String name = "aurora-segment-%x-%d".formatted(host.disk, id);
+    String name = "aurora-segment-" + Long.toHexString(host.disk) + "-" + id;
     return Behaviors.setup(
         context -> {
           var props = RedoJournal.props(name, host.settings.journalPlugin(), context.getSelf());

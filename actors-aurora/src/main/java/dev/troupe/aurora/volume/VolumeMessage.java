@@ -113,7 +113,7 @@ interface VolumeMessage extends KryoMessage {
 
     @Override
     public String toString() {
-      return "PageRead[segment=%d, page=%d, tail=%d, %s]".formatted(segment, page, tail, outcome);
+      return "PageRead[segment=%s, page=%s, tail=%s, %s]".formatted(segment, page, tail, outcome);
     }
   }
 
