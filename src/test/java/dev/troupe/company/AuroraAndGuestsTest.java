@@ -23,7 +23,8 @@ class AuroraAndGuestsTest {
   private static final String SETTINGS =
       """
       troupe.node.roles = [store, gfs]
-      troupe.aurora.volume { groups = 2, kept-free = 16 MiB }
+      troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 5s, call-timeout = 60s }
+      troupe.aurora.sql.unavailable-after = 60s
       troupe.vm { failure-timeout = 5s, call-timeout = 60s }
       """;
 

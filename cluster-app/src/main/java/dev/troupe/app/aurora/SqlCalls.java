@@ -14,6 +14,7 @@ import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.volume.VolumeException;
 import java.io.Closeable;
@@ -65,13 +66,24 @@ final class SqlCalls implements AutoCloseable {
     Aurora database = aurora.client();
     try (SqlSession session =
         call.query().get("replica").isPresent() ? database.replicaSession() : database.session()) {
-      List<SqlResult> results = call.await(session.executeScript(script));
+      int done = 0;
+      for (Tokens tokens = new Tokens(script); tokens.hasStatement(); done++) {
+        int start = tokens.start();
+        try {
+          call.send(json(call.await(session.execute(tokens.takeStatement()))));
+        } catch (SqlException e) {
+          long line = 1 + script.chars().limit(start).filter(c -> c == '\n').count();
+          String where = "statement %s, at line %s: ".formatted(done + 1, line);
+          boolean isAlone = done == 0 && !tokens.hasStatement();
+          throw isAlone ? e : new SqlException(e.reason(), e.code(), where + e.getMessage());
+        }
+      }
       if (session.transaction() != SqlSession.Transaction.NONE) {
         throw new SqlException(
             SqlException.Reason.TRANSACTION_LOST,
             "the last transaction has no COMMIT, and was rolled back");
       }
-      call.answer(Map.of("results", results.stream().map(SqlCalls::json).toList()));
+      call.answer(Map.of("statements", done));
     }
   }
 

@@ -11,6 +11,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -19,8 +21,10 @@ import org.apache.pekko.annotation.InternalApi;
 /** A command's side of the routes below {@code /sql}. */
 @InternalApi
 public final class SqlClient {
-  /** Names tables and views, without SQLite's own. */
-  public static final String TABLES =
+  /** How each SQLite file begins. */
+  public static final String MAGIC = "SQLite format 3\0";
+
+  private static final String TABLES =
       "SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view')"
           + " AND name NOT GLOB 'sqlite_*' ORDER BY name";
 
@@ -45,9 +49,19 @@ public final class SqlClient {
     return script;
   }
 
-  /** An object with the list {@code results}. */
-  public JsonNode execute(String script, boolean atReplica) throws IOException {
-    return service.call(atReplica ? "/sql?replica" : "/sql", script.getBytes(UTF_8), none -> {});
+  /**
+   * Runs statements, and hands over each one's {@code columns}, {@code rows} and {@code changes}.
+   */
+  public void execute(String script, boolean atReplica, Consumer<JsonNode> results)
+      throws IOException {
+    service.call(atReplica ? "/sql?replica" : "/sql", script.getBytes(UTF_8), results);
+  }
+
+  /** The result of a query for the name and type of each table and view. */
+  public JsonNode tables() throws IOException {
+    List<JsonNode> results = new ArrayList<>();
+    execute(TABLES, /* atReplica= */ false, results::add);
+    return results.get(0);
   }
 
   /** The writer, the replicas and all segments. */
@@ -59,12 +73,20 @@ public final class SqlClient {
    * Imports a SQLite file, and gives the database's size.
    *
    * @param in the file's bytes, and then those of its write-ahead log
+   * @param beforeEnd runs when all is read, and may still throw to prevent the import
    */
-  public long load(InputStream in, long fileBytes, long walBytes, boolean replace)
+  public long load(
+      InputStream in, long fileBytes, long walBytes, boolean replace, Runnable beforeEnd)
       throws IOException {
     String path = "/sql/import?wal=" + walBytes + (replace ? "&replace" : "");
     long all = fileBytes + walBytes;
-    ServiceClient.Body body = out -> copy(in, all, out, done -> show("sent", done, all));
+    ServiceClient.Body body =
+        out -> {
+          copy(in, all - 1, out, done -> show("sent", done, all));
+          int last = in.read();
+          beforeEnd.run();
+          out.write(last);
+        };
     try (var answer = service.open(path, all, body, shown("imported"))) {
       return answer.result().path("bytes").asLong();
     } finally {

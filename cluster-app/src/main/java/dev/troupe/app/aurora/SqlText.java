@@ -1,36 +1,61 @@
 package dev.troupe.app.aurora;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.Screen;
 import dev.troupe.app.ops.TextTable;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The answers of {@link SqlClient}, for people. */
 @InternalApi
 public final class SqlText {
-  private SqlText() {}
+  private final PrintWriter out;
+  private final Screen screen;
+  private long statements;
+  private long changes;
+  private boolean hasPrinted;
 
-  /** A table for each statement that gives rows, and the sum of the changes. */
-  public static String results(JsonNode answer) {
-    StringJoiner text = new StringJoiner("\n");
-    long changes = 0;
-    for (JsonNode result : answer.path("results")) {
-      changes += result.path("changes").asLong();
-      if (!result.path("columns").isEmpty()) {
-        List<List<String>> rows = new ArrayList<>(List.of(cells(result.path("columns"))));
-        result.path("rows").forEach(row -> rows.add(cells(row)));
-        text.add(TextTable.of(rows) + "(" + rows(rows.size() - 1) + ")\n");
-      }
+  /** For the results of one script. */
+  public SqlText(PrintWriter out, Screen screen) {
+    this.out = out;
+    this.screen = screen;
+  }
+
+  /** Prints a statement's rows, if it has columns. */
+  public void print(JsonNode result) {
+    changes += result.path("changes").asLong();
+    statements++;
+    if (!result.path("columns").isEmpty()) {
+      paragraph(table(result));
+    } else if (statements > 1) {
+      screen.progress(statements + " statements", statements + " statements");
     }
-    if (changes > 0) {
-      text.add(rows(changes) + " changed\n");
+  }
+
+  /** Prints the sum of the changes. */
+  public void finish() {
+    if (changes > 0 || !hasPrinted) {
+      paragraph(changes > 0 ? rows(changes) + " changed\n" : "OK\n");
     }
-    return text.length() == 0 ? "OK\n" : text.toString();
+  }
+
+  private void paragraph(String text) {
+    screen.clear();
+    out.print(hasPrinted ? "\n" + text : text);
+    out.flush();
+    hasPrinted = true;
+  }
+
+  /** A statement's rows below the names of their columns. */
+  public static String table(JsonNode result) {
+    List<List<String>> rows = new ArrayList<>(List.of(cells(result.path("columns"))));
+    result.path("rows").forEach(row -> rows.add(cells(row)));
+    return TextTable.of(rows) + "(" + rows(rows.size() - 1) + ")\n";
   }
 
   private static String rows(long count) {

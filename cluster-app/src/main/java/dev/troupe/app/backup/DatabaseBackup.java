@@ -19,7 +19,7 @@ import java.util.Arrays;
 
 /** One snapshot of Aurora's database: a SQLite file in gzip, whose header has the time. */
 record DatabaseBackup(Path file, Screen screen) implements ServiceBackup {
-  private static final byte[] MAGIC = "SQLite format 3\0".getBytes(UTF_8);
+  private static final byte[] MAGIC = SqlClient.MAGIC.getBytes(UTF_8);
 
   @Override
   public boolean exists() {
@@ -70,14 +70,14 @@ record DatabaseBackup(Path file, Screen screen) implements ServiceBackup {
       return report;
     } else if (report.bytes() > 0) {
       try (InputStream in = GzipFile.open(file)) {
-        client.load(in, report.bytes(), 0, /* replace= */ false);
+        client.load(in, report.bytes(), 0, /* replace= */ false, () -> {});
       }
     }
     return copied(report);
   }
 
   private static boolean hasTables(SqlClient client) throws IOException {
-    return !client.execute(SqlClient.TABLES, false).at("/results/0/rows").isEmpty();
+    return !client.tables().path("rows").isEmpty();
   }
 
   private static Report copied(Report report) {

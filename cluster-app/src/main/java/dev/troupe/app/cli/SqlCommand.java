@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
+import dev.troupe.app.aurora.DatabaseFile;
 import dev.troupe.app.aurora.SqlClient;
 import dev.troupe.app.aurora.SqlText;
 import dev.troupe.app.gfs.Progress;
@@ -14,7 +15,6 @@ import dev.troupe.app.ops.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.SequenceInputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -68,8 +68,20 @@ final class SqlCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     String text = text();
-    JsonNode answer = client().execute(text, replica);
-    return print(answer, SqlText.results(answer));
+    if (json) {
+      ObjectNode answer = Json.MAPPER.createObjectNode();
+      client().execute(text, replica, answer.putArray("results")::add);
+      return print(answer, "");
+    }
+    Screen screen = screen();
+    SqlText results = new SqlText(spec.commandLine().getOut(), screen);
+    try {
+      client().execute(text, replica, results::print);
+    } finally {
+      screen.clear();
+    }
+    results.finish();
+    return ExitCode.OK;
   }
 
   private String text() throws IOException {
@@ -87,13 +99,13 @@ final class SqlCommand implements Callable<Integer> {
 
   @Command(name = "tables", description = "Lists the tables and views.")
   int tables() throws IOException {
-    JsonNode answer = client().execute(SqlClient.TABLES, replica);
+    JsonNode answer = client().tables();
     ObjectNode result = Json.MAPPER.createObjectNode();
     ArrayNode tables = result.putArray("tables");
-    for (JsonNode row : answer.at("/results/0/rows")) {
+    for (JsonNode row : answer.path("rows")) {
       tables.addObject().put("name", row.get(0).asText()).put("type", row.get(1).asText());
     }
-    return print(result, SqlText.results(answer));
+    return print(result, SqlText.table(answer));
   }
 
   @Command(name = "status", description = "Shows the writer, the replicas and all segments.")
@@ -113,33 +125,8 @@ final class SqlCommand implements Callable<Integer> {
       @Option(names = "--replace", description = "Give up the tables that the database has.")
           boolean replace)
       throws IOException {
-    Path file = name.toRealPath();
-    if (!Files.isRegularFile(file)) {
-      throw CommandFailure.usage(name + " is not a regular file");
-    }
-    refuseUnfinished(file);
-    Path wal = Path.of(file + "-wal");
-    long walBytes = Files.exists(wal) ? Files.size(wal) : 0;
-    try (InputStream pages = Files.newInputStream(file);
-        InputStream log =
-            walBytes > 0 ? Files.newInputStream(wal) : InputStream.nullInputStream()) {
-      InputStream both = new SequenceInputStream(pages, log);
-      return moved(name, client().load(both, Files.size(file), walBytes, replace), "imported");
-    }
-  }
-
-  /** With a hot rollback journal beside it, a file has half a transaction. */
-  private static void refuseUnfinished(Path file) throws IOException {
-    Path journal = Path.of(file + "-journal");
-    if (Files.exists(journal)) {
-      try (InputStream in = Files.newInputStream(journal)) {
-        if (in.read() > 0) {
-          throw new CommandFailure(
-              ExitCode.FAILED,
-              journal + " has an unfinished transaction: read the database once with sqlite3");
-        }
-      }
-    }
+    DatabaseFile file = DatabaseFile.check(name);
+    return moved(name, file.sendTo(client(), replace), "imported");
   }
 
   @Command(
@@ -196,9 +183,11 @@ final class SqlCommand implements Callable<Integer> {
   }
 
   private SqlClient client() {
-    PrintWriter err = spec.commandLine().getErr();
-    return new SqlClient(
-        options.require(), new Screen(err, Progress.isTerminal(), Duration.ofSeconds(2)));
+    return new SqlClient(options.require(), screen());
+  }
+
+  private Screen screen() {
+    return new Screen(spec.commandLine().getErr(), Progress.isTerminal(), Duration.ofSeconds(2));
   }
 
   private int print(JsonNode object, String text) {

@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
  * dev.troupe.app.ops.ServiceClient} makes them. Each has a thread.
  *
  * <p>A refusal has a status of 400 or more, and an object with {@code error}. Any other answer is
- * lines of JSON objects: some with {@code progress}, and a last one with either {@code result}, or
- * {@code error} and {@code status}. A file's bytes may follow a result.
+ * lines of JSON objects: some with {@code progress} or a {@code part}, and a last one with either
+ * {@code result}, or {@code error} and {@code status}. A file's bytes may follow a result.
  */
 @InternalApi
 public final class LongCalls implements AutoCloseable {
@@ -188,6 +188,11 @@ public final class LongCalls implements AutoCloseable {
           throw new InterruptedIOException("the node is stopping");
         }
       }
+    }
+
+    /** Sends a part of the result ahead. */
+    public void send(Object part) throws IOException {
+      line(Map.of("part", part));
     }
 
     /** Sends the result, which is anything that Jackson can write. */

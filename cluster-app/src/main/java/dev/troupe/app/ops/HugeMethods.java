@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
 public final class HugeMethods {
   private static final String FLAG = "DontCompileHugeMethods";
 
+  /** Else loading so much code starts a full collection, whose pause can pass for a failure. */
+  private static final String METASPACE = "-XX:MetaspaceSize=256m";
+
   private HugeMethods() {}
 
   /** How many of the roles that need this a node has, whose file is written. */
@@ -25,7 +28,7 @@ public final class HugeMethods {
 
   /** The options for that node's JVM. */
   static List<String> options(Place place) {
-    return rolesOf(place) > 0 ? List.of("-XX:-" + FLAG) : List.of();
+    return rolesOf(place) > 0 ? List.of("-XX:-" + FLAG, METASPACE) : List.of();
   }
 
   /** Warns in the node's log if this JVM was started without the option. */

@@ -77,6 +77,7 @@ public record ServiceClient(Place node, String role) {
   /**
    * Makes a call, and returns at its result.
    *
+   * @param progress gets what comes before: progress, or the parts of the result
    * @throws CommandFailure if it has failed, or the node does not answer
    */
   public Answer open(String path, long length, Body body, Consumer<JsonNode> progress)
@@ -97,6 +98,9 @@ public record ServiceClient(Place node, String role) {
         body.writeTo(out);
       }
       return answer(http, progress);
+    } catch (CommandFailure e) {
+      http.disconnect();
+      throw e;
     } catch (IOException e) {
       http.disconnect();
       throw new CommandFailure(
@@ -126,6 +130,8 @@ public record ServiceClient(Place node, String role) {
       } else if (line.has("error")) {
         in.close();
         throw failure(line.path("status").asInt(), line.get("error").asText());
+      } else if (line.has("part")) {
+        progress.accept(line.get("part"));
       } else if (!line.path("progress").isEmpty()) {
         progress.accept(line.get("progress"));
       }

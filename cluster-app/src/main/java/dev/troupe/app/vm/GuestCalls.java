@@ -120,18 +120,40 @@ final class GuestCalls implements AutoCloseable {
   private void move(Call call) throws IOException {
     Optional<String> to = call.query().get("node");
     Optional<String> from = call.await(guests.status(name(call))).primary();
-    finish(
-        call,
-        guests.move(name(call), to),
-        now ->
-            (to.isPresent() ? now.primary().equals(to) : !now.primary().equals(from)) && runs(now));
+    Predicate<GuestStatus> hasArrived =
+        now -> to.isPresent() ? now.primary().equals(to) : !now.primary().equals(from);
+    // While it is to move, its detail says so.
+    GuestStatus end =
+        await(
+            call,
+            guests.move(name(call), to),
+            now ->
+                isStopped(now)
+                    || (runs(now) && (hasArrived.test(now) || !now.detail().startsWith("moving"))));
+    if (!hasArrived.test(end)) {
+      throw new VmException(
+          VmException.Reason.REFUSED,
+          "the move was given up; the guest is %s on %s"
+              .formatted(GuestJson.state(end), end.primary().orElse("no node")));
+    }
+    call.answer(GuestJson.of(end));
+  }
+
+  private static boolean isStopped(GuestStatus guest) {
+    return guest.state() == GuestStatus.State.STOPPED;
   }
 
   private void stop(Call call) throws IOException {
-    finish(call, guests.stop(name(call)), now -> now.state() == GuestStatus.State.STOPPED);
+    finish(call, guests.stop(name(call)), GuestCalls::isStopped);
   }
 
   private void finish(Call call, CompletionStage<GuestStatus> change, Predicate<GuestStatus> done)
+      throws IOException {
+    call.answer(GuestJson.of(await(call, change, done)));
+  }
+
+  private GuestStatus await(
+      Call call, CompletionStage<GuestStatus> change, Predicate<GuestStatus> done)
       throws IOException {
     Duration limit =
         Duration.ofSeconds(Integer.parseInt(call.query().getOrElse("timeout", USUAL_SECONDS)));
@@ -141,7 +163,14 @@ final class GuestCalls implements AutoCloseable {
           return done.test(now);
         };
     String name = call.await(change).name();
-    call.answer(GuestJson.of(call.await(guests.await(name, told, limit))));
+    try {
+      return call.await(guests.await(name, told, limit));
+    } catch (VmException e) {
+      String hint = "; `troupe vm logs %s` shows its output, and `troupe vm rm %<s` frees its name";
+      throw e.reason() == VmException.Reason.ENDED
+          ? new VmException(e.reason(), e.getMessage() + hint.formatted(name))
+          : e;
+    }
   }
 
   @Override

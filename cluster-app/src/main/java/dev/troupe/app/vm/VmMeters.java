@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The meters of the guests whose primary is on this node. */
+/** The meters of all guests, so that one without a living primary is not simply missing. */
 @InternalApi
 public final class VmMeters {
   private record Meter(MultiGauge rows, ToDoubleFunction<GuestStatus> read) {}
@@ -49,10 +49,10 @@ public final class VmMeters {
   }
 
   /** Replaces all rows. */
-  public synchronized void show(List<GuestStatus> primaries) {
+  public synchronized void show(List<GuestStatus> guests) {
     for (Meter meter : meters) {
       List<MultiGauge.Row<?>> rows = new ArrayList<>();
-      for (GuestStatus guest : primaries) {
+      for (GuestStatus guest : guests) {
         rows.add(
             MultiGauge.Row.of(Tags.of("guest", guest.name()), meter.read().applyAsDouble(guest)));
       }

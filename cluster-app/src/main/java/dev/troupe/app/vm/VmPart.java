@@ -35,7 +35,7 @@ final class VmPart implements NodeService.Running {
     List<GuestStatus> known = vm.local();
     List<GuestStatus> primaries = known.stream().filter(it -> it.primary().equals(self)).toList();
     List<GuestStatus> backups = known.stream().filter(it -> it.backup().equals(self)).toList();
-    meters.ifPresent(it -> it.show(primaries));
+    meters.ifPresent(it -> it.show(known));
     ServiceStatus status =
         vm.isReady() ? ServiceStatus.ready() : ServiceStatus.unready("does not hear the arbiter");
     status
@@ -43,8 +43,15 @@ final class VmPart implements NodeService.Running {
         .put("arbiter", vm.arbiterNode().orElse(null))
         .put("primaries", listed(primaries, VmPart::describe))
         .put("backups", listed(backups, GuestStatus::name))
+        .put("failing", listed(known.stream().filter(VmPart::isFailing).toList(), VmPart::describe))
         .setAll(GuestJson.of(primaries));
     return CompletableFuture.completedFuture(status);
+  }
+
+  /** These may have no primary, or one whose node cannot tell. */
+  private static boolean isFailing(GuestStatus guest) {
+    return guest.state() == GuestStatus.State.FAILED
+        || guest.state() == GuestStatus.State.UNAVAILABLE;
   }
 
   private static String listed(List<GuestStatus> guests, Function<GuestStatus, String> words) {

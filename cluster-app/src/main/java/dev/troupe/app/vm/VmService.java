@@ -49,7 +49,8 @@ public final class VmService implements NodeService {
   @Override
   public Config complete(Config config, NodeSettings node) {
     boolean isSet = config.getValue(HEAP_PERCENT).origin().resource() == null;
-    return isSet ? config : config.withValue(HEAP_PERCENT, ConfigValueFactory.fromAnyRef(40));
+    int percent = node.roles().contains("aurora") ? 25 : 35;
+    return isSet ? config : config.withValue(HEAP_PERCENT, ConfigValueFactory.fromAnyRef(percent));
   }
 
   @Override
@@ -81,7 +82,7 @@ public final class VmService implements NodeService {
     boolean answers =
         cluster.nodes().stream()
             .anyMatch(it -> it.place().name().equals(leaving) && it.reachable());
-    if (!answers) { // its guests have gone on without it, or are lost
+    if (!answers) { // nothing can be moved off it
       return CompletableFuture.completedFuture(Handover.DONE);
     }
     return guests

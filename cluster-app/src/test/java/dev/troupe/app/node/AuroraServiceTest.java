@@ -5,20 +5,29 @@ import static dev.troupe.app.ExitCode.OK;
 import static dev.troupe.app.node.Commands.get;
 import static dev.troupe.app.node.Commands.send;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.Screen;
+import dev.troupe.app.aurora.DatabaseFile;
+import dev.troupe.app.aurora.SqlClient;
+import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RouteSecret;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
@@ -32,7 +41,13 @@ import org.sqlite.JDBC;
 /** The role {@code aurora} on nodes, and {@code troupe sql}. */
 @Timeout(300)
 class AuroraServiceTest {
-  private static final String PATIENT = "troupe.aurora.volume { groups = 2, kept-free = 16 MiB }\n";
+  /** Without lingering, an answer breaks off at once if its request asks to close. */
+  private static final String PATIENT =
+      """
+      troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 10s, call-timeout = 60s }
+      troupe.aurora.sql.unavailable-after = 60s
+      pekko.http.server.linger-timeout = 1ms
+      """;
 
   @TempDir Path folder;
   private Commands troupe;
@@ -88,6 +103,8 @@ class AuroraServiceTest {
             "{'results':[{'columns':['a','b'],'rows':[[2.5,{'base64':'AP8='}]],'changes':0}]}"
                 .replace('\'', '"'));
     assertThat(troupe.run(FAILED, "sql", "SELECT * FROM missing")).contains("no such table");
+    assertThat(troupe.run(FAILED, "sql", "SELECT 7;\n\nSELEKT; DELETE FROM t"))
+        .containsSubsequence("7\n(1 row)", "statement 2, at line 3: ", "syntax error");
     assertThat(troupe.run(FAILED, "sql", "BEGIN; DELETE FROM t")).contains("rolled back");
     Files.writeString(file, " ".repeat(4 << 20) + "DELETE FROM t");
     assertThat(troupe.run(FAILED, "sql", "-f", "" + file)).contains("more than 4 MiB");
@@ -107,6 +124,14 @@ class AuroraServiceTest {
       statement.execute("CREATE TABLE large AS SELECT randomblob(500000) FROM t");
       assertThat(Path.of(file + "-wal")).isNotEmptyFile();
       assertThat(troupe.run(FAILED, "sql", "import", "" + file)).contains("tables");
+      DatabaseFile early = DatabaseFile.check(file);
+      statement.execute("CREATE INDEX later ON t (a)");
+      Screen screen = new Screen(new PrintWriter(new StringWriter()), false, Duration.ZERO);
+      SqlClient client =
+          new SqlClient(new KnownCluster(folder, nodes.places(), Optional.empty()), screen);
+      assertThatThrownBy(() -> early.sendTo(client, true))
+          .hasMessageContaining("written meanwhile");
+      assertThat(troupe.json("sql", "tables").findValuesAsText("name")).containsExactly("t");
       troupe.run(OK, "sql", "import", "--replace", "" + file);
       assertThat(troupe.run(FAILED, "sql", "export", "--replace", "" + file)).contains("-wal");
     }
