@@ -7,7 +7,8 @@ const authToken = process.env.PGPASSWORD;
 const db = createClient({ url: first, authToken, intMode: 'bigint' });
 const count = async () => (await db.execute('SELECT count(*) AS n FROM notes')).rows[0].n;
 
-await db.executeMultiple(`CREATE TABLE notes (id INTEGER PRIMARY KEY, value); CREATE TABLE seen (id);
+await db.executeMultiple(`CREATE TABLE notes (id INTEGER PRIMARY KEY, value);
+  CREATE TABLE seen (id REFERENCES notes ON DELETE CASCADE);
   CREATE TRIGGER noted AFTER INSERT ON notes BEGIN INSERT INTO seen VALUES (new.id); END;`);
 for (const value of [null, -(2n ** 63n), 0.1, 'é\0𝄞', new Uint8Array([0, 255]).buffer]) {
   const added = await db.execute({ sql: 'INSERT INTO notes (value) VALUES (:value)', args: { value } });
@@ -15,6 +16,8 @@ for (const value of [null, -(2n ** 63n), 0.1, 'é\0𝄞', new Uint8Array([0, 255
   assert.deepEqual([added.rowsAffected, read.columns, read.rows[0][0]], [1, ['value'], value]);
 }
 assert.equal((await db.execute('SELECT * FROM seen')).rows.length, 5);
+
+await assert.rejects(db.execute('INSERT INTO seen VALUES (99)'), /FOREIGN KEY/);
 
 const insert = (id) => ({ sql: 'INSERT INTO notes (id) VALUES (?)', args: [id] });
 await assert.rejects(db.batch([insert(6), insert(1)], 'write'), { code: 'SQLITE_CONSTRAINT' });
@@ -28,6 +31,7 @@ for (const [end, left] of [['rollback', 1005n], ['commit', 5n]]) {
   assert.equal(await count(), 1005n);
   await transaction[end]();
   assert.equal(await count(), left);
+  assert.equal((await db.execute('SELECT count(*) FROM seen')).rows[0][0], left);
 }
 
 const replica = createClient({ url: `${second}/replica/`, authToken });

@@ -7,16 +7,20 @@ import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.Budget;
 import dev.troupe.aurora.port.PortSettings;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The sessions of a port. A stream outlives its HTTP request: it rests under a baton, which cannot
@@ -27,6 +31,7 @@ final class Streams {
 
   private final Set<Stream> open = ConcurrentHashMap.newKeySet();
   private final Map<String, Stream> resting = new ConcurrentHashMap<>();
+  private final AtomicLong rests = new AtomicLong();
   private final Aurora aurora;
   private final PortSettings settings;
   private final Budget budget;
@@ -42,7 +47,7 @@ final class Streams {
   /** A new one if the baton is null. */
   Stream take(String baton, boolean replica) {
     if (baton == null) {
-      if (!room.tryAcquire()) {
+      if (!room.tryAcquire() && !(closeOldestIdle() && room.tryAcquire())) {
         throw new Refusal(
             SERVICE_UNAVAILABLE,
             "TOO_MANY_STREAMS",
@@ -61,6 +66,19 @@ final class Streams {
     return stream;
   }
 
+  /** A client that never closes its streams must not lock the others out. */
+  private boolean closeOldestIdle() {
+    Optional<Map.Entry<String, Stream>> oldest =
+        resting.entrySet().stream()
+            .filter(it -> it.getValue().session.transaction() == SqlSession.Transaction.NONE)
+            .min(Comparator.comparingLong(it -> it.getValue().restNumber));
+    if (oldest.isEmpty() || !resting.remove(oldest.get().getKey(), oldest.get().getValue())) {
+      return false;
+    }
+    oldest.get().getValue().close();
+    return true;
+  }
+
   void close() {
     open.forEach(Stream::close);
   }
@@ -73,7 +91,8 @@ final class Streams {
     private final AtomicBoolean closed = new AtomicBoolean();
     private long textBytes;
     private volatile String baton = "";
-    private volatile Future<?> expiry;
+    private volatile long restNumber;
+    private volatile Future<?> expiry = CompletableFuture.completedFuture(null);
 
     private Stream(SqlSession session) {
       this.session = session;
@@ -86,6 +105,7 @@ final class Streams {
       }
       String given = UUID.randomUUID().toString();
       baton = given;
+      restNumber = rests.incrementAndGet();
       Runnable expire =
           () -> {
             if (resting.remove(given, this)) {
@@ -126,9 +146,8 @@ final class Streams {
     /** Rolls its transaction back. Any thread may call. */
     void close() {
       if (!closed.getAndSet(true)) {
-        if (resting.remove(baton, this)) {
-          expiry.cancel(false);
-        }
+        resting.remove(baton);
+        expiry.cancel(false);
         open.remove(this);
         share.close();
         room.release();

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.port;
 
+import dev.troupe.aurora.engine.Limits;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,14 +43,7 @@ public final class Budget {
 
   /** Roughly what these rows take on the heap. */
   public static long weigh(List<List<Object>> rows) {
-    long bytes = 0;
-    for (List<Object> row : rows) {
-      bytes += 32 + 24L * row.size();
-      for (Object value : row) {
-        bytes += value instanceof String s ? s.length() : value instanceof byte[] b ? b.length : 0;
-      }
-    }
-    return bytes;
+    return rows.stream().mapToLong(Limits::bytes).sum();
   }
 
   /** One client's part. */

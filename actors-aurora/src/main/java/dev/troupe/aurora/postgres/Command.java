@@ -8,7 +8,9 @@ sealed interface Command {
   enum Kind {
     QUERY,
     WRITE,
-    /** Such as PRAGMA and VACUUM, for which no transaction is opened unasked. */
+    /** It writes, but never within a transaction. */
+    VACUUM,
+    /** Such as most pragmas, for which no transaction is opened unasked. */
     OTHER
   }
 

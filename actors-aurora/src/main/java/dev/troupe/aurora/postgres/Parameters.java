@@ -31,6 +31,7 @@ final class Parameters {
   private static final int VARCHAR = 1043;
   private static final int NUMERIC = 1700;
   private static final int UUID_TYPE = 2950;
+  private static final int MAX_DIGITS = 1_000;
 
   /** Numbers that SQLite writes in just this way again, if it stores them as text. */
   private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
@@ -63,7 +64,7 @@ final class Parameters {
       case BOOL -> truth(text);
       case BYTEA -> bytea(text);
       case INT2, INT4, INT8, OID -> Long.valueOf(text.strip());
-      case FLOAT4, FLOAT8 -> Double.valueOf(text);
+      case FLOAT4, FLOAT8 -> notNaN(Double.parseDouble(text));
       case NUMERIC -> number(text.strip());
       default -> text;
     };
@@ -80,12 +81,27 @@ final class Parameters {
     return DECIMAL.matcher(text).matches() ? Double.valueOf(text) : text;
   }
 
+  /** Digits that a double would lose stay text, which a numeric column converts by itself. */
   private static Object number(String text) {
+    if (text.length() > MAX_DIGITS) {
+      throw new IllegalArgumentException("too long");
+    }
     try {
       return Long.valueOf(text);
     } catch (NumberFormatException notWhole) {
-      return Double.valueOf(text);
+      BigDecimal exact = new BigDecimal(text);
+      return exact.stripTrailingZeros().precision() <= 15 && Double.isFinite(exact.doubleValue())
+          ? (Object) exact.doubleValue()
+          : text;
     }
+  }
+
+  /** SQLite would store NULL for it. */
+  private static Double notNaN(double value) {
+    if (Double.isNaN(value)) {
+      throw new PgError("22003", "SQLite has no NaN");
+    }
+    return value;
   }
 
   private static Long truth(String text) {
@@ -123,8 +139,8 @@ final class Parameters {
       case OID -> Integer.toUnsignedLong(sized(bytes, 4).getInt());
       case INT8 -> sized(bytes, 8).getLong();
       // By its digits, or 0.1 would become 0.10000000149.
-      case FLOAT4 -> Double.valueOf(Float.toString(sized(bytes, 4).getFloat()));
-      case FLOAT8 -> sized(bytes, 8).getDouble();
+      case FLOAT4 -> parse(type, Float.toString(sized(bytes, 4).getFloat()));
+      case FLOAT8 -> notNaN(sized(bytes, 8).getDouble());
       case NUMERIC -> numeric(bytes);
       case UUID_TYPE -> new UUID(sized(bytes, 16).getLong(), sized(bytes, 16).getLong(8)) + "";
       default -> throw PgError.unsupported("the binary form of the type with OID " + type);
@@ -136,19 +152,17 @@ final class Parameters {
     int count = ByteBuffer.wrap(bytes).getChar(0);
     ByteBuffer in = sized(bytes, 8 + 2 * count);
     int sign = in.getChar(4);
-    if (sign != 0 && sign != 0x4000) {
-      throw new IllegalArgumentException("not finite");
+    int weight = in.getShort(2);
+    int scale = in.getChar(6);
+    if ((sign != 0 && sign != 0x4000) || 4 * (count + Math.abs(weight)) + scale > MAX_DIGITS) {
+      throw new IllegalArgumentException("not finite, or too long");
     }
     StringBuilder digits = new StringBuilder(sign == 0 ? "0" : "-0");
-    int kept = Math.min(count, 10); // more than a double has
-    for (int i = 0; i < kept; i++) {
+    for (int i = 0; i < count; i++) {
       digits.append(String.valueOf(10_000 + in.getChar(8 + 2 * i)), 1, 5);
     }
-    BigDecimal value = new BigDecimal(digits + "E" + 4 * (in.getShort(2) + 1 - kept));
-    if (in.getShort(6) == 0 && Math.abs(in.getShort(2)) < 5) {
-      return number(value.setScale(0, RoundingMode.DOWN).toPlainString());
-    }
-    return value.doubleValue();
+    BigDecimal value = new BigDecimal(digits + "E" + 4 * (weight + 1 - count));
+    return number(value.setScale(scale, RoundingMode.DOWN).toPlainString());
   }
 
   private static ByteBuffer sized(byte[] bytes, int size) {

@@ -55,10 +55,11 @@ final class Transaction {
 
   /** Comes before statements for SQLite; {@code alone} if they need no transaction of ours. */
   void enter(Kind kind, boolean alone) {
-    if (kind == Kind.WRITE && (readOnly == null ? variables.readOnly() : readOnly)) {
+    boolean writes = kind == Kind.WRITE || kind == Kind.VACUUM;
+    if (writes && (readOnly == null ? variables.readOnly() : readOnly)) {
       throw new PgError("25006", "cannot write in a read-only transaction");
     }
-    if (state == State.IDLE && !alone && kind != Kind.OTHER) {
+    if (state == State.IDLE && !alone && (kind == Kind.WRITE || kind == Kind.QUERY)) {
       call(kind == Kind.WRITE ? "BEGIN IMMEDIATE" : "BEGIN", () -> state = State.IMPLICIT);
     }
   }

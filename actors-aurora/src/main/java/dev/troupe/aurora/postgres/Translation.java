@@ -48,6 +48,7 @@ final class Translation {
       case "ALTER" -> alter();
       case "TRUNCATE" -> truncate();
       case "VACUUM" -> vacuum();
+      case "PRAGMA" -> pragma();
       case "COPY" -> copy();
       default -> asItIs(Kind.OTHER, verb);
     };
@@ -208,7 +209,7 @@ final class Translation {
   /** A table has no dead rows to collect. */
   private Command vacuum() {
     if (in.atEnd() || in.is("main") || in.is("temp") || in.is("INTO")) {
-      return asItIs(Kind.OTHER, "VACUUM");
+      return asItIs(Kind.VACUUM, "VACUUM");
     }
     boolean analyze = in.take("ANALYZE");
     if (analyze && in.atEnd()) {
@@ -216,6 +217,16 @@ final class Translation {
     }
     String each = analyze ? "ANALYZE %s" : "DELETE FROM %s WHERE 0";
     return ended(write("VACUUM", tables().stream().map(each::formatted).toList()));
+  }
+
+  /** Some change the database, and so belong to the transaction of their query. */
+  private Command pragma() {
+    String name = word();
+    name = (in.take(".") ? word() : name).toLowerCase(Locale.ROOT);
+    boolean writes =
+        List.of("optimize", "incremental_vacuum").contains(name)
+            || (List.of("user_version", "application_id").contains(name) && !in.atEnd());
+    return asItIs(writes ? Kind.WRITE : Kind.OTHER, "PRAGMA");
   }
 
   private Command copy() {

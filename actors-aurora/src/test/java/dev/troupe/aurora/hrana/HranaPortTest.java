@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -163,6 +164,22 @@ class HranaPortTest {
       assertThat(aurora.calls).containsExactly("BEGIN");
     }
     assertThat(aurora.open).hasValue(0);
+  }
+
+  @Test
+  void theOldestStreamWithoutATransactionMakesRoom() {
+    Streams streams =
+        new Streams(aurora, Ports.settings("max-connections = 3"), new Budget(1 << 20));
+    EmbeddedChannel clock = new EmbeddedChannel();
+    List<Streams.Stream> all = new ArrayList<>();
+    for (String sql : List.of("BEGIN", "A", "B", "C")) {
+      Streams.Stream stream = streams.take(null, false);
+      stream.session.execute(sql);
+      stream.rest(clock.eventLoop());
+      all.add(stream);
+    }
+
+    assertThat(all).extracting(Streams.Stream::isClosed).containsExactly(false, true, false, false);
   }
 
   @Test

@@ -57,8 +57,11 @@ class CodecsTest {
       BigInteger digits = BigInteger.valueOf(random.nextLong() >> random.nextInt(64));
       BigDecimal value = new BigDecimal(digits, random.nextBoolean() ? 0 : 1 + random.nextInt(30));
 
-      assertThat(Parameters.decode(1700, true, ByteConverter.numeric(value)))
-          .isEqualTo(value.scale() == 0 ? (Object) value.longValueExact() : value.doubleValue());
+      Object kept = Parameters.decode(1700, true, ByteConverter.numeric(value));
+
+      assertThat(new BigDecimal(kept.toString())).isEqualByComparingTo(value);
+      assertThat(kept instanceof Number)
+          .isEqualTo(value.scale() == 0 || value.stripTrailingZeros().precision() <= 15);
     }
   }
 

@@ -207,6 +207,16 @@ class PgjdbcTest {
   }
 
   @Test
+  void aPragmaThatWritesCountsAsAWrite() throws SQLException {
+    assertState("42601", () -> sql.execute("PRAGMA user_version = 2; CREATE TABLE bad ("));
+    sql.execute("SET default_transaction_read_only = on");
+    assertState("25006", () -> sql.execute("PRAGMA main.user_version = 3"));
+    assertState("25006", () -> sql.execute("VACUUM"));
+
+    assertThat(values("PRAGMA user_version")).containsExactly(0L);
+  }
+
+  @Test
   void aCommitThatFailsEndsItsTransaction() throws SQLException {
     sql.execute("PRAGMA foreign_keys = ON");
     sql.execute("CREATE TABLE child (p REFERENCES t DEFERRABLE INITIALLY DEFERRED)");

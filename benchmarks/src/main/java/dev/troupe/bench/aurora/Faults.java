@@ -35,7 +35,7 @@ record Faults(Plan plan, Pgbench pgbench, Figures figures) {
       long mebibytes = Cluster.grow(cluster.writerFirst().get(0).server(), size);
       List<Node> nodes = cluster.writerFirst();
       Server survivor = nodes.get(1).server();
-      long noted = Pgbench.checkSums(survivor, 0);
+      long noted = survivor.numbers("SELECT count(*) FROM pgbench_history").get(0);
       double commits = nodes.get(0).counters().get("commits");
       try (Connection probe = survivor.connect();
           Pgbench.Running load = pgbench.start(survivor, options, LOAD_SECONDS)) {
@@ -47,7 +47,8 @@ record Faults(Plan plan, Pgbench pgbench, Figures figures) {
         awaitWrite(probe, begin);
         figures.add("takeover, s, at " + mebibytes + " MiB", (System.nanoTime() - begin) / 1e9);
         long committed = load.await(StopWatch.latencies(), true);
-        Pgbench.checkSums(survivor, noted + committed);
+        // A client gives up at the first commit whose outcome it does not learn.
+        Pgbench.checkSums(survivor, noted + committed, noted + committed + plan.clients());
         plan.progress().accept("  " + committed + " transactions are there, and the sums agree");
       }
     }

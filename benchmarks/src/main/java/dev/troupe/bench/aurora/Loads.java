@@ -129,7 +129,7 @@ final class Loads {
     }
     for (Side side : List.of(ours, peer)) {
       lag(side, paced);
-      Pgbench.checkSums(side.primary, side.committed);
+      Pgbench.checkSums(side.primary, side.committed, side.committed);
     }
     return stints;
   }

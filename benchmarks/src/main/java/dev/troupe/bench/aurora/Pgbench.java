@@ -116,18 +116,18 @@ record Pgbench(Path program, Path folder, int clients) {
   /**
    * Each transaction adds one amount to an account, a teller and a branch, and notes it.
    *
-   * @return how many are noted
-   * @throws IOException if the four sums differ, or fewer are noted than have committed
+   * @throws IOException if the four sums differ, or the number of those noted is out of its bounds
    */
-  static long checkSums(Server server, long committed) throws IOException, SQLException {
+  static void checkSums(Server server, long least, long most) throws IOException, SQLException {
     List<Long> found =
         server.numbers(
             "SELECT count(*), sum(delta), (SELECT sum(abalance) FROM pgbench_accounts),"
                 + " (SELECT sum(tbalance) FROM pgbench_tellers),"
                 + " (SELECT sum(bbalance) FROM pgbench_branches) FROM pgbench_history");
-    if (found.get(0) < committed || found.stream().skip(1).distinct().count() != 1) {
-      throw new IOException("after " + committed + " commits the count and the sums are " + found);
+    if (found.get(0) < least
+        || found.get(0) > most
+        || found.stream().skip(1).distinct().count() != 1) {
+      throw new IOException("after " + least + " commits the count and the sums are " + found);
     }
-    return found.get(0);
   }
 }
