@@ -17,7 +17,6 @@ import dev.troupe.aurora.session.Outcome.Done;
 import dev.troupe.aurora.session.Statement.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -83,13 +82,14 @@ final class ClientSession implements SqlSession {
     return enqueue(
         () -> {
           CompletableFuture<List<SqlResult>> all = new CompletableFuture<>();
-          new Script(Tokens.split(sql).iterator(), all).proceed();
+          new Script(sql, all).proceed();
           return all;
         });
   }
 
   private final class Script {
-    private final Iterator<String> statements;
+    private final String text;
+    private final Tokens statements;
     private final CompletableFuture<List<SqlResult>> all;
     private final List<SqlResult> results = new ArrayList<>();
 
@@ -97,9 +97,11 @@ final class ClientSession implements SqlSession {
     private final AtomicInteger due = new AtomicInteger();
 
     private long bytes;
+    private int start;
 
-    Script(Iterator<String> statements, CompletableFuture<List<SqlResult>> all) {
-      this.statements = statements;
+    Script(String text, CompletableFuture<List<SqlResult>> all) {
+      this.text = text;
+      this.statements = new Tokens(text);
       this.all = all;
     }
 
@@ -108,24 +110,32 @@ final class ClientSession implements SqlSession {
         return;
       }
       do {
-        if (!statements.hasNext()) {
+        if (!statements.hasStatement()) {
           all.complete(results);
         } else {
-          String sql = statements.next();
+          start = statements.start();
+          String sql = statements.takeStatement();
           attempt(() -> run(sql, List.of(), List.of(List.of()))).whenComplete(this::took);
         }
       } while (due.decrementAndGet() > 0);
     }
 
+    private Throwable located(Throwable error) {
+      long line = 1 + text.chars().limit(start).filter(c -> c == '\n').count();
+      return error instanceof SqlException it && line > 1
+          ? new SqlException(it.reason(), it.code(), it.getMessage() + " (at line " + line + ")")
+          : error;
+    }
+
     private void took(List<SqlResult> result, Throwable error) {
       long limit = forwarder.settings().read().resultBytes();
       if (error != null) {
-        all.completeExceptionally(error);
+        all.completeExceptionally(located(unwrapped(error)));
         return;
       }
       results.addAll(result);
       bytes += result.get(0).rows().stream().mapToLong(Limits::bytes).sum();
-      if (bytes > limit && statements.hasNext()) {
+      if (bytes > limit && statements.hasStatement()) {
         all.completeExceptionally(
             Limits.exceeded("the script's results have", "max-result-bytes", limit));
       } else {
@@ -280,13 +290,16 @@ final class ClientSession implements SqlSession {
                         if (error == null) {
                           result.complete(value);
                         } else {
-                          boolean wrapped = error instanceof CompletionException;
-                          result.completeExceptionally(wrapped ? error.getCause() : error);
+                          result.completeExceptionally(unwrapped(error));
                         }
                         finished.complete(null);
                       });
             });
     return result;
+  }
+
+  private static Throwable unwrapped(Throwable error) {
+    return error instanceof CompletionException ? error.getCause() : error;
   }
 
   private <T> CompletionStage<T> attempt(Supplier<CompletionStage<T>> work) {

@@ -142,6 +142,8 @@ final class Forwarder {
       Target target = route.target();
       Phase phase = context.phase();
       boolean needsWriter = phase.isHeld() ? phase == Phase.WRITING : atWriter;
+      // A mere suspicion of the writer must not cost a transaction, or put a commit in doubt.
+      boolean hasStake = needsWriter && (op.writes || phase.isHeld());
       Call next = new Call(op, query, context.having(router.seen.get()), atWriter, earlier);
       AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
       cancel = () -> stop.get().run(); // set first, because the outcome may begin another attempt
@@ -150,7 +152,9 @@ final class Forwarder {
               .link()
               .call(
                   next,
-                  () -> router.isReachable(target) && (!needsWriter || router.isWriter(target)),
+                  () ->
+                      (!needsWriter || router.isWriter(target))
+                          && (hasStake || router.isReachable(target)),
                   outcome -> on(route, outcome)));
       if (isCancelled() && op != Op.ROLLBACK) {
         stop.get().run();

@@ -6,8 +6,6 @@ import java.io.ByteArrayOutputStream;
 
 /** The serving side of a {@link RemoteLink}. It runs each call once, and keeps the last reply. */
 final class LinkEnd {
-  /** A dead node's transaction must not keep the turn to write for long. */
-  private static final int ABANDONED_TICKS = 20;
 
   private static final int FORGOTTEN_TICKS = 600;
 
@@ -88,15 +86,16 @@ final class LinkEnd {
     }
   }
 
-  /** Returns whether the client has been silent for so long that the end has closed. */
-  synchronized boolean tick() {
-    if (++silentTicks >= ABANDONED_TICKS && cancel == null) {
+  /** Takes a silent client's transaction, and a minute later closes. Returns whether it has. */
+  synchronized boolean tick(long patienceTicks) {
+    if (++silentTicks >= patienceTicks && cancel == null) {
       session.tell(Session.Signal.ABANDONED);
     }
-    if (silentTicks >= FORGOTTEN_TICKS) {
+    boolean forgotten = silentTicks >= patienceTicks + FORGOTTEN_TICKS;
+    if (forgotten) {
       close();
     }
-    return silentTicks >= FORGOTTEN_TICKS;
+    return forgotten;
   }
 
   synchronized void close() {

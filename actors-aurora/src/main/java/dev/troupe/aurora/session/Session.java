@@ -180,7 +180,9 @@ final class Session extends AbstractBehavior<Session.Command> {
 
     @Override
     State abandoned() {
-      return new Failed("its node fell silent");
+      return new Failed(
+          "its node was silent for "
+              + SqlSettings.named(database.settings.silentAfter(), "silent-after"));
     }
   }
 

@@ -121,7 +121,8 @@ final class SqlHost extends AbstractBehavior<SqlHost.Command> {
   private Behavior<Command> onTick() {
     database.readers.tick();
     database.writer.tick();
-    ends.values().removeIf(LinkEnd::tick);
+    long patience = database.settings.silentAfter().dividedBy(TICK);
+    ends.values().removeIf(end -> end.tick(patience));
     peers.links().values().forEach(link -> link.tick().run());
     router.tick();
     return this;

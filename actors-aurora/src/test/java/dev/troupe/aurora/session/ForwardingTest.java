@@ -105,7 +105,7 @@ class ForwardingTest {
     assertThat(run(aurora.client().session(), "INSERT INTO t VALUES (2); SELECT * FROM t"))
         .isEqualTo("[[2]]");
     aurora.copies = (node, message) -> 1;
-    fails(session.execute("COMMIT"), Reason.TRANSACTION_LOST, "fell silent");
+    fails(session.execute("COMMIT"), Reason.TRANSACTION_LOST, "sql.silent-after");
   }
 
   @Test

@@ -118,6 +118,7 @@ class StatementsTest {
         """;
     run(a, script + "BEGIN; END;".repeat(10_000));
     assertThat(run(b, "SELECT v FROM t /* ; */")).isEqualTo("[[it's;]]");
+    fails(a.executeScript("SELECT 1;\n\nSELECT\nx"), Reason.SQL, "no such column: x (at line 3)");
   }
 
   @Test
