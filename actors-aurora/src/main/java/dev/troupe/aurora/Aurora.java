@@ -8,7 +8,11 @@ import java.util.concurrent.CompletionStage;
  * {@link SqlException}.
  */
 public interface Aurora {
-  /** Opens a session whose statements all run at the writer. This sends no message yet. */
+  /**
+   * Opens a session whose statements run at the writer. This sends no message yet. On a node that
+   * is cut off from the cluster, or while there is no writer, its reads may lack the newest
+   * commits.
+   */
   SqlSession session();
 
   /**

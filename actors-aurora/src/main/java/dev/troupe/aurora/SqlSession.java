@@ -7,8 +7,11 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * A connection to the database, as SQLite has them: each statement commits by itself unless {@code
- * BEGIN} came before, and one that fails leaves its transaction open. A session outlives a change
- * of the writer; its open transaction does not.
+ * BEGIN} came before, and one that fails leaves its transaction open unless {@link #transaction}
+ * says otherwise. A session outlives a change of the writer; its open transaction does not.
+ *
+ * <p>A transaction that writes may read commits that are not yet durable, and is lost if they are.
+ * So act on its rows only after its {@code COMMIT}.
  *
  * <p>Values are null, {@code Long}, {@code Double}, {@code String} and {@code byte[]}. Arguments
  * may also be {@code Integer}, {@code Short}, {@code Byte}, {@code Float} or {@code Boolean}.

@@ -29,6 +29,11 @@ final class Connection {
   private static final int OPEN_READ_WRITE = 0x6;
   private static final int OPEN_URI_AND_EXTENDED_CODES = 0x2000040;
   private static final int LIMIT_LENGTH = 0;
+  private static final int LIMIT_COLUMN = 2;
+
+  /** The library allows more, but native SQLite could not open the export. */
+  private static final int MOST_COLUMNS = 2000;
+
   private static final int UTF8_AND_INNOCUOUS = 0x200001;
   private static final int STEPS_BETWEEN_CHECKS = 1000;
   private static final int CACHED_STATEMENTS = 128;
@@ -87,6 +92,7 @@ final class Connection {
     try {
       check(code);
       sqlite.call("sqlite3_limit", db, LIMIT_LENGTH, limits.resultBytes());
+      sqlite.call("sqlite3_limit", db, LIMIT_COLUMN, MOST_COLUMNS);
       int progress = sqlite.call("xProgressPtr");
       sqlite.call("sqlite3_progress_handler", db, STEPS_BETWEEN_CHECKS, progress, 0);
       for (int i = 0; i < FUNCTIONS.size(); i++) {
@@ -183,6 +189,7 @@ final class Connection {
         results.add(runOnce(statement, query, arguments));
       }
     } catch (SqlException e) {
+      stoppable = false;
       statement.close();
       throw e;
     }
@@ -198,11 +205,10 @@ final class Connection {
     int code = statement.step();
     List<SqlColumn> columns = code == ROW || code == DONE ? statement.columns() : List.of();
     for (; code == ROW; code = statement.step()) {
-      List<Object> row = statement.row(columns.size(), limits);
+      List<Object> row = statement.row(columns.size(), limits, limits.resultBytes() - resultBytes);
       rows.add(row);
       resultBytes += Limits.bytes(row);
       if (resultBytes > limits.resultBytes()) {
-        stoppable = false;
         throw limits.tooLarge("the result");
       }
     }
@@ -246,7 +252,7 @@ final class Connection {
   }
 
   private Prepared prepare(String sql) {
-    byte[] text = sql.getBytes(UTF_8);
+    byte[] text = Sqlite.utf8(sql);
     int out = sqlite.out;
     check(
         sqlite.with(

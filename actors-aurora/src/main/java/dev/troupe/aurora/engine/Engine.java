@@ -23,6 +23,7 @@ public final class Engine {
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
   private static final Supplier<SqlException> NEVER = () -> null;
   private static final long UNKNOWN = -1;
+  private static final int SQLITE_INTERNAL = 2;
 
   /** How many calls of {@link #watch} a statement has to stop by itself. */
   private static final int PATIENCE = 3;
@@ -185,7 +186,7 @@ public final class Engine {
       return stopped;
     }
     LOG.warn("Dropped an engine that trapped", trap);
-    return new SqlException(Reason.SQL, 2, "the engine has failed: " + trap);
+    return new SqlException(Reason.UNAVAILABLE, SQLITE_INTERNAL, "the engine has failed: " + trap);
   }
 
   private static SqlException tooDeep() {

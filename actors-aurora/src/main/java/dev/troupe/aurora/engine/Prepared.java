@@ -30,6 +30,7 @@ final class Prepared {
   private final int parameters;
   private List<SqlColumn> columns = List.of();
   private int columnsAt = -1;
+  private long left;
 
   Prepared(Sqlite sqlite, int handle) {
     this.sqlite = sqlite;
@@ -57,7 +58,7 @@ final class Prepared {
     } else if (value instanceof Double number) {
       return sqlite.call("sqlite3_bind_double", handle, index, Double.doubleToRawLongBits(number));
     }
-    byte[] bytes = value instanceof String text ? text.getBytes(UTF_8) : (byte[]) value;
+    byte[] bytes = value instanceof String text ? Sqlite.utf8(text) : (byte[]) value;
     String function = value instanceof String ? "sqlite3_bind_text" : "sqlite3_bind_blob";
     return sqlite.with(
         bytes, at -> sqlite.call(function, handle, index, at, bytes.length, TRANSIENT));
@@ -104,7 +105,9 @@ final class Prepared {
     return columns;
   }
 
-  List<Object> row(int width, Limits limits) {
+  /** Takes at most {@code room} bytes: each of 2,000 columns may show one large value again. */
+  List<Object> row(int width, Limits limits, long room) {
+    left = room;
     Object[] row = new Object[width];
     for (int i = 0; i < width; i++) {
       row[i] =
@@ -130,7 +133,12 @@ final class Prepared {
       }
       return new byte[0];
     }
-    return sqlite.memory.readBytes(pointer, sqlite.call("sqlite3_column_bytes", handle, column));
+    int length = sqlite.call("sqlite3_column_bytes", handle, column);
+    left -= length;
+    if (left < 0) {
+      throw limits.tooLarge("the result");
+    }
+    return sqlite.memory.readBytes(pointer, length);
   }
 
   SqlDescription describe() {

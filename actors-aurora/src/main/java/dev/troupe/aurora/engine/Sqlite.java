@@ -13,6 +13,7 @@ import com.dylibso.chicory.runtime.alloc.MemAllocStrategy;
 import com.dylibso.chicory.wasm.WasmModule;
 import com.dylibso.chicory.wasm.types.FunctionImport;
 import com.dylibso.chicory.wasm.types.MemoryLimits;
+import dev.troupe.aurora.SqlException;
 import io.roastedroot.sqlite4j.SQLiteModule;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -138,6 +139,15 @@ final class Sqlite {
 
   int with(String text, IntUnaryOperator use) {
     return with(text.getBytes(UTF_8), use);
+  }
+
+  /** Refuses what {@code getBytes} would turn into a question mark. */
+  static byte[] utf8(String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    if (!new String(bytes, UTF_8).equals(text)) {
+      throw new SqlException(SqlException.Reason.SQL, "a text has half of a surrogate pair");
+    }
+    return bytes;
   }
 
   boolean stackOverflowed() {

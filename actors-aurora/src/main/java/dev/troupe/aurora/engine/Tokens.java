@@ -2,8 +2,6 @@ package dev.troupe.aurora.engine;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -25,22 +23,12 @@ public final class Tokens {
     next();
   }
 
-  /** The statements of a text, without empty ones. A trigger's body stays in one piece. */
-  public static List<String> split(String text) {
-    List<String> statements = new ArrayList<>();
-    Tokens tokens = new Tokens(text);
-    while (tokens.hasStatement()) {
-      statements.add(tokens.takeStatement());
-    }
-    return statements;
-  }
-
   /** Passes empty statements, and tells whether another follows. */
   public boolean hasStatement() {
     return !skipEmpty().atEnd();
   }
 
-  /** Passes a statement, and returns it up to its semicolon. */
+  /** Passes a statement, and returns it up to its semicolon. A trigger's body stays whole. */
   public String takeStatement() {
     int first = start;
     skipExplain();

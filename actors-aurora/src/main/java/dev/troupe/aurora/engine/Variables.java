@@ -9,8 +9,8 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public record Variables(int flags, long lastInsertRowid, long changes, long totalChanges) {
-  /** Those of a new session. */
-  public static final Variables INITIAL = new Variables(0, 0, 0, 0);
+  /** Those of a new session. It checks foreign keys, as libSQL and PostgreSQL do. */
+  public static final Variables INITIAL = new Variables(Flag.FOREIGN_KEYS.bit(), 0, 0, 0);
 
   /** With one flag set. */
   public Variables with(Flag flag, boolean on) {

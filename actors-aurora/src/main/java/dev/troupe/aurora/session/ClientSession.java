@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  */
 final class ClientSession implements SqlSession {
   private static final int MOST_QUEUED = 128;
+  private static final int SQLITE_READONLY = 8;
   private static final SqlDescription NO_COLUMNS =
       new SqlDescription(List.of(), List.of(), true, false);
 
@@ -41,6 +42,7 @@ final class ClientSession implements SqlSession {
   private final AtomicReference<CompletionStage<Void>> last =
       new AtomicReference<>(completedFuture(null));
   private volatile boolean closed;
+  private volatile boolean readOnly;
 
   ClientSession(Router router, boolean readsAtReplica) {
     forwarder = new Forwarder(router, readsAtReplica);
@@ -150,7 +152,8 @@ final class ClientSession implements SqlSession {
         () -> {
           Query query = checked(Query.of(sql));
           return switch (Statement.of(sql).kind()) {
-            case NOTHING, BEGIN, BEGIN_WRITE, COMMIT, ROLLBACK, SET -> completedFuture(NO_COLUMNS);
+            case NOTHING, BEGIN, BEGIN_READ, BEGIN_WRITE, COMMIT, ROLLBACK, SET ->
+                completedFuture(NO_COLUMNS);
             default -> forwarder.send(Op.DESCRIBE, query, false).thenApply(Done::description);
           };
         });
@@ -184,15 +187,19 @@ final class ClientSession implements SqlSession {
     } else if (kind != Kind.NOTHING) {
       forwarder.checkNotFailed();
     }
-    if (!alone && (kind == Kind.BEGIN || kind == Kind.BEGIN_WRITE)) {
+    if (!alone && (kind == Kind.BEGIN || kind == Kind.BEGIN_READ || kind == Kind.BEGIN_WRITE)) {
       throw new SqlException(Reason.SQL, "cannot start a transaction within a transaction");
+    }
+    readOnly = alone ? kind == Kind.BEGIN_READ : readOnly;
+    if (readOnly && (kind == Kind.CHANGE_ROWS || kind == Kind.WRITE)) {
+      throw new SqlException(Reason.SQL, SQLITE_READONLY, "the transaction is read only");
     }
     return switch (kind) {
       case READ -> send(Op.READ, query, false);
       case CHANGE_ROWS, WRITE -> send(Op.WRITE, query, alone);
       case BEGIN_WRITE, SAVEPOINT -> send(Op.WRITE, query, false);
       case RELEASE -> send(Op.WRITE, query, phase == Phase.WRITING);
-      case BEGIN -> local(forwarder.context().in(Phase.BEGUN));
+      case BEGIN, BEGIN_READ -> local(forwarder.context().in(Phase.BEGUN));
       case SET -> local(set(statement.flag(), statement.on(), alone));
       default -> local(forwarder.context());
     };

@@ -72,6 +72,7 @@ final class Session extends AbstractBehavior<Session.Command> {
   private final TimerScheduler<Command> timers;
   private State state;
   private Job job;
+  private long jobArrivedAt;
 
   // What a reading transaction holds, or a single read.
   private Snapshot snapshot;
@@ -80,6 +81,7 @@ final class Session extends AbstractBehavior<Session.Command> {
   // What a writing transaction holds.
   private Engine writer;
   private Volume.Transaction transaction;
+  private long uncontestedAt;
 
   static Behavior<Command> create(Database database) {
     return Behaviors.setup(
@@ -107,6 +109,7 @@ final class Session extends AbstractBehavior<Session.Command> {
 
   private Behavior<Command> onJob(Job next) {
     job = next;
+    jobArrivedAt = database.clock.monotonicNanos();
     if (!timers.isTimerActive(Signal.CHECK)) {
       timers.startTimerWithFixedDelay(Signal.CHECK, TICK);
     }
@@ -150,8 +153,12 @@ final class Session extends AbstractBehavior<Session.Command> {
     }
 
     boolean lasts(Duration limit) {
-      return database.clock.monotonicNanos() - since > limit.toNanos();
+      return hasPassed(limit, since);
     }
+  }
+
+  private boolean hasPassed(Duration limit, long since) {
+    return database.clock.monotonicNanos() - since > limit.toNanos();
   }
 
   private final class Idle extends State {
@@ -210,7 +217,15 @@ final class Session extends AbstractBehavior<Session.Command> {
     @Override
     State check() {
       Duration limit = database.settings.idleWriter();
-      return lasts(limit) && database.writer.waiters() > 0
+      Duration turn = database.settings.maxTurn();
+      if (database.writer.waiters() == 0) {
+        uncontestedAt = database.clock.monotonicNanos();
+        return super.check();
+      } else if (hasPassed(turn, uncontestedAt)) {
+        return new Failed(
+            "it kept other writes waiting for " + SqlSettings.named(turn, "max-turn"));
+      }
+      return lasts(limit)
           ? new Failed(
               "others waited, and it was idle for " + SqlSettings.named(limit, "idle-writer"))
           : super.check();
@@ -241,24 +256,11 @@ final class Session extends AbstractBehavior<Session.Command> {
 
     @Override
     State check() {
-      Duration limit = database.settings.waitTimeout();
-      if (!job.cancelled && !lasts(limit)) {
+      if (mayWait()) {
         return this;
       }
       giveUp();
-      releaseTurn();
-      String waited = "other sessions kept it waiting for ";
-      SqlException why =
-          job.cancelled
-              ? Run.cancelled()
-              : new SqlException(
-                  Reason.TIME_LIMIT, waited + SqlSettings.named(limit, "wait-timeout"));
-      Context context = job.call.context();
-      Failure failure = new Failure(context, why);
-      if (context.phase() == Phase.READING) {
-        return answer(failure, Phase.READING, new Reading());
-      }
-      return end(failure, reads == null ? context.phase() : Phase.FAILED);
+      return stopWaiting();
     }
 
     void giveUp() {
@@ -337,7 +339,7 @@ final class Session extends AbstractBehavior<Session.Command> {
       database.readers.give(engine);
     }
     if (answer instanceof Failure && run.wasDisplaced()) {
-      return takeReader(true);
+      return mayWait() ? takeReader(true) : stopWaiting();
     }
     answer = answer.with(answer.context().having(snapshot.lsn()));
     Phase phase = call.context().phase();
@@ -366,6 +368,7 @@ final class Session extends AbstractBehavior<Session.Command> {
 
   private State begin(Volume.Transaction begun) {
     transaction = begun;
+    uncontestedAt = database.clock.monotonicNanos();
     try (Run run = new Run(database, writer, job, false)) {
       writer.moveTo(transaction);
       if (isExplicit()) {
@@ -441,6 +444,27 @@ final class Session extends AbstractBehavior<Session.Command> {
     }
     getContext().pipeToSelf(future, (value, error) -> new Arrived(waiting));
     return waiting;
+  }
+
+  private boolean mayWait() {
+    return !job.cancelled && !hasPassed(database.settings.waitTimeout(), jobArrivedAt);
+  }
+
+  private State stopWaiting() {
+    Duration limit = database.settings.waitTimeout();
+    releaseTurn();
+    String waited = "other sessions kept it waiting for ";
+    SqlException why =
+        job.cancelled
+            ? Run.cancelled()
+            : new SqlException(
+                Reason.TIME_LIMIT, waited + SqlSettings.named(limit, "wait-timeout"));
+    Context context = job.call.context();
+    Failure failure = new Failure(context, why);
+    if (context.phase() == Phase.READING) {
+      return answer(failure, Phase.READING, new Reading());
+    }
+    return end(failure, reads == null ? context.phase() : Phase.FAILED);
   }
 
   private State rollBack(SqlException why) {

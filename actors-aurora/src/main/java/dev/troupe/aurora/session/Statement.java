@@ -22,6 +22,8 @@ record Statement(Kind kind, Flag flag, boolean on) {
     WRITE,
     /** A deferred BEGIN. */
     BEGIN,
+    /** libSQL's {@code BEGIN TRANSACTION READONLY}. */
+    BEGIN_READ,
     BEGIN_WRITE,
     SAVEPOINT,
     /** It commits if its savepoint has opened the transaction. */
@@ -82,6 +84,8 @@ record Statement(Kind kind, Flag flag, boolean on) {
       return Kind.CHANGE_ROWS;
     } else if (tokens.take("WITH")) {
       return afterWith(tokens);
+    } else if (tokens.take("BEGIN", "TRANSACTION", "READONLY")) {
+      return whole(tokens, Kind.BEGIN_READ);
     } else if (tokens.take("BEGIN")) {
       boolean writes = !tokens.take("DEFERRED") && tokens.takeAny("IMMEDIATE", "EXCLUSIVE");
       return whole(skipTransaction(tokens), writes ? Kind.BEGIN_WRITE : Kind.BEGIN);
@@ -96,7 +100,7 @@ record Statement(Kind kind, Flag flag, boolean on) {
     } else if (tokens.take("CREATE")) {
       refuseTemporary(tokens);
     } else if (tokens.take("ANALYZE")) {
-      if (tokens.name().equals("temp")) {
+      if (tokens.name().equals("temp") || tokens.name().startsWith("sqlite_temp_")) {
         throw temporary();
       }
     } else if (tokens.take("VACUUM")) {

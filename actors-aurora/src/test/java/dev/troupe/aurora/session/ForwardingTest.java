@@ -55,11 +55,12 @@ class ForwardingTest {
 
   @Test
   void aSessionOutlivesTheWriterButItsTransactionDoesNot() {
-    run(session, "PRAGMA foreign_keys = ON; INSERT INTO t VALUES (1)");
+    run(session, "PRAGMA recursive_triggers = ON; INSERT INTO t VALUES (1)");
     run(session, "BEGIN; INSERT INTO t VALUES (2)");
     aurora.volume.takeOver("n3");
     fails(session.execute("COMMIT"), Reason.TRANSACTION_LOST, "n1");
-    assertThat(run(session, "SELECT v, last_insert_rowid() > 0, * FROM pragma_foreign_keys, t"))
+    assertThat(
+            run(session, "SELECT v, last_insert_rowid() > 0, * FROM pragma_recursive_triggers, t"))
         .isEqualTo("[[1, 1, 1, 1]]");
   }
 

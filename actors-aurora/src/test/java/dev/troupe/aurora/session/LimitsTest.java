@@ -95,6 +95,7 @@ class LimitsTest {
         a.execute("INSERT INTO t VALUES (1), (2), (3) RETURNING zeroblob(500000)"),
         Reason.TOO_LARGE,
         result);
+    fails(a.execute("SELECT 1" + ", 1".repeat(2000)), Reason.SQL, "too many columns");
     fails(a.execute("SELECT ?", new byte[65_536]), Reason.TOO_LARGE, "max-statement-bytes");
     fails(a.execute(large + " ORDER BY -i"), Reason.TOO_LARGE, "32 MiB (troupe.aurora.sql.read-");
     run(a, "BEGIN");
@@ -125,6 +126,23 @@ class LimitsTest {
     fails(a.execute("INSERT INTO t VALUES (3)"), Reason.TRANSACTION_LOST, "sql.idle-writer");
     fails(a.execute("INSERT INTO t VALUES (4)"), Reason.TRANSACTION_LOST, "until ROLLBACK");
     assertThat(run(a, "ROLLBACK; SELECT * FROM t")).isEqualTo("[[2]]");
+  }
+
+  @Test
+  void oneRowCannotFillTheHeap() {
+    start("");
+    fails(
+        a.execute("SELECT ?1" + ", ?1".repeat(1999), new byte[4 << 20]),
+        Reason.TOO_LARGE,
+        "max-result-bytes");
+  }
+
+  @Test
+  void aBusyWriterLosesItsTurnToo() {
+    start("max-turn = 1 ms, idle-writer = 1 h");
+    run(a, "CREATE TABLE t(n); BEGIN; INSERT INTO t VALUES (1)");
+    assertThat(run(b, "INSERT INTO t VALUES (2); SELECT * FROM t")).isEqualTo("[[2]]");
+    fails(a.execute("COMMIT"), Reason.TRANSACTION_LOST, "sql.max-turn");
   }
 
   @Test

@@ -60,6 +60,7 @@ class StatementsTest {
     assertThat(await(a.execute("SELECT :a, @b, $c", Map.of("a", 1, "@b", true, "c", 2f))).rows())
         .containsExactly(List.of(1L, 1L, 2.0));
     fails(a.execute("SELECT :a", Map.of("b", 1)), Reason.SQL, "no argument for the parameter :a");
+    fails(a.execute("SELECT ?", "😀".substring(1)), Reason.SQL, "surrogate");
     fails(a.execute("SELECT ?, ?", 1), Reason.SQL, "2 parameters, but got 1");
   }
 
@@ -130,9 +131,9 @@ class StatementsTest {
     run(b, "INSERT INTO t VALUES (8, 'z'); COMMIT");
     assertThat(run(a, state)).isEqualTo("[[7, 2, 2, 0]]");
 
-    run(a, "CREATE TABLE child(p REFERENCES t); PRAGMA foreign_keys = ON");
+    run(a, "CREATE TABLE child(p REFERENCES t)");
     fails(a.execute("INSERT INTO child VALUES (99)"), Reason.SQL, "FOREIGN KEY");
-    run(b, "INSERT INTO child VALUES (99); DELETE FROM child");
+    run(b, "PRAGMA foreign_keys = OFF; INSERT INTO child VALUES (99); DELETE FROM child");
     run(a, "BEGIN; PRAGMA defer_foreign_keys = ON; INSERT INTO child VALUES (99)");
     fails(a.execute("COMMIT"), Reason.SQL, "FOREIGN KEY");
     assertThat(run(a, "ROLLBACK; PRAGMA defer_foreign_keys")).isEqualTo("[[0]]");
@@ -155,7 +156,8 @@ class StatementsTest {
         "CREATE TEMP TABLE x(a)",
         "CREATE TABLE IF NOT EXISTS [TEMP].x(a)",
         "CREATE VIRTUAL TABLE 'temp' . x USING fts5(a)",
-        "ANALYZE temp"
+        "ANALYZE temp",
+        "ANALYZE sqlite_temp_master"
       })
   void whatWouldReachAFileOrAnotherSessionIsRefused(String sql) {
     fails(a.execute(sql), Reason.REFUSED, "");
@@ -228,6 +230,14 @@ class StatementsTest {
     aurora.volume.release();
     assertThat(await(first).changes()).isEqualTo(1);
     fails(second, Reason.SQL, "UNIQUE");
+  }
+
+  @Test
+  void libsqlsReadOnlyTransactionRefusesWrites() {
+    run(a, "BEGIN TRANSACTION READONLY");
+    assertThat(failure(a.execute("INSERT INTO t VALUES (1, 'x')")).code()).isEqualTo(8);
+    assertThat(run(a, "COMMIT; INSERT INTO t VALUES (2, 'x'); SELECT id FROM t"))
+        .isEqualTo("[[2]]");
   }
 
   @Test
