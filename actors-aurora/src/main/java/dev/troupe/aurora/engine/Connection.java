@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 final class Connection {
   static final int NOMEM = 7;
   private static final int INTERRUPT = 9;
+  private static final int FULL = 13;
   private static final int TOOBIG = 18;
   private static final int ROW = 100;
   private static final int DONE = 101;
@@ -284,6 +285,8 @@ final class Connection {
       throw stopped;
     } else if ((code & 0xff) == NOMEM) {
       throw limits.outOfMemory();
+    } else if (code == FULL) { // The file's own failures never reach SQLite.
+      message = "AUTOINCREMENT has passed 2147483647, the largest key that this engine generates";
     } else if (code == TOOBIG) {
       throw limits.tooLarge("a string, blob or row");
     }

@@ -13,6 +13,9 @@ import java.util.function.Consumer;
 final class RemoteLink implements Link {
   private static final int REPEAT_TICKS = 3;
 
+  /** A former writer that still answers will tell how the call has ended, so it is heard out. */
+  private static final int GRACE_TICKS = 12;
+
   private final Peers peers;
   private final long id;
   private final Address to;
@@ -133,7 +136,8 @@ final class RemoteLink implements Link {
     }
     if (pending == null) {
       return () -> {};
-    } else if (!pending.worthWaiting.getAsBoolean()) {
+    } else if (!pending.worthWaiting.getAsBoolean()
+        && (!pending.sent || pending.silentTicks >= GRACE_TICKS)) {
       return lose(departed());
     } else if (++pending.silentTicks > patienceTicks) {
       return lose("the node " + to.node() + " does not answer");

@@ -357,6 +357,10 @@ final class Session extends AbstractBehavior<Session.Command> {
   }
 
   private State takeTurn() {
+    if (database.volume.role().state()
+        == Volume.State.RECOVERING) { // If it dies now, nothing is in doubt.
+      return notNow("the writer recovers");
+    }
     return await(
         database.writer.take(false),
         engine -> {

@@ -13,6 +13,7 @@ import dev.troupe.aurora.SqlSession.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,26 @@ class ForwardingTest {
     aurora.volume.takeOver("n1");
     assertThat(run(atWriter, "INSERT INTO t VALUES ('c'); SELECT * FROM t"))
         .isEqualTo("[[a], [b], [c]]");
+  }
+
+  @Test
+  void aWriteThatWaitsAtTheFormerWriterIsNotInDoubt() {
+    SqlSession atWriter = aurora.client().session();
+    run(atWriter, "BEGIN IMMEDIATE");
+    var waiting = session.execute("INSERT INTO t VALUES (1)");
+    until(() -> aurora.node("n1").counters().waitingToWrite() == 1);
+    aurora.volume.takeOver("n3");
+    CountDownLatch polls = new CountDownLatch(2);
+    aurora.copies =
+        (node, message) -> {
+          if (message instanceof SqlMessage.Fetch) {
+            polls.countDown();
+          }
+          return 1;
+        };
+    until(() -> polls.getCount() == 0 || waiting.toCompletableFuture().isDone());
+    atWriter.close();
+    assertThat(await(waiting).changes()).isEqualTo(1);
   }
 
   @Test
