@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class Engine {
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
-  private static final Supplier<SqlException> NEVER = () -> null;
+
   private static final long UNKNOWN = -1;
   private static final int SQLITE_INTERNAL = 2;
 
@@ -36,7 +36,7 @@ public final class Engine {
   private long schemaVersion;
 
   // Shared with the thread that calls watch.
-  private volatile Supplier<SqlException> stop = NEVER;
+  private volatile Supplier<SqlException> stop = Engine::never;
   private Thread runner;
   private int overdue;
 
@@ -50,7 +50,7 @@ public final class Engine {
   /** Shows this snapshot from now on. */
   public void moveTo(Snapshot snapshot) {
     guarded(
-        NEVER,
+        Engine::never,
         () -> {
           file.moveTo(snapshot);
           if (snapshot.lsn() != lsn) {
@@ -76,7 +76,7 @@ public final class Engine {
   public byte[] read(long position, int most) {
     byte[] piece = new byte[(int) Math.max(0, Math.min(most, file.size() - position))];
     return guarded(
-        NEVER,
+        Engine::never,
         () -> {
           file.read(position, piece, piece.length);
           return piece;
@@ -119,7 +119,7 @@ public final class Engine {
   /** Appends what SQLite has committed, which may be nothing, to the log. */
   public Volume.Commit commit(Volume.Transaction transaction) {
     lsn = UNKNOWN;
-    Volume.Commit commit = transaction.commit(guarded(NEVER, file::changes));
+    Volume.Commit commit = transaction.commit(guarded(Engine::never, file::changes));
     if (file.holdsOnlySql()) {
       lsn = commit.lsn();
     }
@@ -149,22 +149,27 @@ public final class Engine {
     setRunner(Thread.currentThread(), reason);
     try {
       T result = work.get();
-      checkStack(reason);
+      checkStack();
       return result;
     } catch (SqlException e) {
-      checkStack(reason);
+      checkStack();
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
       boolean tooDeep = connection != null && connection.stackOverflowed();
       drop();
       throw explain(e, tooDeep, reason.get());
     } finally {
-      setRunner(null, NEVER);
+      setRunner(null, Engine::never);
     }
   }
 
-  private void checkStack(Supplier<SqlException> reason) {
-    if (reason != NEVER && connection != null && connection.stackOverflowed()) {
+  /** The reason to stop work that nothing stops. */
+  private static SqlException never() {
+    return null;
+  }
+
+  private void checkStack() {
+    if (connection != null && connection.stackOverflowed()) {
       drop();
       throw tooDeep();
     }
