@@ -46,6 +46,9 @@ final class Library extends AbstractBehavior<Library.Input> {
   /** The order that a program was stored for may still be under way. */
   private static final Duration UNUSED_KEPT = Duration.ofMinutes(5);
 
+  /** A program may have been refused only because the heap was full. */
+  private static final Duration REFUSAL_KEPT = Duration.ofSeconds(30);
+
   interface Input {}
 
   /** The guests of the arbiter's newest records. */
@@ -237,9 +240,10 @@ final class Library extends AbstractBehavior<Library.Input> {
 
   private static void onCompiled(Item item, Copy.Input result) {
     item.compiled = Optional.of(result);
+    item.compilingTicks = 0;
   }
 
-  /** Its own file stays until a good one replaces it, and is among those that it asks for. */
+  /** The file stays until a good one replaces it, as the failure may pass. */
   private void onUnreadable(Item item, Throwable failure) {
     LOG.warn("Cannot read the program {}, and fetching it: {}", item.file(), reason(failure));
     item.isStored = false;
@@ -247,7 +251,9 @@ final class Library extends AbstractBehavior<Library.Input> {
 
   private void onTick() {
     for (Item item : List.copyOf(items.values())) {
-      item.compilingTicks++;
+      if (++item.compilingTicks > host.settings().ticks(REFUSAL_KEPT)) {
+        item.compiled = item.compiled.filter(Loaded.class::isInstance);
+      }
       if (item.jobs > 0 || needed.isEmpty()) {
         continue;
       }

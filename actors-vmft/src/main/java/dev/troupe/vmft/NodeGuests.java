@@ -70,7 +70,7 @@ final class NodeGuests implements Guests {
           list()
               .whenComplete(
                   (guests, failure) -> {
-                    lastHeard = failure == null ? guests : lastHeard;
+                    lastHeard = failure == null ? guests : List.of();
                     isRefreshing = false;
                   });
     }

@@ -19,11 +19,15 @@ import org.apache.pekko.actor.typed.Behavior;
 final class Starting extends CopyState {
   private static final int RETRY_TICKS = 10;
 
+  /** Long enough for an operator to read the reason, before another node is tried. */
+  private static final int BACKUP_ATTEMPTS = 5;
+
   private final Console console;
   private final Optional<Checkpoint> checkpoint;
   private final boolean isNewBackup;
   private boolean isBooting;
   private int retryIn;
+  private int failures;
   private String detail = "";
 
   Starting(Copy copy, Console console) {
@@ -91,21 +95,20 @@ final class Starting extends CopyState {
       return halted("its checkpoint is damaged");
     }
     if (failure.isPresent()) {
-      var unused = cannotBoot(String.valueOf(failure.get().getMessage()));
-      return follow();
+      return cannotBoot(String.valueOf(failure.get().getMessage()));
     }
 
     return (isNewBackup ? new Backup(copy) : new Claiming(copy, false)).follow();
   }
 
-  /** A guest with a state waits for better days, and only one without any is given up. */
+  /** A copy with a checkpoint tries for ever, as it may have the only state. */
   private Behavior<Input> cannotBoot(String reason) {
     detail = "cannot start: " + reason;
     retryIn = RETRY_TICKS;
     if (!isNewBackup && checkpoint.isEmpty()) {
       host.sendToArbiter(new Ended(copy.guest.id(), copy.id, copy.epoch, Phase.CRASHED, detail));
     }
-    return this;
+    return isNewBackup && ++failures >= BACKUP_ATTEMPTS ? halted(detail) : follow();
   }
 
   /** A checkpoint that is being resumed must be written again, so that job is awaited. */

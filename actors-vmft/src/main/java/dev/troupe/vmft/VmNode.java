@@ -183,7 +183,7 @@ public final class VmNode implements Extension {
     return guests;
   }
 
-  /** All guests as the arbiter last described them, about a second ago; sends no message. */
+  /** All guests as the arbiter last described them, about a second ago; none while it is away. */
   @InternalApi
   public List<GuestStatus> local() {
     return guests.lastHeard();

@@ -72,6 +72,9 @@ final class VmWorld implements AutoCloseable {
   /** The guest crashes at an input for which this says true. */
   Predicate<Input> crashesGuestAt = input -> false;
 
+  /** The nodes that refuse to compile the program. */
+  final Set<String> tooSmall = new HashSet<>();
+
   private final Map<String, NodeGuests> guests = new HashMap<>();
   private final Map<String, ActorRef<Gateway.Input>> gateways = new HashMap<>();
 
@@ -146,6 +149,9 @@ final class VmWorld implements AutoCloseable {
       @Override
       public Program load(byte[] file) {
         check(file);
+        if (tooSmall.contains(node)) {
+          throw new IllegalArgumentException("no room");
+        }
         return (arguments, environment) -> {
           WatchedMachine machine =
               new WatchedMachine(

@@ -14,6 +14,7 @@ import dev.troupe.vmft.VmMessage.Log;
 import dev.troupe.vmft.VmMessage.Segment;
 import dev.troupe.vmft.VmMessage.Stage;
 import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -257,6 +258,28 @@ class NamedCasesTest {
     world.call("n3", it -> it.start(VmWorld.GUEST));
     world.awaitProtected();
     assertThat(load.visit(load.connect("n1"))).isOne();
+  }
+
+  @Test
+  void aNodeThatCannotCompileSaysSoAndGivesWayToAnother() {
+    world = new VmWorld(1, "", "");
+    world.tooSmall.add("n2");
+    world.call("n1", it -> it.run(GuestSpec.of(VmWorld.GUEST, 80), WasmLoader.counter()));
+    world.call(
+        "n1",
+        it ->
+            it.await(
+                VmWorld.GUEST,
+                now -> now.detail().equals("n2: cannot start: no room"),
+                VmWorld.LIMIT));
+    world.awaitProtected();
+    assertThat(world.backup()).isEqualTo("n3");
+
+    world.tooSmall.clear();
+    world.sim.runFor(Duration.ofSeconds(30));
+    world.sim.node("n3").crash();
+    world.awaitProtected();
+    assertThat(world.backup()).isEqualTo("n2");
   }
 
   @Test
