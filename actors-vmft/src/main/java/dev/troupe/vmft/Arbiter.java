@@ -175,11 +175,12 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
       LOG.warn("Guest {} has ended: {}", guest.name(), guest.course().reason());
     } else {
       LOG.info(
-          "Guest {} is {} in epoch {}, with copies on {}",
+          "Guest {} is {} in epoch {}, with copies on {} {}",
           guest.name(),
           guest.is(Phase.RUNNING) ? "running" : "stopped",
           guest.epoch(),
-          guest.copies().stream().map(CopyId::node).toList());
+          guest.copies().stream().map(CopyId::node).toList(),
+          guest.hasServed() ? "" : guest.course().reason());
     }
   }
 

@@ -13,6 +13,9 @@ import dev.troupe.vmft.VmMessage.Petition;
 import dev.troupe.vmft.VmMessage.Stage;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Every change of a guest's record. */
 record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
@@ -55,9 +58,14 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
     if (!guest.hasServed()) {
       boolean isEmpty = guest.course().origin() == guest.course().boot();
       boolean isAway = isEmpty && nodes.isSilent(pair.primary().node());
-      return nodes.hasHeardAll() && (isAway || nodes.isGone(guest, pair.primary()))
-          ? boot(guest, isEmpty, "")
-          : Optional.empty();
+      if (nodes.hasHeardAll() && (isAway || nodes.isGone(guest, pair.primary()))) {
+        String note = guest.course().reason();
+        return isEmpty ? boot(guest, "").map(it -> it.in(Phase.RUNNING, note)) : goBack(guest);
+      }
+      // This backup only compiles, beside the primary; the primary's first claim drops it.
+      return otherNode(guest)
+          .filter(node -> guest.spec().hasBackup() && pair.backup().isEmpty())
+          .map(node -> guest.withBackup(node.node(), node.life()));
     }
     if (guest.copies().stream().allMatch(copy -> nodes.isGone(guest, copy))) {
       return Optional.of(
@@ -109,15 +117,28 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
         .count();
   }
 
-  /** On the node with the newest checkpoint; among equals on the caller's, which has the file. */
-  private Optional<Guest> boot(Guest guest, boolean isEmpty, String caller) {
+  /** With an empty memory; among equal nodes on the caller's, which has the file. */
+  private Optional<Guest> boot(Guest guest, String caller) {
     return nodes.up().stream()
-        .min(
-            Comparator.<Heartbeat>comparingLong(
-                    node -> isEmpty ? 0 : -node.checkpoints().getOrDefault(guest.id(), 0L))
-                .thenComparing(fitness(guest))
-                .thenComparing(node -> !node.node().equals(caller)))
-        .map(node -> guest.bootedOn(node.node(), node.life(), isEmpty));
+        .min(fitness(guest).thenComparing(node -> !node.node().equals(caller)))
+        .map(node -> guest.bootedOn(node.node(), node.life(), true));
+  }
+
+  /** From the newest checkpoint of a node that is up. The status tells of the loss. */
+  private Optional<Guest> goBack(Guest guest) {
+    ToLongFunction<Heartbeat> epoch = node -> node.checkpoints().getOrDefault(guest.id(), 0L);
+    Optional<Heartbeat> holder =
+        nodes.up().stream()
+            .filter(node -> epoch.applyAsLong(node) >= guest.course().origin())
+            .max(Comparator.comparingLong(epoch));
+    if (holder.isEmpty()) {
+      String note = "began with an empty memory after a loss, as no node had a checkpoint";
+      return boot(guest, "").map(empty -> empty.in(Phase.RUNNING, note));
+    }
+    Heartbeat node = holder.get();
+    String note =
+        "went back to the checkpoint of epoch " + epoch.applyAsLong(node) + " after a loss";
+    return Optional.of(guest.bootedOn(node.node(), node.life(), false).in(Phase.RUNNING, note));
   }
 
   /**
@@ -137,12 +158,31 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
     return switch (order.kind()) {
       case MOVE -> move(guest, order.text());
       case STOP -> guest.is(Phase.RUNNING) ? guest.in(Phase.STOPPED, "") : guest;
-      case START ->
-          guest.hasEnded()
-              ? boot(guest, !guest.is(Phase.LOST), order.caller()).orElseThrow(ArbiterRules::noNode)
-              : guest.in(Phase.RUNNING, "");
+      case START -> start(guest, order.caller()).orElseThrow(ArbiterRules::noNode);
       case RUN, LIST, STATUS, LOGS, REMOVE -> guest;
     };
+  }
+
+  private Optional<Guest> start(Guest guest, String caller) {
+    return switch (guest.course().phase()) {
+      case STOPPED -> Optional.of(guest.in(Phase.RUNNING, ""));
+      case EXITED, CRASHED -> boot(guest, caller);
+      case LOST -> goBack(guest);
+      case RUNNING ->
+          guest.copies().stream()
+                  .allMatch(it -> nodes.isGone(guest, it) || nodes.isLongSilent(it.node()))
+              ? goBack(guest)
+              : Optional.of(guest);
+    };
+  }
+
+  /** Nodes with different offsets share a machine. */
+  private boolean collide(int port, int other) {
+    Set<Integer> offsets =
+        nodes.up().stream().map(Heartbeat::portOffset).collect(Collectors.toSet());
+    return port != 0
+        && other != 0
+        && offsets.stream().anyMatch(it -> offsets.contains(port + it - other));
   }
 
   private Guest create(Order order, GuestSpec spec) {
@@ -150,8 +190,12 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
       if (other.name().equals(spec.name())) {
         throw refusal("there is a guest " + spec.name() + " already");
       }
-      if (spec.port() != 0 && other.spec().port() == spec.port()) {
-        throw refusal("the guest " + other.name() + " has port " + spec.port());
+      if (collide(spec.port(), other.spec().port())) {
+        String where =
+            spec.port() == other.spec().port()
+                ? ""
+                : ", which meets this one by the nodes' offsets";
+        throw refusal("the guest " + other.name() + " has port " + other.spec().port() + where);
       }
     }
     if (table.guests().size() >= settings.maxGuests()) {
@@ -160,7 +204,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
     }
     Pair none = new Pair(0, new CopyId("", 0, 0), Optional.empty(), Optional.empty(), 0, 0);
     Course unborn = new Course(Phase.EXITED, "", 0, 0);
-    return boot(new Guest(order.id(), spec, order.text(), unborn, none), true, order.caller())
+    return boot(new Guest(order.id(), spec, order.text(), unborn, none), order.caller())
         .orElseThrow(ArbiterRules::noNode);
   }
 

@@ -30,7 +30,7 @@ sealed interface Entry extends KryoMessage {
    *
    * @param position the system calls since the step began
    * @param nanos by which the clock has advanced
-   * @param bytes random ones, or the seed of many
+   * @param bytes random ones
    */
   record Reading(int position, Kind kind, long nanos, byte[] bytes) implements KryoMessage {
     enum Kind {

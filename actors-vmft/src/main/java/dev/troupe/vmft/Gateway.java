@@ -22,8 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * the paper (§2.2): it keeps input until that is acknowledged, and drops output that it has seen.
  */
 final class Gateway extends AbstractBehavior<Gateway.Input> {
-  /** With so much input waiting for a primary, new clients are turned away. */
-  private static final int BACKLOG_BYTES = 8 << 20;
+  /** With so much input unacknowledged no client is read, until half of it is. */
+  private static final int BACKLOG_BYTES = 2 << 20;
 
   interface Input {}
 
@@ -57,6 +57,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   private Link link;
   private Runnable closePort = () -> {};
   private boolean isFlushDue;
+  private boolean isHeld;
 
   private Gateway(
       ActorContext<Input> context,
@@ -125,11 +126,14 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   }
 
   private Behavior<Input> onAccepted(Accepted accepted) {
-    if (state == State.CLOSED || link.out.backlog() > BACKLOG_BYTES) {
+    if (state == State.CLOSED) {
       accepted.socket().deliver(Packet.of(Kind.CLOSE, accepted.connection()));
       return this;
     }
     sockets.put(accepted.connection(), accepted.socket());
+    if (isHeld) {
+      accepted.socket().hold(true);
+    }
     boolean isFirst = link.out.end() == 0;
     forward(Packet.of(Kind.OPEN, accepted.connection()));
     if (isFirst) {
@@ -164,6 +168,10 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   private Behavior<Input> flush() {
     isFlushDue = false;
     link.releaseAll();
+    if (isHeld ? link.out.backlog() < BACKLOG_BYTES / 2 : link.out.backlog() > BACKLOG_BYTES) {
+      isHeld = !isHeld;
+      sockets.values().forEach(socket -> socket.hold(isHeld));
+    }
     if (state == State.CONNECTED) {
       link.flush(guest.epoch(), host.node(), this::send);
     }

@@ -25,7 +25,7 @@ record Guest(long id, GuestSpec spec, String program, Course course, Pair pair)
   /**
    * Where the guest is in its life.
    *
-   * @param reason why it has ended
+   * @param reason why it has ended, or what it has lost at its last start
    * @param origin the epoch in which it last began with an empty memory
    * @param boot the epoch in which it last began without a copy, perhaps from a checkpoint
    */

@@ -49,7 +49,8 @@ public interface Guests {
 
   /**
    * Lets a stopped guest go on. One whose copies were lost goes on from its last checkpoint, if it
-   * has one. One that has exited or crashed begins anew.
+   * has one; so does one whose nodes have been silent for a minute. Its status then says what it
+   * has lost. One that has exited or crashed begins anew.
    */
   CompletionStage<GuestStatus> start(String name);
 

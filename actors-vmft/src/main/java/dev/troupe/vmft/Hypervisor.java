@@ -245,7 +245,14 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
           means.checkpoints().newest(slot.guest).ifPresent(it -> checkpoints.put(id, it.epoch()));
         });
     host.sendToArbiter(
-        new Heartbeat(host.node(), host.life(), version, reports, gateways, checkpoints));
+        new Heartbeat(
+            host.node(),
+            host.life(),
+            version,
+            host.settings().portOffset(),
+            reports,
+            gateways,
+            checkpoints));
   }
 
   private Behavior<Input> onReadLog(ReadLog read) {

@@ -133,16 +133,8 @@ final class Library extends AbstractBehavior<Library.Input> {
         });
   }
 
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-256", e);
-    }
-  }
-
-  private static String hash(byte[] file) {
-    return HexFormat.of().formatHex(sha256().digest(file));
+  private static String hash(byte[] file) throws NoSuchAlgorithmException {
+    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
   }
 
   @Override
@@ -223,7 +215,7 @@ final class Library extends AbstractBehavior<Library.Input> {
     load.replyTo().tell(item.compiled.orElse(new Loading(progress)));
   }
 
-  private Copy.Input compile(Item item) throws IOException {
+  private Copy.Input compile(Item item) throws IOException, NoSuchAlgorithmException {
     byte[] file;
     try (InputStream in = folder.open(item.file())) {
       file = in.readAllBytes();

@@ -10,6 +10,9 @@ import java.util.List;
 
 /** The primary's end of the log channel to one backup (§3.2). */
 final class LogChannel {
+  /** Nothing waits for a backup that compiles, and its JVM may pause for seconds. */
+  private static final int COMPILING = 10;
+
   private record Mark(long end, long writtenAt) {}
 
   final CopyId backup;
@@ -59,7 +62,8 @@ final class LogChannel {
     buffer.tick();
     flush();
     send(0, List.of());
-    return Math.max(++silentTicks, buffer.stalledTicks()) <= copy.host.settings().patience();
+    long patience = copy.host.settings().patience() * (stage == Stage.STARTING ? COMPILING : 1);
+    return Math.max(++silentTicks, buffer.stalledTicks()) <= patience;
   }
 
   private void flush() {

@@ -6,6 +6,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -23,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +39,8 @@ final class NettyPorts implements Ports, AutoCloseable {
   /** A guest that has just been removed may hold the port for a moment. */
   private static final int ATTEMPTS = 3;
 
-  private static final long RETRY_MILLIS = 50;
+  private static final long SOON_MILLIS = 50;
+  private static final long LATER_MILLIS = 1_000;
 
   /** How long a closed connection waits for a client that does not take the last bytes. */
   private static final long LINGER_SECONDS = 30;
@@ -60,16 +63,9 @@ final class NettyPorts implements Ports, AutoCloseable {
 
   @Override
   public Runnable listen(GuestSpec spec, ActorRef<Gateway.Input> gateway) {
-    Listener listener = new Listener(spec.name(), gateway);
     int port = spec.port() == 0 ? 0 : spec.port() + settings.portOffset();
-    onLoop(
-        () -> {
-          if (port > 65_535) {
-            listener.bind(0, 1, "there is no port " + port);
-          } else {
-            listener.bind(port, ATTEMPTS, "");
-          }
-        });
+    Listener listener = new Listener(spec.name(), port, gateway);
+    onLoop(listener::tryOwnPort);
     return () -> onLoop(listener::close);
   }
 
@@ -89,19 +85,44 @@ final class NettyPorts implements Ports, AutoCloseable {
   private final class Listener extends ChannelInitializer<SocketChannel> {
     private final String guest;
     private final ActorRef<Gateway.Input> gateway;
+    private final int port;
     private Channel server;
     private boolean isClosed;
+    private int failures;
     private int connections;
 
-    Listener(String guest, ActorRef<Gateway.Input> gateway) {
+    Listener(String guest, int port, ActorRef<Gateway.Input> gateway) {
       this.guest = guest;
+      this.port = port;
       this.gateway = gateway;
     }
 
-    void bind(int port, int attempts, String problem) {
+    /** While its own port is taken it listens at a free one, and keeps trying. */
+    void tryOwnPort() {
       if (isClosed) {
         return;
       }
+      if (port > 65_535) {
+        useFreePort("there is no port " + port);
+        return;
+      }
+      bind(
+          port,
+          "",
+          problem -> {
+            if (++failures == ATTEMPTS) {
+              useFreePort(problem);
+            }
+            long wait = failures < ATTEMPTS ? SOON_MILLIS : LATER_MILLIS;
+            var unused = loop.schedule(this::tryOwnPort, wait, TimeUnit.MILLISECONDS);
+          });
+    }
+
+    private void useFreePort(String problem) {
+      bind(0, problem, worse -> tell(0, worse));
+    }
+
+    private void bind(int at, String problem, Consumer<String> refused) {
       ChannelFuture bound =
           new ServerBootstrap()
               .group(loop)
@@ -112,40 +133,37 @@ final class NettyPorts implements Ports, AutoCloseable {
               .childOption(ChannelOption.SO_KEEPALIVE, true)
               .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
               .childHandler(this)
-              .bind(settings.host(), port);
-      server = bound.channel();
+              .bind(settings.host(), at);
       var unused =
           bound.addListener(
               done -> {
-                if (done.isSuccess()) {
-                  tell(((InetSocketAddress) bound.channel().localAddress()).getPort(), problem);
+                if (!done.isSuccess()) {
+                  refused.accept("cannot listen at port " + at + ": " + done.cause().getMessage());
+                  return;
+                }
+                closeServer();
+                server = bound.channel();
+                if (isClosed) {
+                  closeServer();
                 } else {
-                  onRefused(port, attempts, done.cause());
+                  tell(((InetSocketAddress) server.localAddress()).getPort(), problem);
                 }
               });
     }
 
-    private void onRefused(int port, int attempts, Throwable cause) {
-      String problem = "cannot listen at port " + port + ": " + cause.getMessage();
-      if (port == 0) {
-        tell(0, problem);
-      } else if (attempts == 1) {
-        bind(0, 1, problem);
-      } else {
-        var unused =
-            loop.schedule(() -> bind(port, attempts - 1, ""), RETRY_MILLIS, TimeUnit.MILLISECONDS);
-      }
-    }
-
-    private void tell(int port, String problem) {
+    private void tell(int actual, String problem) {
       if (!problem.isEmpty()) {
-        LOG.warn("The gateway of guest {} has port {}: {}", guest, port, problem);
+        LOG.warn("The gateway of guest {} has port {}: {}", guest, actual, problem);
       }
-      gateway.tell(new Gateway.Listening(new Endpoint(node, shownHost, port, problem)));
+      gateway.tell(new Gateway.Listening(new Endpoint(node, shownHost, actual, problem)));
     }
 
     void close() {
       isClosed = true;
+      closeServer();
+    }
+
+    private void closeServer() {
       if (server != null) {
         var unused = server.close();
       }
@@ -162,6 +180,9 @@ final class NettyPorts implements Ports, AutoCloseable {
         return;
       }
       connections++;
+      channel
+          .config()
+          .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, Packet.WINDOW / 2));
       var unused = channel.closeFuture().addListener(closed -> connections--);
       channel.pipeline().addLast(new Connection(++lastConnection, channel, gateway));
     }
@@ -173,6 +194,7 @@ final class NettyPorts implements Ports, AutoCloseable {
     private final ActorRef<Gateway.Input> gateway;
     private ChannelFuture lastWrite;
     private boolean isClosing;
+    private boolean isHeld;
     private int uncredited;
     private int taken;
 
@@ -192,7 +214,7 @@ final class NettyPorts implements Ports, AutoCloseable {
     protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
       if (!isClosing) {
         uncredited += bytes.readableBytes();
-        channel.config().setAutoRead(uncredited < Packet.WINDOW);
+        readIfRoom();
         tell(Packet.data(number, ByteBufUtil.getBytes(bytes)));
       }
     }
@@ -219,6 +241,19 @@ final class NettyPorts implements Ports, AutoCloseable {
       gateway.tell(new Gateway.FromClient(packet));
     }
 
+    private void readIfRoom() {
+      channel.config().setAutoRead(isClosing || (!isHeld && uncredited < Packet.WINDOW));
+    }
+
+    @Override
+    public void hold(boolean now) {
+      onLoop(
+          () -> {
+            isHeld = now;
+            readIfRoom();
+          });
+    }
+
     @Override
     public void deliver(Packet packet) {
       onLoop(() -> carryOut(packet));
@@ -233,12 +268,12 @@ final class NettyPorts implements Ports, AutoCloseable {
         }
         case CREDIT -> {
           uncredited -= packet.count();
-          channel.config().setAutoRead(uncredited < Packet.WINDOW);
+          readIfRoom();
         }
         case FINISH -> lastWrite.addListener(done -> channel.shutdownOutput());
         case CLOSE -> {
           isClosing = true;
-          channel.config().setAutoRead(true);
+          readIfRoom();
           lastWrite.addListener(done -> channel.close());
           if (!lastWrite.isDone()) {
             Future<?> limit =

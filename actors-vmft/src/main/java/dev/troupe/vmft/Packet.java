@@ -10,10 +10,10 @@ import dev.troupe.kryo.KryoMessage;
 @SuppressWarnings("ArrayRecordComponent")
 record Packet(Kind kind, long connection, int count, byte[] bytes) implements KryoMessage {
   /** The bytes of a client that may be on their way to the guest, or unread by it. */
-  static final int WINDOW = 64 << 10;
+  static final int WINDOW = 32 << 10;
 
   /** Smaller credits are not worth a packet. */
-  static final int LEAST_CREDIT = 16 << 10;
+  static final int LEAST_CREDIT = 8 << 10;
 
   private static final int HEADER = 16;
   private static final byte[] NOTHING = {};

@@ -8,6 +8,9 @@ interface Ports {
   interface Socket {
     /** Never blocks. A close comes after the bytes before it. */
     void deliver(Packet packet);
+
+    /** Stops reading the client whatever its credit, or goes on. */
+    void hold(boolean isHeld);
   }
 
   /**

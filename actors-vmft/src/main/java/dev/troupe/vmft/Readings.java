@@ -4,8 +4,6 @@ import dev.troupe.vmft.Entry.Reading;
 import dev.troupe.vmft.Entry.Reading.Kind;
 import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Machine;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,7 +12,7 @@ import java.util.random.RandomGenerator;
 
 /** The clock and the random bytes of one step: recorded on the primary, replayed on the backup. */
 abstract sealed class Readings implements Chance {
-  private static final int SEED_BYTES = 32;
+
   private static final byte[] NOTHING = {};
 
   private final Machine machine;
@@ -37,22 +35,9 @@ abstract sealed class Readings implements Chance {
     return time;
   }
 
-  /** Many bytes grow from a seed, so that no guest can make an entry large. */
   @Override
   public final byte[] random(int count) {
-    int position = (int) (machine.position() - start);
-    byte[] seed = next(position, Kind.RANDOM, Math.min(count, SEED_BYTES)).bytes();
-    if (count <= SEED_BYTES) {
-      return seed.clone();
-    }
-    MessageDigest digest = Library.sha256();
-    ByteBuffer bytes = ByteBuffer.allocate(count);
-    while (bytes.hasRemaining()) {
-      digest.update(seed);
-      byte[] block = digest.digest(ByteBuffer.allocate(4).putInt(bytes.position()).array());
-      bytes.put(block, 0, Math.min(block.length, bytes.remaining()));
-    }
-    return bytes.array();
+    return next((int) (machine.position() - start), Kind.RANDOM, count).bytes().clone();
   }
 
   static final class Recording extends Readings {

@@ -1,10 +1,7 @@
 package dev.troupe.vmft;
 
 import dev.troupe.vmft.Entry.Hashed;
-import dev.troupe.vmft.Entry.Rest;
-import dev.troupe.vmft.machine.Machine;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -52,11 +49,7 @@ final class StateTransfer {
     for (int number = 0; number < vm.pages(); number++) {
       sendIfChanged(number, out);
     }
-    byte[] rest = vm.rest();
-    for (int from = 0; from < rest.length; from += Machine.PAGE_BYTES) {
-      int to = Math.min(rest.length, from + Machine.PAGE_BYTES);
-      out.accept(new Rest(Arrays.copyOfRange(rest, from, to), to == rest.length));
-    }
+    vm.rest(out::accept);
     out.accept(new Hashed(vm.hash()));
   }
 

@@ -38,7 +38,7 @@ record StatusRules(Nodes nodes) {
         pair.epoch(),
         Optional.of(pair.primary().node()).filter(node -> !guest.hasEnded()),
         pair.backup().map(CopyId::node).filter(node -> !guest.hasEnded()),
-        told.detail(),
+        told.detail().isEmpty() ? guest.course().reason() : told.detail(),
         gateways,
         primary.filter(report -> runs).map(Report::figures).orElse(Figures.NONE),
         pair.takeovers(),
@@ -49,7 +49,11 @@ record StatusRules(Nodes nodes) {
     Pair pair = guest.pair();
     String node = pair.primary().node();
     if (nodes.up(node).isEmpty()) {
-      return new Told(State.UNAVAILABLE, "the primary's node " + node + " is silent");
+      String advice =
+          nodes.isLongSilent(node)
+              ? "; a start gives its copy up, and goes back to the last checkpoint"
+              : "";
+      return new Told(State.UNAVAILABLE, "the primary's node " + node + " is silent" + advice);
     }
     Stage stage = reported.map(Report::stage).orElse(Stage.STARTING);
     String detail = reported.map(StatusRules::detail).orElse("");
@@ -63,7 +67,8 @@ record StatusRules(Nodes nodes) {
     String moving = pair.moveTo().map(target -> "moving to " + target).orElse("");
     if (pair.backup().isEmpty()) {
       boolean lacksNode = guest.spec().hasBackup() && nodes.up().size() < 2;
-      return new Told(State.ALONE, lacksNode ? "no other node is up for a backup" : moving);
+      return new Told(
+          State.ALONE, lacksNode ? withNote(guest, "no other node is up for a backup") : moving);
     }
     if (stage == Stage.PROTECTED) {
       return new Told(State.PROTECTED, moving);
@@ -71,6 +76,10 @@ record StatusRules(Nodes nodes) {
     Optional<Report> backup = nodes.report(guest, pair.backup().get());
     return new Told(
         State.COPYING, detail.isEmpty() ? backup.map(StatusRules::detail).orElse("") : detail);
+  }
+
+  private static String withNote(Guest guest, String detail) {
+    return guest.course().reason().isEmpty() ? detail : detail + "; " + guest.course().reason();
   }
 
   private Told stopped(Guest guest) {

@@ -11,16 +11,21 @@ import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Output;
 import dev.troupe.vmft.machine.Step;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32;
@@ -32,6 +37,7 @@ import java.util.zip.CRC32C;
  */
 final class Vm {
   private static final byte[] NOTHING = {};
+  private static final long PRIME = 1_000_003;
 
   /** How a guest has ended by itself. */
   record End(Phase phase, String reason) {}
@@ -51,7 +57,7 @@ final class Vm {
   final NetworkCard card;
   private final Machine machine;
   private final Console console;
-  private ByteArrayOutputStream rest = new ByteArrayOutputStream();
+  private final List<InputStream> rest = new ArrayList<>();
   private long time;
   private long wakeAt = Step.Waiting.AT_ONCE;
   private Optional<End> end = Optional.empty();
@@ -90,10 +96,10 @@ final class Vm {
     } else if (entry instanceof Page page) {
       machine.writePage(page.number(), page.bytes());
     } else if (entry instanceof Rest piece) {
-      rest.writeBytes(piece.bytes());
+      rest.add(new ByteArrayInputStream(piece.bytes()));
       if (piece.isLast()) {
-        restore(rest.toByteArray());
-        rest = new ByteArrayOutputStream();
+        restore(new SequenceInputStream(Collections.enumeration(rest)));
+        rest.clear();
       }
     }
   }
@@ -158,11 +164,12 @@ final class Vm {
   }
 
   long hash() {
-    long hash = hash(ByteBuffer.wrap(rest()));
+    long[] hash = {0};
+    rest(piece -> hash[0] = hash[0] * PRIME + hash(ByteBuffer.wrap(piece.bytes())));
     for (int number = 0; number < pages(); number++) {
-      hash = hash * 1_000_003 + hashOfPage(number);
+      hash[0] = hash[0] * PRIME + hashOfPage(number);
     }
-    return hash;
+    return hash[0];
   }
 
   /** Two checksums that processors compute by themselves, because one has only 32 bits. */
@@ -174,10 +181,32 @@ final class Vm {
     return (high.getValue() << 32) | low.getValue();
   }
 
+  /** Cuts what is written into pieces of a page, so that the whole is never held. */
+  private static final class Pieces extends ByteArrayOutputStream {
+    private final Consumer<Rest> receiver;
+
+    Pieces(Consumer<Rest> receiver) {
+      this.receiver = receiver;
+    }
+
+    @Override
+    public synchronized void write(byte[] bytes, int from, int length) {
+      for (int done = 0; done < length; ) {
+        if (count == Machine.PAGE_BYTES) {
+          receiver.accept(new Rest(toByteArray(), false));
+          reset();
+        }
+        int part = Math.min(length - done, Machine.PAGE_BYTES - count);
+        super.write(bytes, from + done, part);
+        done += part;
+      }
+    }
+  }
+
   /** The state outside the memory. */
-  byte[] rest() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
+  void rest(Consumer<Rest> receiver) {
+    Pieces pieces = new Pieces(receiver);
+    try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(pieces))) {
       out.writeLong(time);
       out.writeLong(wakeAt);
       out.writeUTF(end.map(how -> how.phase().name()).orElse(""));
@@ -188,11 +217,11 @@ final class Vm {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return bytes.toByteArray();
+    receiver.accept(new Rest(pieces.toByteArray(), true));
   }
 
-  private void restore(byte[] bytes) {
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+  private void restore(InputStream bytes) {
+    try (DataInputStream in = new DataInputStream(bytes)) {
       time = in.readLong();
       wakeAt = in.readLong();
       String phase = in.readUTF();

@@ -115,6 +115,7 @@ interface VmMessage extends KryoMessage {
       String node,
       long life,
       long version,
+      int portOffset,
       List<Report> reports,
       SortedMap<Long, Endpoint> gateways,
       SortedMap<Long, Long> checkpoints)

@@ -84,6 +84,7 @@ class VmNodeTest {
     refused(guests("n1").await(NAME, GuestStatus::isServing, LIMIT), Reason.ENDED, "lost");
     join(guests("n1").start(NAME));
     assertThat(visitOnce()).as("from the checkpoint").isEqualTo(3);
+    assertThat(join(guests("n1").status(NAME)).detail()).contains("went back to the checkpoint");
 
     join(guests("n1").remove(NAME));
     assertThat(join(guests("n1").list())).isEmpty();
@@ -142,6 +143,7 @@ class VmNodeTest {
       }
       assertThat(join(guests.status(NAME)).gateways().get(0).problem()).contains("port " + port);
     }
+    await("n1", now -> now.gateways().get(0).port() == now.spec().port());
   }
 
   @Test

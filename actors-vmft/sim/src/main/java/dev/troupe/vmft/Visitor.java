@@ -24,6 +24,7 @@ final class Visitor implements Ports.Socket {
   private boolean isClosed;
 
   boolean isFinished;
+  boolean isHeld;
   boolean wasClosedByGateway;
   int asked;
   int answered;
@@ -69,7 +70,7 @@ final class Visitor implements Ports.Socket {
     isClosed = true;
   }
 
-  private void send(Packet packet) {
+  void send(Packet packet) {
     tell(new Gateway.FromClient(packet));
   }
 
@@ -98,6 +99,11 @@ final class Visitor implements Ports.Socket {
       send(Packet.credit(number, taken));
       taken = 0;
     }
+  }
+
+  @Override
+  public void hold(boolean now) {
+    isHeld = now;
   }
 
   private void onAnswer(String line) {

@@ -167,6 +167,49 @@ class NamedCasesTest {
   }
 
   @Test
+  void aBackupThatIsBehindExecutesItsWholeLogBeforeItGoesLive_2_3() {
+    begin(1, "troupe.vm.max-lag = 1h");
+    sim.node(backup.node()).slowDown(VmWorld.MACHINES, SECOND);
+    for (long count = 2; count <= 5; count++) {
+      assertThat(load.visit(visitor)).isEqualTo(count);
+    }
+    sim.node(primary.node()).crash();
+
+    assertThat(load.visit(visitor)).isEqualTo(6);
+  }
+
+  @Test
+  void aGatewayWithoutAPrimaryStopsReadingAndGoesOnLater() {
+    begin();
+    sim.node(VmWorld.ARBITER).pause();
+    sim.node(primary.node()).crash();
+    for (int i = 0; i < 140; i++) {
+      visitor.send(Packet.data(1, "x".repeat(16 << 10).getBytes(UTF_8)));
+    }
+    sim.runUntil(() -> visitor.isHeld, SECOND);
+
+    sim.node(VmWorld.ARBITER).resume();
+    sim.runUntil(() -> !visitor.isHeld, VmWorld.LIMIT);
+  }
+
+  @Test
+  void onlyAfterLongSilenceAStartGivesCopiesUpAndSaysWhatIsLost() {
+    begin();
+    String third = world.third();
+    sim.node(primary.node()).crash();
+    sim.node(backup.node()).crash();
+    sim.runFor(SECOND);
+    assertThat(world.call(third, it -> it.start(VmWorld.GUEST)).state())
+        .isEqualTo(State.UNAVAILABLE);
+
+    sim.runFor(Nodes.ABANDON_AFTER);
+    world.call(third, it -> it.start(VmWorld.GUEST));
+    sim.runFor(SECOND);
+    assertThat(world.status().detail()).contains("began with an empty memory");
+    assertThat(load.visit(load.connect(third))).isOne();
+  }
+
+  @Test
   void guestTimeDoesNotRunBackOnANodeWhoseClockIsBehind() {
     begin();
     sim.node(backup.node()).clock().jumpWall(Duration.ofHours(-1));

@@ -11,6 +11,6 @@ public interface Chance {
   /** Nanoseconds since 1970; never less than before, also after a takeover. */
   long clock();
 
-  /** So many random bytes. */
+  /** So many random bytes; at most 32, so that an entry of the log stays small. */
   byte[] random(int count);
 }

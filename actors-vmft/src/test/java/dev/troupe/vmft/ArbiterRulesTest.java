@@ -1,0 +1,64 @@
+package dev.troupe.vmft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import dev.troupe.vmft.Guest.CopyId;
+import dev.troupe.vmft.Table.Changed;
+import dev.troupe.vmft.VmMessage.Claim;
+import dev.troupe.vmft.VmMessage.Heartbeat;
+import dev.troupe.vmft.VmMessage.Order;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ArbiterRulesTest {
+  private final VmSettings settings = VmSettings.of(ConfigFactory.load());
+  private final Nodes nodes = new Nodes(settings, node -> false);
+  private Table table = Table.EMPTY;
+
+  private void hear(String node, int portOffset) {
+    nodes.hear(new Heartbeat(node, 1, 0, portOffset, List.of(), new TreeMap<>(), new TreeMap<>()));
+  }
+
+  private ArbiterRules rules() {
+    return new ArbiterRules(settings, table, nodes);
+  }
+
+  private Guest apply(Guest guest) {
+    table = table.after(new Changed(guest, Table.NO_ORDER));
+    return guest;
+  }
+
+  private Guest run(String name, int port) {
+    Optional<GuestSpec> spec = Optional.of(GuestSpec.of(name, port));
+    return apply(rules().onOrder(new Order(port, "n1", Order.Kind.RUN, name, spec, "", 0)));
+  }
+
+  @Test
+  void ofTwoClaimsOfAnEpochOnlyTheFirstWins_2_3() {
+    hear("n1", 0);
+    Guest guest = apply(run("a", 80).withBackup("n2", 1));
+    CopyId backup = guest.pair().backup().orElseThrow();
+    Claim ofBackup = new Claim(guest.id(), backup, guest.epoch(), true);
+
+    assertThat(apply(rules().onPetition(ofBackup).orElseThrow()).copies()).containsExactly(backup);
+    assertThat(rules().onPetition(ofBackup)).isEmpty();
+    assertThat(
+            rules().onPetition(new Claim(guest.id(), guest.pair().primary(), guest.epoch(), true)))
+        .isEmpty();
+  }
+
+  @Test
+  void portsThatMeetByTheNodesOffsetsAreRefused() {
+    hear("n1", 0);
+    hear("n2", 100);
+    run("a", 8080);
+
+    assertThatThrownBy(() -> run("b", 8180)).hasMessageContaining("a has port 8080");
+    assertThatThrownBy(() -> run("b", 7980)).hasMessageContaining("a has port 8080");
+    assertThat(run("b", 8280).pair().primary().node()).isEqualTo("n2");
+  }
+}
