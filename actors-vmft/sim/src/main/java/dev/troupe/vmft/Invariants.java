@@ -74,6 +74,7 @@ final class Invariants {
 
   private boolean isThere(CopyId copy) {
     return world.sim.node(copy.node()).isUp()
+        && world.liveMachines(copy.node()) == 1
         && !world.isLeaving(copy.node())
         && crashesAtReport.getOrDefault(copy, -1) == world.crashes(copy.node())
         && (stages.get(copy) == Stage.PROTECTED || stages.get(copy) == Stage.REPLAYING);

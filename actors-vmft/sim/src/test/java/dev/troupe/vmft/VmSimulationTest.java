@@ -35,6 +35,11 @@ class VmSimulationTest {
   }
 
   @Test
+  void noFaultIsAimedAtACopyThatIsStillStarting() {
+    assertThat(SIMULATION.run(31).answered()).isPositive();
+  }
+
+  @Test
   void theSameSeedIsTheSameRun() {
     assertThat(SIMULATION.run(2)).isEqualTo(SIMULATION.run(2));
   }
