@@ -68,7 +68,7 @@ class CounterTest {
         guest.run(inputs.toArray(Input[]::new));
         inputs.clear();
         for (String line : guest.take()) {
-          String[] parts = line.split(">");
+          String[] parts = line.split(">", -1);
           if (line.matches("(?s)\\d+>.*")) {
             inputs.add(new Input.Taken(Long.parseLong(parts[0]), parts[1].length()));
             answers
@@ -82,7 +82,7 @@ class CounterTest {
         IntStream.rangeClosed(1, asked).boxed().toList(),
         answers.values().stream()
             .flatMap(text -> text.toString().lines())
-            .map(line -> Integer.valueOf(line.split("[= ]")[1]))
+            .map(line -> Integer.valueOf(line.split("[= ]", -1)[1]))
             .sorted()
             .toList());
   }
