@@ -24,7 +24,7 @@ class AuroraAndGuestsTest {
       """
       troupe.node.roles = [store, gfs]
       troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 5s, call-timeout = 60s }
-      troupe.aurora.sql.unavailable-after = 60s
+      troupe.aurora.sql { unavailable-after = 60s, replica-reads-after = 60s, silent-after = 10s }
       troupe.vm { failure-timeout = 5s, call-timeout = 60s }
       """;
 

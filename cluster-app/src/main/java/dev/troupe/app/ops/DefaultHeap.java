@@ -20,7 +20,7 @@ record DefaultHeap(long voter, long worker) {
   private static final long LEAST_OF_WORKER = 256;
 
   /** What SQLite's engines with the volume may take, or the guests. */
-  private static final long FOR_A_LARGE_ROLE = 512;
+  private static final long FOR_A_LARGE_ROLE = 768;
 
   /** SerialGC pauses for seconds with more. */
   private static final long MOST = 1024;

@@ -45,7 +45,7 @@ class AuroraServiceTest {
   private static final String PATIENT =
       """
       troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 10s, call-timeout = 60s }
-      troupe.aurora.sql.unavailable-after = 60s
+      troupe.aurora.sql { unavailable-after = 60s, replica-reads-after = 60s, silent-after = 10s }
       pekko.http.server.linger-timeout = 1ms
       """;
 

@@ -45,6 +45,7 @@ class PageInBrowserTest {
       """
       troupe.node.with = [craq, aurora, vm]
       troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 10s, call-timeout = 60s }
+      troupe.aurora.sql { unavailable-after = 60s, silent-after = 10s }
       troupe.vm { failure-timeout = 5s, call-timeout = 60s }
       troupe.craq { chains = 4, lease = 3s, call-timeout = 60s, kept-free = 16 MiB }
       troupe.gfs.replication = 2
