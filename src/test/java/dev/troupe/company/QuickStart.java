@@ -116,7 +116,9 @@ public final class QuickStart {
       if (Files.isRegularFile(path)) {
         jars.add(path);
       } else if (Files.isDirectory(path) && path.endsWith("classes")) {
-        jars.add(pack(path, folder.resolve(path.getParent().getParent().getFileName() + ".jar")));
+        // Several modules lie in folders of the same name.
+        String name = jars.size() + "-" + path.getParent().getParent().getFileName() + ".jar";
+        jars.add(pack(path, folder.resolve(name)));
       }
     }
     return List.copyOf(jars);
