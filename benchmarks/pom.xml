@@ -25,6 +25,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only for the file of the demo's guest. -->
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-vmft</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-gfs</artifactId>

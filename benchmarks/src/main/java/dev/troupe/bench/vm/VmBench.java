@@ -7,8 +7,8 @@ import dev.troupe.bench.drive.FreePorts;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.Program;
 import dev.troupe.bench.launch.TroupeNodes;
-import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,7 +104,10 @@ public final class VmBench {
     String go = Program.find("go", "install Go 1.26").toString();
     progress.accept("building " + source.getFileName());
     Files.createDirectories(programs);
-    Files.write(programs.resolve(COUNTER + ".wasm"), WasmLoader.counter());
+    try (InputStream counter =
+        VmBench.class.getResourceAsStream("/dev/troupe/vmft/wasm/counter.wasm")) {
+      Files.write(programs.resolve(COUNTER + ".wasm"), counter.readAllBytes());
+    }
     String module = programs.resolve(GO + ".wasm").toString();
     Program.run(
         List.of("env", "GOOS=wasip1", "GOARCH=wasm", go, "build", "-o", module, source.toString()),
