@@ -25,7 +25,7 @@ class MutantHunt {
   public static void main(String[] args) {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim aurora", seed, AuroraSimulationTest.SIMULATION::run);
-      if (seed == 10) {
+      if (seed == 6) {
         Probe.tests("dev.troupe.aurora.volume", ".*SimulationTest");
       }
     }

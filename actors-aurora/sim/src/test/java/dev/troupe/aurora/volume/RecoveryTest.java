@@ -211,6 +211,7 @@ class RecoveryTest extends Scripted {
     write(1, 0);
     world.carries = onlyFour;
     world.awaitStatus("the swap", status -> status.segmentsOn(leaving) == 0);
+    sim.runFor(Duration.ofMillis(300));
 
     crash(List.of(old, others.get(1), others.get(2)));
     world.carries = sent -> true;
