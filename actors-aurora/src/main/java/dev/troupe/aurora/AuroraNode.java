@@ -77,10 +77,9 @@ public final class AuroraNode implements Extension {
     return VolumeNode.admin(system);
   }
 
-  /** Whether this node is the open writer, or a replica that follows. */
+  /** Whether this node is the open writer, or a replica that hears one. */
   public boolean isReady() {
-    Volume.State state = volume().role().state();
-    return state == Volume.State.OPEN || state == Volume.State.FOLLOWING;
+    return volume.isReady();
   }
 
   /** The node that has the manager, where known. */

@@ -24,6 +24,11 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
   /** The LSNs above {@code after}, up to and with {@code through}. */
   record Range(long after, long through) {}
 
+  /** The number with which its writer was appointed. */
+  long appointment() {
+    return open ? number - 1 : number;
+  }
+
   Epoch recovering() {
     return new Epoch(number + 1, false, cut, firstLsn, annulled);
   }

@@ -97,7 +97,7 @@ abstract class Instance extends AbstractBehavior<Instance.Input> {
     Configuration known = configuration();
     Optional<String> writer = Optional.of(known.writer()).filter(name -> !name.isEmpty());
     host.instance = report();
-    pool.setRole(new Volume.Role(state(), known.epoch().number(), writer));
+    pool.setRole(new Volume.Role(state(), known.epoch().appointment(), writer));
   }
 
   /** Whether this very run of the node is to recover the volume. */

@@ -24,6 +24,7 @@ final class PromotionRules {
   private final List<String> stuck = new ArrayList<>();
 
   private long stuckTicks;
+  private long ticksWithSuccessor;
 
   PromotionRules(VolumeSettings settings, Nodes nodes, String managerNode) {
     this.settings = settings;
@@ -41,7 +42,10 @@ final class PromotionRules {
             ? isGone(configuration)
             : (isStuck(configuration, writer.get()) || isDrained(configuration, writer.get()))
                 && best.filter(other -> !isDrained(configuration, other)).isPresent();
-    if (!replace || best.isEmpty()) {
+    // After a time in which the manager heard nobody, the writer's heartbeat may come a little
+    // later.
+    ticksWithSuccessor = best.isPresent() ? ticksWithSuccessor + 1 : 0;
+    if (!replace || ticksWithSuccessor < FIRST_TICKS) {
       return Optional.empty();
     }
     if (stuckTicks > patience()) {

@@ -42,7 +42,7 @@ public interface Volume {
    * Who writes.
    *
    * @param state of this node
-   * @param epoch grows with each appointment of a writer
+   * @param epoch grows with each appointment of a writer, and stays when that one opens
    * @param writer the node that was last known to be appointed; it may be dead or still recover
    */
   record Role(State state, long epoch, Optional<String> writer) {}

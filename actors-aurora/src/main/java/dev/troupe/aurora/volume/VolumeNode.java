@@ -1,5 +1,6 @@
 package dev.troupe.aurora.volume;
 
+import dev.troupe.aurora.volume.VolumeMessage.InstanceReport;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
@@ -122,6 +123,13 @@ public final class VolumeNode {
 
   public Volume volume() {
     return pool;
+  }
+
+  /** Whether it is the open writer, or a replica that hears one. */
+  public boolean isReady() {
+    InstanceReport now = host.instance;
+    return now.state() == Volume.State.OPEN
+        || (now.state() == Volume.State.FOLLOWING && !now.writerSilent());
   }
 
   public VolumeCounters counters() {

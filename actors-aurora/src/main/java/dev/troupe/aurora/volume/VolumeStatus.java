@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The volume as the manager sees it. The numbers come from the nodes' last heartbeats.
  *
- * @param epoch grows with each appointment of a writer
+ * @param epoch grows when a writer is appointed, and when it has recovered
  * @param writer its node; an empty text before the first appointment
  * @param vcl the volume complete LSN: each record up to it is on four segments
  * @param vdl the volume durable LSN: the last end of a transaction within the VCL

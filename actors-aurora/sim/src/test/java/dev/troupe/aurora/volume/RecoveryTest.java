@@ -7,6 +7,7 @@ import dev.troupe.aurora.volume.Volume.Snapshot;
 import dev.troupe.aurora.volume.Volume.State;
 import dev.troupe.aurora.volume.Volume.Transaction;
 import dev.troupe.aurora.volume.VolumeException.Reason;
+import dev.troupe.aurora.volume.VolumeMessage.Ack;
 import dev.troupe.aurora.volume.VolumeMessage.Configured;
 import dev.troupe.aurora.volume.VolumeMessage.Copied;
 import dev.troupe.aurora.volume.VolumeMessage.Cut;
@@ -143,6 +144,71 @@ class RecoveryTest extends Scripted {
     assertThat(await(stale).lsn()).isEqualTo(lsn);
     assertThat(read(old, 0, 0)).containsExactly(2);
     assertThat(world.stateOf(old)).isEqualTo(State.FOLLOWING);
+  }
+
+  @Test
+  void aFencedSegmentTakesNoRecordOfTheOldWriter() {
+    start(3, "");
+    String old = world.writer();
+    long before = write(1, 0);
+    world.carries =
+        sent ->
+            !(sent.content() instanceof Cut)
+                && !(sent.from().equals(old) && sent.content() instanceof Heartbeat)
+                && !(sent.to().equals(old) && sent.content() instanceof Configured);
+    sim.runUntil("a new writer", () -> !world.writer().equals(old), VolumeWorld.LIMIT);
+    sim.runFor(Duration.ofMillis(100));
+    List<VolumeWorld.Sent> acks = watch(Ack.class);
+
+    Commit late = append(old, image(2, 1), 0);
+
+    assertThat(failure(late.durable())).isEqualTo(Reason.UNKNOWN_OUTCOME);
+    assertThat(acks)
+        .filteredOn(sent -> !sent.from().equals(old))
+        .isNotEmpty()
+        .allMatch(sent -> ((Ack) sent.content()).scl() <= before);
+  }
+
+  @Test
+  void aCallThatWaitsForTheRecoveryFindsTheSameWriterAfterIt() {
+    start(3, "");
+    String old = world.writer();
+    world.carries = sent -> !(sent.content() instanceof Cut);
+    sim.node(old).crash();
+    sim.runUntil(
+        "a recovery", () -> world.stateOf(world.writer()) == State.RECOVERING, VolumeWorld.LIMIT);
+
+    CompletableFuture<List<Volume.Role>> roles =
+        world.on(
+            world.writer(),
+            volume -> {
+              Volume.Role before = volume.role();
+              return volume.begin().thenApply(begun -> List.of(before, volume.role()));
+            });
+    world.carries = sent -> true;
+
+    assertThat(await(roles)).map(Volume.Role::state).containsExactly(State.RECOVERING, State.OPEN);
+    assertThat(await(roles).get(1).epoch()).isEqualTo(await(roles).get(0).epoch());
+  }
+
+  @Test
+  void aManagerThatHeardNobodyForAWhileKeepsTheWriter() {
+    start(3, "");
+    String writer = world.writer();
+    world.carries = sent -> !(sent.content() instanceof Heartbeat);
+    sim.runFor(Duration.ofSeconds(1));
+    List<VolumeWorld.Sent> heard = new ArrayList<>();
+
+    world.carries =
+        sent ->
+            !(sent.content() instanceof Heartbeat)
+                || (!sent.from().equals(writer) && heard.add(sent));
+    sim.runUntil("a replica is heard", () -> !heard.isEmpty(), VolumeWorld.LIMIT);
+    sim.runFor(Duration.ofMillis(60));
+    world.carries = sent -> true;
+    sim.runFor(Duration.ofSeconds(1));
+
+    assertThat(world.writer()).isEqualTo(writer);
   }
 
   @Test
