@@ -25,7 +25,7 @@ class VolumeNodeTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final int PAGES = 40;
   private static final String SMALL =
-      "troupe.aurora.volume { range-bytes = 16 KiB, merge-bytes = 32 KiB, writer-timeout = 1s }";
+      "troupe.aurora.volume { groups = 2, range-bytes = 16 KiB, merge-every = 1s, writer-timeout = 1s }";
 
   @Test
   void aCommitOutlivesItsWriterWhoseSegmentsThenCatchUp() {
