@@ -31,6 +31,7 @@ final class Queries {
   private Tokens script;
 
   private int scriptBytes;
+  private StringBuilder trigger = new StringBuilder();
   private boolean asksCatalogue;
   private Portal toDescribe;
   private Portal toExecute;
@@ -45,7 +46,7 @@ final class Queries {
   }
 
   long heldBytes() {
-    return prepared.bytes() + scriptBytes + runner.heldBytes();
+    return prepared.bytes() + scriptBytes + trigger.length() + runner.heldBytes();
   }
 
   /** False if something that waited for this message comes first; then it is offered again. */
@@ -92,6 +93,7 @@ final class Queries {
   void failed(PgError error) {
     replies.error(error, asksCatalogue ? DIALECT : "");
     runner.dropCopy();
+    trigger = new StringBuilder();
     toDescribe = null;
     toExecute = null;
     skippingToSync = script == null;
@@ -133,6 +135,9 @@ final class Queries {
     if (script == null || runner.isCopying()) {
       return;
     }
+    if (!trigger.isEmpty()) {
+      throw PgError.syntax("CREATE TRIGGER lacks its END");
+    }
     if (!script.hasStatement()) {
       steps.next(transaction::commitImplicit, this::ready);
       return;
@@ -147,7 +152,27 @@ final class Queries {
 
   private void run(Portal portal, Describe describe, int rows, boolean last) {
     asksCatalogue = portal.statement.text.contains("pg_catalog");
-    runner.run(portal, describe, rows, last);
+    runner.run(script == null ? joinTrigger(portal, last) : portal, describe, rows, last);
+  }
+
+  /**
+   * pgjdbc cuts CREATE TRIGGER at the semicolons of its body, and sends each part as a statement.
+   * They are answered without running, and the last one stands for the whole.
+   */
+  private Portal joinTrigger(Portal part, boolean last) {
+    Statement statement = part.statement;
+    if (trigger.isEmpty() && !Translation.beginsTrigger(statement.command)) {
+      return part;
+    }
+    trigger.append(statement.text).append(';');
+    if (!last && !(statement.command instanceof Command.Commit)) {
+      part.ran("CREATE TRIGGER");
+      return part;
+    }
+    String whole = trigger.toString();
+    trigger = new StringBuilder();
+    return new Portal(
+        new Statement(whole, Translation.of(whole), new int[0]), List.of(), Formats.TEXT, 0);
   }
 
   private void whileCopying(Message message) {

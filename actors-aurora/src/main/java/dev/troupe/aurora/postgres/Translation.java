@@ -29,6 +29,16 @@ final class Translation {
     return statement.isEmpty() ? new Command.Empty() : new Translation(statement).command();
   }
 
+  /** Whether it is a CREATE TRIGGER that the next semicolon would not end. */
+  static boolean beginsTrigger(Command command) {
+    if (!(command instanceof Command.Sql sql && sql.tag().equals("CREATE TRIGGER"))) {
+      return false;
+    }
+    Tokens longer = new Tokens(sql.statements().get(0) + "\n; more");
+    longer.takeStatement();
+    return !longer.hasStatement();
+  }
+
   private Command command() {
     String verb = keyword();
     return switch (verb) {

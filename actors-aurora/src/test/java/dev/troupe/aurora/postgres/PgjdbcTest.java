@@ -217,6 +217,16 @@ class PgjdbcTest {
   }
 
   @Test
+  void aTriggerThatTheDriverCutsAtItsSemicolonsIsJoinedAgain() throws SQLException {
+    String begun = "CREATE TRIGGER r AFTER INSERT ON t BEGIN SELECT 1; UPDATE t SET a = a || 'x';";
+    sql.execute("INSERT INTO t (id) VALUES (1)");
+    assertState("42601", () -> sql.execute(begun));
+    sql.execute(begun + " END; INSERT INTO t (id) VALUES (2)");
+
+    assertThat(values("SELECT a FROM t")).containsExactly("x", "x");
+  }
+
+  @Test
   void aCommitThatFailsEndsItsTransaction() throws SQLException {
     sql.execute("PRAGMA foreign_keys = ON");
     sql.execute("CREATE TABLE child (p REFERENCES t DEFERRABLE INITIALLY DEFERRED)");

@@ -58,6 +58,10 @@ class SqlLogicTest {
           print(name, counts);
           Arrays.setAll(sums, it -> sums[it] + counts[it]);
           failed.keySet().removeAll(peerFailed.keySet());
+          if (name.endsWith("slt_lang_createview.test")) {
+            // Two temporary views, which Aurora refuses.
+            failed.values().removeIf(why -> why.matches("(CREATE TEMP\\w*|DROP) VIEW view[23] .*"));
+          }
           failed.values().stream().limit(10).forEach(why -> worse.add(name + ": " + why));
         }
       }
