@@ -68,10 +68,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
           .map(node -> guest.withBackup(node.node(), node.life()));
     }
     if (guest.copies().stream().allMatch(copy -> nodes.isGone(guest, copy))) {
-      return Optional.of(
-          guest.in(
-              Phase.LOST,
-              "all copies were lost; a start goes on from the last checkpoint, if there is one"));
+      return Optional.of(lost(guest, "all copies were lost"));
     }
     if (pair.backup().filter(backup -> nodes.isGone(guest, backup)).isPresent()) {
       return Optional.of(withoutFailed(guest, pair.primary()));
@@ -159,6 +156,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
       case MOVE -> move(guest, order.text());
       case STOP -> guest.is(Phase.RUNNING) ? guest.in(Phase.STOPPED, "") : guest;
       case START -> start(guest, order.caller()).orElseThrow(ArbiterRules::noNode);
+      case ABANDON -> abandon(guest);
       case RUN, LIST, STATUS, LOGS, REMOVE -> guest;
     };
   }
@@ -168,12 +166,22 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
       case STOPPED -> Optional.of(guest.in(Phase.RUNNING, ""));
       case EXITED, CRASHED -> boot(guest, caller);
       case LOST -> goBack(guest);
-      case RUNNING ->
-          guest.copies().stream()
-                  .allMatch(it -> nodes.isGone(guest, it) || nodes.isLongSilent(it.node()))
-              ? goBack(guest)
-              : Optional.of(guest);
+      case RUNNING -> Optional.of(guest);
     };
+  }
+
+  private Guest abandon(Guest guest) {
+    for (CopyId copy : guest.copies()) {
+      if (!nodes.isGone(guest, copy) && !nodes.isSilent(copy.node())) {
+        throw refusal("the node " + copy.node() + " has a copy, and is up or was so a moment ago");
+      }
+    }
+    return guest.hasEnded() ? guest : lost(guest, "its copies were given up");
+  }
+
+  private static Guest lost(Guest guest, String how) {
+    return guest.in(
+        Phase.LOST, how + "; a start goes on from the last checkpoint, if there is one");
   }
 
   /** Nodes with different offsets share a machine. */

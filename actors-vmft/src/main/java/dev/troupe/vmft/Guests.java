@@ -49,10 +49,15 @@ public interface Guests {
 
   /**
    * Lets a stopped guest go on. One whose copies were lost goes on from its last checkpoint, if it
-   * has one; so does one whose nodes have been silent for a minute. Its status then says what it
-   * has lost. One that has exited or crashed begins anew.
+   * has one. Its status then says what it has lost. One that has exited or crashed begins anew.
    */
   CompletionStage<GuestStatus> start(String name);
+
+  /**
+   * Gives up the guest's copies, so that {@link #start} can go back to a checkpoint. Refused unless
+   * their nodes are silent. A copy that is only cut off still answers at its own node's gateway.
+   */
+  CompletionStage<GuestStatus> abandon(String name);
 
   /** Ends a guest, and deletes its checkpoints. Gives its last status. */
   CompletionStage<GuestStatus> remove(String name);

@@ -178,6 +178,11 @@ final class NodeGuests implements Guests {
     return one(order(Kind.START, name));
   }
 
+  @Override
+  public CompletionStage<GuestStatus> abandon(String name) {
+    return one(order(Kind.ABANDON, name));
+  }
+
   /** Asks for the status first, as the answer to a repeated order no longer has it. */
   @Override
   public CompletionStage<GuestStatus> remove(String name) {

@@ -4,7 +4,6 @@ import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.VmMessage.Heartbeat;
 import dev.troupe.vmft.VmMessage.Report;
 import dev.troupe.vmft.VmMessage.Stage;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,29 +19,22 @@ final class Nodes {
   /** What has gone wrong with a guest's last copies. */
   private record Trouble(String node, int failures, long tick) {}
 
-  /** An operator may give up the copies of a node that has been silent for so long. */
-  static final Duration ABANDON_AFTER = Duration.ofMinutes(1);
-
   private static final int LONGEST_WAIT = 30;
 
   private final SortedMap<String, Heard> heard = new TreeMap<>();
   private final Map<Long, Trouble> troubles = new HashMap<>();
-  private final Map<String, Long> lastHeard = new HashMap<>();
   private final long patience;
-  private final long abandonTicks;
   private final Predicate<String> isSuspected;
   private long ticks;
 
   /** With the verdict of the cluster's failure detector. */
   Nodes(VmSettings settings, Predicate<String> isSuspected) {
     this.patience = settings.patience();
-    this.abandonTicks = settings.ticks(ABANDON_AFTER);
     this.isSuspected = isSuspected;
   }
 
   void hear(Heartbeat beat) {
     heard.put(beat.node(), new Heard(beat, ticks));
-    lastHeard.put(beat.node(), ticks);
     beat.reports().stream()
         .filter(report -> report.stage() == Stage.PROTECTED)
         .forEach(report -> troubles.computeIfPresent(report.guest(), (id, old) -> calmed(old)));
@@ -55,7 +47,6 @@ final class Nodes {
   void tick(Table table) {
     ticks++;
     heard.values().removeIf(node -> ticks - node.tick() > patience);
-    lastHeard.values().removeIf(tick -> ticks - tick > abandonTicks);
     troubles.keySet().removeIf(guest -> table.guest(guest).isEmpty());
   }
 
@@ -66,10 +57,6 @@ final class Nodes {
 
   boolean isSilent(String node) {
     return ticks > patience && !heard.containsKey(node);
-  }
-
-  boolean isLongSilent(String node) {
-    return ticks > abandonTicks && !lastHeard.containsKey(node) && isSilent(node);
   }
 
   List<Heartbeat> up() {

@@ -49,11 +49,7 @@ record StatusRules(Nodes nodes) {
     Pair pair = guest.pair();
     String node = pair.primary().node();
     if (nodes.up(node).isEmpty()) {
-      String advice =
-          nodes.isLongSilent(node)
-              ? "; a start gives its copy up, and goes back to the last checkpoint"
-              : "";
-      return new Told(State.UNAVAILABLE, "the primary's node " + node + " is silent" + advice);
+      return new Told(State.UNAVAILABLE, "the primary's node " + node + " is silent");
     }
     Stage stage = reported.map(Report::stage).orElse(Stage.STARTING);
     String detail = reported.map(StatusRules::detail).orElse("");

@@ -148,7 +148,8 @@ interface VmMessage extends KryoMessage {
       MOVE,
       STOP,
       START,
-      REMOVE
+      REMOVE,
+      ABANDON
     }
   }
 

@@ -133,7 +133,8 @@ final class Invariants {
       world.count("guests lost with all copies");
       world.require(
           guest.copies().stream().allMatch(copy -> stages.get(copy) == Stage.GONE)
-              || now.epoch() > guest.epoch(),
+              || now.epoch() > guest.epoch()
+              || isEndExpected,
           "a guest is lost only with all its copies",
           guest);
     }

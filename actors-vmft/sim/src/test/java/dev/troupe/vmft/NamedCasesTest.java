@@ -193,8 +193,11 @@ class NamedCasesTest {
   }
 
   @Test
-  void onlyAfterLongSilenceAStartGivesCopiesUpAndSaysWhatIsLost() {
+  void onlyAnOperatorGivesSilentCopiesUpAndTheStatusSaysWhatIsLost() {
     begin();
+    Throwable refusal =
+        world.call("n3", it -> it.abandon(VmWorld.GUEST).handle((done, failure) -> failure));
+    assertThat(refusal).hasMessageContaining("is up");
     String third = world.third();
     sim.node(primary.node()).crash();
     sim.node(backup.node()).crash();
@@ -202,7 +205,8 @@ class NamedCasesTest {
     assertThat(world.call(third, it -> it.start(VmWorld.GUEST)).state())
         .isEqualTo(State.UNAVAILABLE);
 
-    sim.runFor(Nodes.ABANDON_AFTER);
+    world.invariants.expectEnd();
+    world.call(third, it -> it.abandon(VmWorld.GUEST));
     world.call(third, it -> it.start(VmWorld.GUEST));
     sim.runFor(SECOND);
     assertThat(world.status().detail()).contains("began with an empty memory");

@@ -55,7 +55,7 @@ final class Texts {
             "(global $done (mut i32) (i32.const 0)) (func (export \"_start\") (local $errno i32)");
     for (int i = 0; i <= calls.length; i++) {
       String[] words =
-          (i < calls.length ? calls[i] : "poll_oneoff 200000 201000 1 202000").split(" ");
+          (i < calls.length ? calls[i] : "poll_oneoff 200000 201000 1 202000").split(" ", -1);
       var types = SystemCall.valueOf(words[0].toUpperCase(Locale.ROOT)).type().params();
       StringBuilder call = new StringBuilder("call $" + words[0]);
       for (int k = 1; k < words.length; k++) {

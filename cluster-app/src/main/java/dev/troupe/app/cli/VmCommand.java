@@ -172,6 +172,14 @@ final class VmCommand implements Callable<Integer> {
     return describe(client().change("start", name, Optional.empty()));
   }
 
+  @Command(
+      name = "abandon",
+      description = "Gives up a guest's copies on nodes that will not come back.")
+  int abandon(@Parameters(paramLabel = "GUEST", description = NAME) String name)
+      throws IOException {
+    return describe(client().change("abandon", name, Optional.empty()));
+  }
+
   @Command(name = "rm", description = "Ends a guest, and deletes its memory for good.")
   int remove(@Parameters(paramLabel = "GUEST", description = NAME) String name) throws IOException {
     return print(client().change("rm", name, Optional.empty()), name + ": removed\n");

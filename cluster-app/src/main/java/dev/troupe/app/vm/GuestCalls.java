@@ -46,13 +46,22 @@ final class GuestCalls implements AutoCloseable {
   NodeService.Route route() {
     return calls.route(
         Map.of(
-            "/vm/list", call -> call.answer(GuestJson.of(call.await(guests.list()))),
-            "/vm/run", this::run,
-            "/vm/logs", this::logs,
-            "/vm/move", this::move,
-            "/vm/stop", this::stop,
-            "/vm/start", call -> finish(call, guests.start(name(call)), this::runs),
-            "/vm/rm", call -> call.answer(GuestJson.of(call.await(guests.remove(name(call)))))));
+            "/vm/list",
+            call -> call.answer(GuestJson.of(call.await(guests.list()))),
+            "/vm/run",
+            this::run,
+            "/vm/logs",
+            this::logs,
+            "/vm/move",
+            this::move,
+            "/vm/stop",
+            this::stop,
+            "/vm/start",
+            call -> finish(call, guests.start(name(call)), this::runs),
+            "/vm/abandon",
+            call -> call.answer(GuestJson.of(call.await(guests.abandon(name(call))))),
+            "/vm/rm",
+            call -> call.answer(GuestJson.of(call.await(guests.remove(name(call)))))));
   }
 
   private static int statusOf(Exception failure) {
