@@ -78,8 +78,9 @@ final class Router {
         : Optional.of(new Target(others.get(random.nextInt(others.size())), role.epoch()));
   }
 
+  /** In any epoch, because one writer passes two, and its sessions notice a later one. */
   boolean isWriter(Target target) {
-    return writer().filter(target::equals).isPresent();
+    return database.volume.role().writer().filter(target.node()::equals).isPresent();
   }
 
   /** For how long no writer has been reachable. */

@@ -471,7 +471,9 @@ final class Session extends AbstractBehavior<Session.Command> {
     return end(failure, reads == null ? context.phase() : Phase.FAILED);
   }
 
-  private State rollBack(SqlException why) {
+  private State rollBack(SqlException cause) {
+    boolean mayBeRepeated = isExplicit() && cause.reason() == Reason.UNAVAILABLE;
+    SqlException why = mayBeRepeated ? ClientSession.lost(cause.getMessage()) : cause;
     return end(new Failure(job.call.context(), why), isExplicit() ? Phase.FAILED : Phase.NONE);
   }
 
