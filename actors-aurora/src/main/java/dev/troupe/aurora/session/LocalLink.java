@@ -9,7 +9,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 record LocalLink(CompletionStage<ActorRef<Session.Command>> session) implements Link {
   @Override
   public Runnable call(Call call, BooleanSupplier worthWaiting, Consumer<Outcome> replyTo) {
-    Session.Job job = new Session.Job(call, replyTo);
+    Job job = new Job(call, replyTo);
     session.whenComplete(
         (actor, error) -> {
           if (error == null) {

@@ -22,7 +22,7 @@ final class Run implements AutoCloseable {
 
   private final Database database;
   private final Engine engine;
-  private final Session.Job job;
+  private final Job job;
   private final long began;
   private boolean mayBeDisplaced;
   private boolean isLong;
@@ -30,7 +30,7 @@ final class Run implements AutoCloseable {
   private SqlException verdict;
 
   /** A query that may be displaced stops for a short one, unless it is among the longest. */
-  Run(Database database, Engine engine, Session.Job job, boolean mayBeDisplaced) {
+  Run(Database database, Engine engine, Job job, boolean mayBeDisplaced) {
     this.database = database;
     this.engine = engine;
     this.job = job;
@@ -40,6 +40,11 @@ final class Run implements AutoCloseable {
 
   static SqlException cancelled() {
     return new SqlException(Reason.CANCELLED, "the statement was cancelled");
+  }
+
+  static SqlException waitedTooLong(SqlSettings settings) {
+    String limit = SqlSettings.named(settings.waitTimeout(), "wait-timeout");
+    return new SqlException(Reason.TIME_LIMIT, "other sessions kept it waiting for " + limit);
   }
 
   Done perform() {

@@ -3,7 +3,6 @@ package dev.troupe.aurora.session;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.engine.Engine;
-import dev.troupe.aurora.engine.Query;
 import dev.troupe.aurora.session.Call.Op;
 import dev.troupe.aurora.session.Context.Phase;
 import dev.troupe.aurora.session.Outcome.Answer;
@@ -41,22 +40,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class Session extends AbstractBehavior<Session.Command> {
   private static final Duration TICK = Duration.ofMillis(100);
-  private static final Query BEGIN = Query.of("BEGIN");
 
-  sealed interface Command {}
-
-  static final class Job implements Command {
-    final Call call;
-    private final Consumer<Outcome> replyTo;
-
-    /** Set by other threads, because a running statement keeps its actor from reading mail. */
-    volatile boolean cancelled;
-
-    Job(Call call, Consumer<Outcome> replyTo) {
-      this.call = call;
-      this.replyTo = replyTo;
-    }
-  }
+  interface Command {}
 
   enum Signal implements Command {
     /** Look at the clock, and at whether the job was cancelled. */
@@ -70,17 +55,10 @@ final class Session extends AbstractBehavior<Session.Command> {
 
   private final Database database;
   private final TimerScheduler<Command> timers;
+  private final Holdings held;
   private State state;
   private Job job;
   private long jobArrivedAt;
-
-  // What a reading transaction holds, or a single read.
-  private Snapshot snapshot;
-  private ReadSet reads;
-
-  // What a writing transaction holds.
-  private Engine writer;
-  private Volume.Transaction transaction;
   private long uncontestedAt;
 
   static Behavior<Command> create(Database database) {
@@ -92,6 +70,7 @@ final class Session extends AbstractBehavior<Session.Command> {
     super(context);
     this.timers = timers;
     this.database = shared;
+    this.held = new Holdings(shared);
     this.state = new Idle();
   }
 
@@ -125,7 +104,7 @@ final class Session extends AbstractBehavior<Session.Command> {
     if (state instanceof Waiting<?> waiting) {
       waiting.giveUp();
     }
-    release();
+    held.release();
     if (job != null) {
       send(new Outcome.Lost("the session has stopped", true));
     }
@@ -164,7 +143,7 @@ final class Session extends AbstractBehavior<Session.Command> {
   private final class Idle extends State {
     @Override
     State serve() {
-      reads = job.call.earlier();
+      held.reads = job.call.earlier();
       return job.call.op().writes ? takeTurn() : takeSnapshot();
     }
 
@@ -187,9 +166,8 @@ final class Session extends AbstractBehavior<Session.Command> {
 
     @Override
     State abandoned() {
-      return new Failed(
-          "its node was silent for "
-              + SqlSettings.named(database.settings.silentAfter(), "silent-after"));
+      Duration limit = database.settings.silentAfter();
+      return new Failed("its node was silent for " + SqlSettings.named(limit, "silent-after"));
     }
   }
 
@@ -285,8 +263,8 @@ final class Session extends AbstractBehavior<Session.Command> {
       try {
         durable.join();
       } catch (CompletionException e) {
-        SqlException unknown = ClientSession.unknownOutcome(e.getCause().getMessage());
-        return end(new Failure(job.call.context(), unknown), Phase.NONE);
+        return end(
+            job.failure(ClientSession.unknownOutcome(e.getCause().getMessage())), Phase.NONE);
       }
       database.commits.increment();
       return end(answer, Phase.NONE);
@@ -299,12 +277,12 @@ final class Session extends AbstractBehavior<Session.Command> {
 
     Failed(String why) {
       this.why = why;
-      release();
+      held.release();
     }
 
     @Override
     State serve() {
-      return end(new Failure(job.call.context(), ClientSession.lost(why)), Phase.FAILED);
+      return end(job.failure(ClientSession.lost(why)), Phase.FAILED);
     }
   }
 
@@ -317,7 +295,7 @@ final class Session extends AbstractBehavior<Session.Command> {
     return awaitVolume(
         database.volume.snapshot(job.call.context().seen()),
         taken -> {
-          snapshot = taken;
+          held.snapshot = taken;
           return takeReader(false);
         });
   }
@@ -331,111 +309,87 @@ final class Session extends AbstractBehavior<Session.Command> {
     Run run = new Run(database, engine, job, true);
     Answer answer;
     try (run) {
-      engine.moveTo(snapshot);
+      engine.moveTo(held.snapshot);
       answer = run.perform();
     } catch (SqlException e) {
-      answer = new Failure(call.context(), e);
+      answer = job.failure(e);
     } finally {
       database.readers.give(engine);
     }
     if (answer instanceof Failure && run.wasDisplaced()) {
       return mayWait() ? takeReader(true) : stopWaiting();
     }
-    answer = answer.with(answer.context().having(snapshot.lsn()));
+    answer = answer.with(answer.context().having(held.snapshot.lsn()));
     Phase phase = call.context().phase();
     if (phase == Phase.NONE || (phase == Phase.BEGUN && call.op() == Op.DESCRIBE)) {
       return end(answer, phase);
     }
-    reads = reads == null ? ReadSet.at(snapshot.lsn()) : reads;
-    if (call.op() == Op.READ) {
-      reads =
-          answer instanceof Done done
-              ? reads.plus(call.query(), done.results())
-              : reads.forgotten();
-    }
+    held.remember(call, answer);
     return answer(answer, Phase.READING, new Reading());
   }
 
   private State takeTurn() {
-    if (database.volume.role().state()
-        == Volume.State.RECOVERING) { // If it dies now, nothing is in doubt.
-      return notNow("the writer recovers");
+    if (database.volume.role().state() == Volume.State.RECOVERING) {
+      return notNow(
+          "the writer recovers"); // A write that waited here would be in doubt if it died.
     }
-    return await(
-        database.writer.take(false),
-        engine -> {
-          writer = engine;
-          return awaitVolume(database.volume.begin(), this::begin);
-        },
-        database.writer::give);
+    return await(database.writer.take(false), this::takeEndOfLog, database.writer::give);
+  }
+
+  private State takeEndOfLog(Engine writer) {
+    held.writer = writer;
+    return awaitVolume(database.volume.begin(), this::begin);
   }
 
   private State begin(Volume.Transaction begun) {
-    transaction = begun;
     uncontestedAt = database.clock.monotonicNanos();
-    try (Run run = new Run(database, writer, job, false)) {
-      writer.moveTo(transaction);
-      if (isExplicit()) {
-        run.query(BEGIN);
-      }
-      if (reads != null) {
-        reads.validate(transaction.lsn(), run::query);
-      }
+    try {
+      held.beginWriting(begun, job);
     } catch (SqlException e) {
       return rollBack(e);
     }
-    releaseSnapshot();
     return write();
   }
 
   private State write() {
     Answer answer;
-    try (Run run = new Run(database, writer, job, false)) {
+    try (Run run = new Run(database, held.writer, job, false)) {
       answer = run.perform();
     } catch (SqlException e) {
-      if (e.reason() != Reason.SQL && (job.call.op().writes || !writer.inTransaction())) {
+      if (e.reason() != Reason.SQL && (job.call.op().writes || !held.writer.inTransaction())) {
         return rollBack(e);
       }
-      answer = new Failure(job.call.context(), e);
+      answer = job.failure(e);
     }
-    return writer.inTransaction() ? answer(answer, Phase.WRITING, new Writing()) : commit(answer);
+    return held.writer.inTransaction()
+        ? answer(answer, Phase.WRITING, new Writing())
+        : commit(answer);
   }
 
   /** Also after an error, which may rest on an earlier commit that is not yet durable. */
   private State commit(Answer answer) {
     Volume.Commit commit;
     try {
-      commit = writer.commit(transaction);
+      commit = held.writer.commit(held.transaction);
     } catch (SqlException e) {
       return rollBack(e);
     } catch (VolumeException e) {
       if (e.reason() == VolumeException.Reason.TOO_LARGE) {
         return rollBack(new SqlException(Reason.TOO_LARGE, e.getMessage()));
       }
-      return isExplicit() ? rollBack(ClientSession.lost(e.getMessage())) : notNow(e.getMessage());
+      return job.isInTransaction()
+          ? rollBack(ClientSession.lost(e.getMessage()))
+          : notNow(e.getMessage());
     }
-    release();
+    held.release();
     CompletableFuture<Void> durable = commit.durable().toCompletableFuture();
     return until(
         durable, new Committing(durable, answer.with(answer.context().having(commit.lsn()))));
   }
 
-  private boolean isExplicit() {
-    return job.call.context().phase() != Phase.NONE;
-  }
-
   private <T extends Snapshot> State awaitVolume(
       CompletionStage<T> stage, Function<T, State> next) {
-    CompletableFuture<T> own = new CompletableFuture<>();
-    stage.whenComplete(
-        (value, error) -> {
-          if (error != null) {
-            own.completeExceptionally(error);
-          } else if (!own.complete(value)) {
-            value.close();
-          }
-        });
-    return await(own, next, Snapshot::close);
+    return await(Holdings.cancellable(stage), next, Snapshot::close);
   }
 
   private <T> State await(CompletableFuture<T> future, Function<T, State> next, Consumer<T> back) {
@@ -455,30 +409,22 @@ final class Session extends AbstractBehavior<Session.Command> {
   }
 
   private State stopWaiting() {
-    Duration limit = database.settings.waitTimeout();
-    releaseTurn();
-    String waited = "other sessions kept it waiting for ";
-    SqlException why =
-        job.cancelled
-            ? Run.cancelled()
-            : new SqlException(
-                Reason.TIME_LIMIT, waited + SqlSettings.named(limit, "wait-timeout"));
-    Context context = job.call.context();
-    Failure failure = new Failure(context, why);
-    if (context.phase() == Phase.READING) {
-      return answer(failure, Phase.READING, new Reading());
-    }
-    return end(failure, reads == null ? context.phase() : Phase.FAILED);
+    held.releaseTurn();
+    SqlException why = job.cancelled ? Run.cancelled() : Run.waitedTooLong(database.settings);
+    Phase phase = job.call.context().phase();
+    return phase == Phase.READING
+        ? answer(job.failure(why), phase, new Reading())
+        : end(job.failure(why), held.reads == null ? phase : Phase.FAILED);
   }
 
   private State rollBack(SqlException cause) {
-    boolean mayBeRepeated = isExplicit() && cause.reason() == Reason.UNAVAILABLE;
+    boolean mayBeRepeated = job.isInTransaction() && cause.reason() == Reason.UNAVAILABLE;
     SqlException why = mayBeRepeated ? ClientSession.lost(cause.getMessage()) : cause;
-    return end(new Failure(job.call.context(), why), isExplicit() ? Phase.FAILED : Phase.NONE);
+    return end(job.failure(why), job.isInTransaction() ? Phase.FAILED : Phase.NONE);
   }
 
   private State end(Answer answer, Phase phase) {
-    release();
+    held.release();
     return answer(answer, phase, new Idle());
   }
 
@@ -490,8 +436,8 @@ final class Session extends AbstractBehavior<Session.Command> {
   }
 
   private State notNow(String why) {
-    Outcome outcome = new Outcome.NotNow(why, reads);
-    release();
+    Outcome outcome = new Outcome.NotNow(why, held.reads);
+    held.release();
     send(outcome);
     return new Idle();
   }
@@ -500,29 +446,5 @@ final class Session extends AbstractBehavior<Session.Command> {
     Job answered = job;
     job = null;
     answered.replyTo.accept(outcome);
-  }
-
-  private void release() {
-    releaseTurn();
-    releaseSnapshot();
-  }
-
-  private void releaseTurn() {
-    if (transaction != null) {
-      transaction.close();
-      transaction = null;
-    }
-    if (writer != null) {
-      database.writer.give(writer);
-      writer = null;
-    }
-  }
-
-  private void releaseSnapshot() {
-    if (snapshot != null) {
-      snapshot.close();
-      snapshot = null;
-    }
-    reads = null;
   }
 }
