@@ -89,7 +89,7 @@ final class SqlCommand implements Callable<Integer> {
       throw CommandFailure.usage("give STATEMENTS or --file, not both");
     } else if (statements != null) {
       return statements;
-    } else if (script == null && System.console() != null) {
+    } else if (script == null && Progress.isTerminal(0)) {
       throw new ParameterException(spec.commandLine(), "Missing statements after `sql`.");
     }
     try (InputStream in = script == null ? System.in : Files.newInputStream(script)) {

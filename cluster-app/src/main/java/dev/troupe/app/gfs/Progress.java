@@ -42,8 +42,14 @@ public final class Progress implements AutoCloseable {
 
   /** Whether standard error is a terminal. */
   public static boolean isTerminal() {
+    return isTerminal(2);
+  }
+
+  /** Whether this file descriptor is a terminal. */
+  @InternalApi
+  public static boolean isTerminal(int descriptor) {
     try {
-      Path target = Files.readSymbolicLink(Path.of("/proc/self/fd/2"));
+      Path target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor));
       return target.startsWith("/dev/pts") || target.startsWith("/dev/tty");
     } catch (IOException | RuntimeException e) {
       return System.console() != null;
