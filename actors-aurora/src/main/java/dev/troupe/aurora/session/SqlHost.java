@@ -77,7 +77,7 @@ final class SqlHost extends AbstractBehavior<SqlHost.Command> {
     } else {
       session.completeExceptionally(
           new IllegalStateException(
-              "the node serves %d sessions (%s.max-active-sessions)"
+              "the node serves %s sessions (%s.max-active-sessions)"
                   .formatted(database.settings.maxActiveSessions(), SqlSettings.SECTION)));
     }
     return this;

@@ -25,7 +25,7 @@ final class HeapShare {
 
     Full(long wanted, long free) {
       super(
-          ("the node's heap has no room for %d MiB more, as %d MiB are left for guests;"
+          ("the node's heap has no room for %s MiB more, as %s MiB are left for guests;"
                   + " give the node a larger heap, or lower %s.max-memory")
               .formatted((wanted + (1 << 20) - 1) >> 20, free >> 20, WasmSettings.SECTION));
     }

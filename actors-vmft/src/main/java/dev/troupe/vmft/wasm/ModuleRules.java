@@ -79,7 +79,7 @@ final class ModuleRules {
     require(!limits.shared(), THREADS + ": its memory is shared");
     require(
         limits.initialPages() <= maxPages,
-        "the module begins with %d KiB of memory, and %s.max-memory allows %d KiB"
+        "the module begins with %s KiB of memory, and %s.max-memory allows %s KiB"
             .formatted(
                 limits.initialPages() * (Memory.PAGE_SIZE >> 10),
                 WasmSettings.SECTION,

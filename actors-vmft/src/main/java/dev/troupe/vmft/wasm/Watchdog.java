@@ -59,7 +59,7 @@ final class Watchdog {
   synchronized String reason() {
     return halted || spent < limit.toNanos()
         ? "it was halted"
-        : "an endless loop: it computed for %d ms without a pause (%s.max-run)"
+        : "an endless loop: it computed for %s ms without a pause (%s.max-run)"
             .formatted(limit.toMillis(), WasmSettings.SECTION);
   }
 
