@@ -30,7 +30,7 @@ final class LogicScript {
   private final List<Check> checks = new ArrayList<>();
 
   LogicScript(String text) {
-    for (String record : text.replace("\r", "").split("\n\\s*\n")) {
+    for (String record : text.replace("\r", "").split("\n\\s*\n", -1)) {
       List<String> lines = record.strip().lines().filter(line -> !line.startsWith("#")).toList();
       boolean wanted = true;
       for (; !lines.isEmpty() && lines.get(0).matches("(skipif|onlyif) .*"); ) {

@@ -172,7 +172,8 @@ final class Loads {
   private void slowNode(List<String> paced) throws IOException, InterruptedException {
     double usual = p99Millis(paced);
     double slowed;
-    try (SlowProcess unused = new SlowProcess(nodes.get(2).process())) {
+    SlowProcess slow = new SlowProcess(nodes.get(2).process());
+    try (slow) {
       slowed = p99Millis(paced);
     }
     figures.add("p99 ms, paced", usual);
