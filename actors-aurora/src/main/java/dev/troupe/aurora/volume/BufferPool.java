@@ -5,8 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Iterator;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +29,7 @@ final class BufferPool implements Volume {
       new TreeSet<>(
           Comparator.<View>comparingLong(view -> view.pin.lsn())
               .thenComparingLong(view -> view.number));
-  private final List<Waiter<?>> waiters = new LinkedList<>();
+  private final List<Waiter<?>> waiters = new ArrayList<>();
   private volatile Role role = new Role(State.ATTACHING, 0, Optional.empty());
   private Point durable = Point.ZERO;
   private long views;
@@ -172,13 +170,11 @@ final class BufferPool implements Volume {
     List<Runnable> endings = new ArrayList<>();
     synchronized (this) {
       long now = host.now();
-      for (Iterator<Waiter<?>> all = waiters.iterator(); all.hasNext(); ) {
-        Runnable ending = all.next().ending(now);
-        if (ending != null) {
-          all.remove();
-          endings.add(ending);
-        }
-      }
+      waiters.removeIf(
+          waiter -> {
+            Runnable ending = waiter.ending(now);
+            return ending != null && endings.add(ending);
+          });
     }
     endings.forEach(Runnable::run);
   }

@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,7 +32,7 @@ final class Invariants {
   private final Consumer<String> count;
   private final Map<Long, RedoRecord> given = new HashMap<>();
   private final NavigableMap<Long, RedoRecord> durable = new TreeMap<>();
-  private final Map<Integer, TreeSet<Long>> durableOfGroup = new HashMap<>();
+  private final Map<Integer, NavigableSet<Long>> durableOfGroup = new HashMap<>();
   private final Map<Long, NavigableMap<Long, byte[]>> versions = new TreeMap<>();
   private final Map<Long, Ack> lastAck = new HashMap<>();
   private final Map<Integer, Map<Long, Long>> highestAck = new HashMap<>();
@@ -167,7 +168,7 @@ final class Invariants {
     ofGroup(group).add(record.lsn());
   }
 
-  private TreeSet<Long> ofGroup(int group) {
+  private NavigableSet<Long> ofGroup(int group) {
     return durableOfGroup.computeIfAbsent(group, number -> new TreeSet<>());
   }
 }

@@ -64,11 +64,13 @@ class RecoveryTest extends Scripted {
     Map<Long, String> reached =
         Map.of(101L, quorum.get(0), 102L, quorum.get(1), 104L, quorum.get(2));
     world.carries =
-        sent ->
-            sent.from().equals(old) && !records(sent).isEmpty()
-                ? sent.to().equals(reached.get(records(sent).get(0).lsn()))
-                : !(sent.content() instanceof Pull)
-                    && (!(sent.content() instanceof Surveyed) || quorum.contains(sent.from()));
+        sent -> {
+          if (sent.from().equals(old) && !records(sent).isEmpty()) {
+            return sent.to().equals(reached.get(records(sent).get(0).lsn()));
+          }
+          return !(sent.content() instanceof Pull)
+              && (!(sent.content() instanceof Surveyed) || quorum.contains(sent.from()));
+        };
     List<Long> lsns = new ArrayList<>();
     transactions.forEach(pages -> lsns.add(append(old, LONG, pages).lsn()));
     lsns.add(append(old, LONG, 4).lsn());
