@@ -82,7 +82,7 @@ public final class SqliteFile implements DatabaseFile, Closeable {
   private void readHeader() throws IOException {
     size = main.size();
     ByteBuffer header = size < HEADER_BYTES ? null : read(main, 0, HEADER_BYTES);
-    if (header == null || !Arrays.equals(header.array(), 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+    if (header == null || !header.slice(0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC))) {
       throw bad(size == 0 ? "it is empty" : "it is no SQLite database, or an encrypted one");
     }
     pageBytes = header.getShort(16) == 1 ? 65_536 : header.getChar(16);
