@@ -2,6 +2,7 @@ package dev.troupe.vmft;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -18,7 +19,7 @@ final class Judge {
   private final VmWorld world;
 
   /** By the start after which they came, as a guest that was lost begins a new history. */
-  private final Map<Long, TreeMap<Long, Line>> histories = new HashMap<>();
+  private final Map<Long, NavigableMap<Long, Line>> histories = new HashMap<>();
 
   Judge(VmWorld world) {
     this.world = world;
@@ -26,11 +27,11 @@ final class Judge {
 
   /** The highest count that a client has seen since this start. */
   long highest(long boot) {
-    TreeMap<Long, Line> history = history(boot);
+    NavigableMap<Long, Line> history = history(boot);
     return history.isEmpty() ? 0 : history.lastKey();
   }
 
-  private TreeMap<Long, Line> history(long boot) {
+  private NavigableMap<Long, Line> history(long boot) {
     return histories.computeIfAbsent(boot, any -> new TreeMap<>());
   }
 
@@ -46,7 +47,7 @@ final class Judge {
             .mapToLong(group -> Long.parseLong(words.group(group)))
             .toArray();
     Line line = new Line(numbers[0], numbers[1], numbers[2], numbers[3], numbers[4]);
-    TreeMap<Long, Line> history = history(boot);
+    NavigableMap<Long, Line> history = history(boot);
     world.require(history.put(line.count, line) == null, "no count is given twice", line);
     Optional.ofNullable(history.lowerEntry(line.count)).ifPresent(it -> fit(it.getValue(), line));
     Optional.ofNullable(history.higherEntry(line.count)).ifPresent(it -> fit(line, it.getValue()));
