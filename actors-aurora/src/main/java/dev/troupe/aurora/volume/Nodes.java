@@ -64,6 +64,11 @@ final class Nodes {
         .map(Heard::beat);
   }
 
+  /** Of a node that is alive: whether less than half of its time has run out. */
+  boolean isHeardLately(String node) {
+    return 2 * (ticks - heard.get(node).at()) < settings.timeoutTicks();
+  }
+
   List<Heartbeat> alive() {
     return heard.keySet().stream().map(this::alive).flatMap(Optional::stream).toList();
   }

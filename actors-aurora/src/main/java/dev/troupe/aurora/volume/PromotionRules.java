@@ -42,9 +42,9 @@ final class PromotionRules {
             ? isGone(configuration)
             : (isStuck(configuration, writer.get()) || isDrained(configuration, writer.get()))
                 && best.filter(other -> !isDrained(configuration, other)).isPresent();
-    // After a time in which the manager heard nobody, the writer's heartbeat may come a little
-    // later.
-    ticksWithSuccessor = best.isPresent() ? ticksWithSuccessor + 1 : 0;
+    // When all fall silent, the writer may happen to be the first to go or the last to return.
+    boolean isHeard = best.filter(node -> nodes.isHeardLately(node.node())).isPresent();
+    ticksWithSuccessor = isHeard ? ticksWithSuccessor + 1 : 0;
     if (!replace || ticksWithSuccessor < FIRST_TICKS) {
       return Optional.empty();
     }

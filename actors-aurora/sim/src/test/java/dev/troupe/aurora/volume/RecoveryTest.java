@@ -194,6 +194,26 @@ class RecoveryTest extends Scripted {
   }
 
   @Test
+  void aManagerThatHeardNobodyForAWhileKeepsTheWriter() {
+    start(3, "");
+    String writer = world.writer();
+    world.carries = sent -> !(sent.content() instanceof Heartbeat);
+    sim.runFor(Duration.ofSeconds(1));
+    List<VolumeWorld.Sent> heard = new ArrayList<>();
+
+    world.carries =
+        sent ->
+            !(sent.content() instanceof Heartbeat)
+                || (!sent.from().equals(writer) && heard.add(sent));
+    sim.runUntil("a replica is heard", () -> !heard.isEmpty(), VolumeWorld.LIMIT);
+    sim.runFor(Duration.ofMillis(60));
+    world.carries = sent -> true;
+    sim.runFor(Duration.ofSeconds(1));
+
+    assertThat(world.writer()).isEqualTo(writer);
+  }
+
+  @Test
   void aWriterThatIsCutOffServesNoStaleSnapshot() {
     start(3, "");
     String old = world.writer();
