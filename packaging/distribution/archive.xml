@@ -53,9 +53,6 @@
         <include>*/*/src/main/resources/*.conf</include>
         <include>examples/*/pom.xml</include>
         <include>examples/*/src/**</include>
-        <include>examples/guest-c/*.c</include>
-        <include>examples/guest-go/*.go</include>
-        <include>examples/guest-go/go.mod</include>
         <!-- What the pages link to; PageLinksTest names a file that is missing here. -->
         <include>actors-2pc/sim/src/test/java/dev/troupe/tx/StateDiagramsTest.java</include>
         <include>actors-2pc/src/main/java/dev/troupe/tx/CoordinatorTransaction.java</include>
