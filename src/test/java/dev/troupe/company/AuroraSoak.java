@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -143,7 +144,7 @@ class AuroraSoak {
       load.awaitCommits();
     }
     String sums = checkSums(reader);
-    cluster.kill(zone, segment);
+    kill(zone, segment);
     Outcome refused = psql(reader, "INSERT INTO pgbench_history (delta) VALUES (0)");
     System.out.println("with three segments: " + refused.err());
     assertThat(refused.err()).containsPattern("not available|unknown whether");
@@ -156,7 +157,7 @@ class AuroraSoak {
     int survivor = holding(whole, 2).get(1);
     psql(survivor, "DELETE FROM pgbench_history WHERE tid IS NULL").expect(0);
     try (Load load = new Load(survivor)) {
-      cluster.kill(lost);
+      kill(lost);
       awaitSettled(now -> holding(now, 0).equals(List.of(lost)));
       load.awaitCommits();
     }
@@ -172,6 +173,13 @@ class AuroraSoak {
     cluster.up(options.toArray(String[]::new)).expect(0);
     findPorts();
     pgbench(1, "-i", "-q").expect(0);
+  }
+
+  /** Unlike the cluster's own method, it also finds the worker. */
+  private void kill(Integer... nodes) {
+    for (long pid : Stream.of(nodes).map(cluster::pid).toList()) {
+      TestCluster.signal("KILL", pid);
+    }
   }
 
   private void findPorts() {
