@@ -158,7 +158,8 @@ class AuroraSoak {
     psql(survivor, "DELETE FROM pgbench_history WHERE tid IS NULL").expect(0);
     try (Load load = new Load(survivor)) {
       kill(lost);
-      awaitSettled(now -> holding(now, 0).equals(List.of(lost)));
+      // A dead node without segments leaves the status.
+      awaitSettled(now -> holding(now, 2).size() == 3 && !holding(now, 2).contains(lost));
       load.awaitCommits();
     }
     System.out.printf("node %d was rebuilt; %s%n", lost, checkSums(survivor));
