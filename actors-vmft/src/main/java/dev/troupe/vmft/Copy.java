@@ -54,6 +54,7 @@ final class Copy {
   /** Null until the program is compiled. */
   volatile Vm vm;
 
+  private volatile boolean isHalted;
   private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
 
   private Copy(
@@ -98,6 +99,9 @@ final class Copy {
     lastJob =
         lastJob.thenRunAsync(
             () -> {
+              if (isHalted) {
+                return; // a halt ends a step midway, and no checkpoint may keep that state
+              }
               try {
                 T result = job.get();
                 self.tell(new Done(owner, () -> then.apply(result)));
@@ -111,6 +115,7 @@ final class Copy {
 
   /** Ends the machine, also one that a job is still booting. */
   void halt() {
+    isHalted = true;
     Runnable halt = () -> Optional.ofNullable(vm).ifPresent(Vm::halt);
     halt.run();
     var unused = lastJob.whenComplete((done, failure) -> halt.run());

@@ -127,7 +127,7 @@ final class VmWorld implements AutoCloseable {
             () -> Optional.of(ARBITER));
     invariants.onStart(name, host.life());
     leaving.remove(name);
-    gateways.remove(name);
+
     guests.put(name, new NodeGuests(host, root::spawn));
     if (name.equals(ARBITER)) {
       root.spawn(Arbiter.create(host, any -> false), Arbiter.NAME);
@@ -168,10 +168,15 @@ final class VmWorld implements AutoCloseable {
 
   private Ports ports(String node) {
     return (spec, gateway) -> {
-      gateways.put(node, gateway);
+      String life = life(node);
+      gateways.put(life, gateway);
       gateway.tell(new Gateway.Listening(new Endpoint(node, node, spec.port(), "")));
-      return () -> gateways.remove(node, gateway);
+      return () -> gateways.remove(life, gateway);
     };
+  }
+
+  private String life(String node) {
+    return node + " " + sim.node(node).lives();
   }
 
   private void carry(SimulatedNetwork network, Address to, VmMessage message) {
@@ -215,7 +220,7 @@ final class VmWorld implements AutoCloseable {
 
   /** The open port of a node that is up. */
   Optional<ActorRef<Gateway.Input>> gateway(String node) {
-    return Optional.ofNullable(gateways.get(node)).filter(open -> sim.node(node).isUp());
+    return Optional.ofNullable(gateways.get(life(node))).filter(open -> sim.node(node).isUp());
   }
 
   /** Begins a call as a task of the node. If that is down or crashes, there is never a result. */

@@ -40,6 +40,16 @@ class VmSimulationTest {
   }
 
   @Test
+  void aCopyThatHaltsDuringAStepLeavesNoCheckpointOfIt() {
+    assertThat(SIMULATION.run(3_600_776).answered()).isPositive();
+  }
+
+  @Test
+  void noClientConnectsToTheGatewayOfANodesEarlierLife() {
+    assertThat(SIMULATION.run(3_600_001).answered()).isPositive();
+  }
+
+  @Test
   void theSameSeedIsTheSameRun() {
     assertThat(SIMULATION.run(2)).isEqualTo(SIMULATION.run(2));
   }
