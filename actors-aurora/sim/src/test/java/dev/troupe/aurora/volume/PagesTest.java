@@ -155,6 +155,24 @@ class PagesTest extends Scripted {
   }
 
   @Test
+  void aPageThatWasMendedWithANewerImageIsNotServedToAnOlderReader() {
+    start(3, "");
+    String reader = replicas().get(0);
+    Snapshot old = snapshot(reader, write(1, 0));
+    world.awaitMerged();
+    write(2, 0);
+    sim.runFor(Duration.ofMillis(300));
+    world.configuration().group(0).members().stream()
+        .filter(copy -> copy.node().equals(reader))
+        .forEach(copy -> world.store(reader).damage(copy.id(), 0, sim.random()));
+
+    sim.runUntil(
+        "both are mended", () -> world.sum(VolumeCounters::repairedPages) == 2, VolumeWorld.LIMIT);
+
+    assertThat(read(reader, old, 0)).isEqualTo(1);
+  }
+
+  @Test
   void aDamagedPageThatNobodyReadsIsFoundToo() {
     start(3, "");
     write(1, 0);

@@ -2,6 +2,7 @@ package dev.troupe.aurora.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.aurora.volume.ProtectionGroup.Copy;
 import dev.troupe.aurora.volume.Volume.Commit;
 import dev.troupe.aurora.volume.Volume.Snapshot;
 import dev.troupe.aurora.volume.Volume.State;
@@ -97,6 +98,21 @@ class RecoveryTest extends Scripted {
     world.carries = sent -> true;
 
     assertThat(read(awaitWriter(), 0, 0, 2)).containsExactly(1, 1);
+  }
+
+  @Test
+  void aRecoveryWaitsForAReadQuorumOfEachGroup() {
+    start(3, "");
+    List<Long> late = world.configuration().group(1).members().stream().map(Copy::id).toList();
+    world.carries = sent -> !(sent.content() instanceof Surveyed it && late.contains(it.segment()));
+    write(1, 2);
+
+    sim.node(world.writer()).crash();
+    sim.runFor(Duration.ofSeconds(1));
+    assertThat(world.stateOf(world.writer())).isEqualTo(State.RECOVERING);
+    world.carries = sent -> true;
+
+    assertThat(read(awaitWriter(), 0, 2)).containsExactly(1);
   }
 
   @Test
