@@ -123,7 +123,7 @@ final class Loads {
             stints.spread(WRITES, POSTGRES, Stint::perSecond).median());
     List<String> paced = new ArrayList<>(PREPARED);
     paced.addAll(List.of("-R", "" + Math.max(1, (long) least / 2)));
-    figures.add("paced transactions a second", Math.max(1, (long) least / 2));
+    figures.add("paced transactions a second", (double) Math.max(1, (long) least / 2));
     for (int run = 1; run <= plan.runs(); run++) {
       slowNode(paced);
     }
