@@ -2,7 +2,10 @@ package dev.troupe.frangipani.sftp;
 
 import java.io.IOException;
 import org.apache.sshd.common.SshException;
+import org.apache.sshd.common.io.AbstractIoWriteFuture;
 import org.apache.sshd.common.io.IoSession;
+import org.apache.sshd.common.io.IoWriteFuture;
+import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.server.ServerFactoryManager;
 import org.apache.sshd.server.session.ServerSessionImpl;
 
@@ -10,6 +13,23 @@ import org.apache.sshd.server.session.ServerSessionImpl;
 final class Connection extends ServerSessionImpl {
   Connection(ServerFactoryManager server, IoSession socket) throws Exception {
     super(server, socket);
+  }
+
+  /**
+   * A session refuses packets a moment before its channels know that it closes. A channel that
+   * sends its exit status or gives back window room in that moment would log the refusal, so the
+   * packet fails as it does in a closing channel: in its future.
+   */
+  @Override
+  public IoWriteFuture writePacket(Buffer packet) throws IOException {
+    try {
+      return super.writePacket(packet);
+    } catch (SshException refused) {
+      if (isOpen()) {
+        throw refused;
+      }
+      return AbstractIoWriteFuture.fulfilled(toString(), refused);
+    }
   }
 
   /** Many clients, and the checks of load balancers, end a connection with a reset. */

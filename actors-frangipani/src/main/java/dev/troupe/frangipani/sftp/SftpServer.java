@@ -126,6 +126,11 @@ public final class SftpServer implements AutoCloseable {
     return ssh == null ? 0 : ssh.sessions();
   }
 
+  /** Null until the first connection. */
+  SshService service() {
+    return ssh;
+  }
+
   /** Frees the port and ends all sessions. The file system stays mounted. */
   @Override
   public synchronized void close() {

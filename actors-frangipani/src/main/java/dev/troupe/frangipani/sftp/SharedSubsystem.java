@@ -63,7 +63,7 @@ abstract class SharedSubsystem extends SftpSubsystem {
       super.process(request);
     } catch (IOException e) {
       boolean socketFailed = e.getCause() instanceof IOException; // before the channel knows
-      if (!socketFailed && getServerChannelSession().isOpen()) {
+      if (!socketFailed && getServerSession().isOpen() && getServerChannelSession().isOpen()) {
         throw e;
       }
       close();

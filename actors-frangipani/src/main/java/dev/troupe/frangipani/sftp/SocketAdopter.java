@@ -34,8 +34,11 @@ final class SocketAdopter extends Nio2Acceptor {
       getIoHandler().sessionCreated(session);
       session.startReading();
     } catch (Exception e) {
+      boolean clientHasLeft = session.isClosing(); // during the greeting
       session.close(true);
-      throw e;
+      if (!clientHasLeft) {
+        throw e;
+      }
     }
   }
 }

@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -26,6 +27,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.sshd.common.channel.Channel;
+import org.apache.sshd.common.session.SessionListener;
+import org.apache.sshd.common.session.helpers.AbstractConnectionService;
+import org.apache.sshd.common.session.helpers.AbstractSession;
 import org.apache.sshd.scp.client.ScpClient;
 import org.apache.sshd.scp.client.ScpClientCreator;
 import org.apache.sshd.sftp.client.SftpClient;
@@ -34,6 +40,7 @@ import org.apache.sshd.sftp.client.SftpClient.OpenMode;
 import org.apache.sshd.sftp.client.SftpClientFactory;
 import org.apache.sshd.sftp.client.SftpErrorDataHandler;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -168,6 +175,49 @@ class SftpSessionTest {
   @Test
   void aClientThatGoesAwayIsNoWarning() throws Exception {
     Files.write(files.getPath("/large"), new byte[4 << 20]);
+    assertNoWarning(
+        own -> {
+          for (int progress = 0; progress < 3; progress++) {
+            resetAfter(progress, own.server.port());
+            TestPort.await("the session ends", () -> own.server.sessions() == 0);
+          }
+        });
+  }
+
+  @Test
+  void aChannelThatEndsWhileItsSessionClosesIsNoWarning() throws Exception {
+    assertNoWarning(
+        own -> {
+          own.sftp().stat("/");
+          AbstractSession session = own.server.service().getActiveSessions().get(0);
+          Channel channel =
+              session.getService(AbstractConnectionService.class).getChannels().iterator().next();
+          AtomicBoolean wasOpen = new AtomicBoolean();
+          // Listeners run when the session refuses packets already, and its channels are open.
+          session.addSessionListener(
+              new SessionListener() {
+                @Override
+                public void sessionClosed(org.apache.sshd.common.session.Session closing) {
+                  wasOpen.set(channel.isOpen());
+                  endInput(channel);
+                  TestPort.await("the channel ends", channel::isClosing);
+                }
+              });
+          session.close(true);
+          assertThat(wasOpen).isTrue();
+        });
+  }
+
+  private static void endInput(Channel channel) {
+    try {
+      channel.handleEof();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Of the server's side. The clients of other tests may still be closing. */
+  private static void assertNoWarning(ThrowingConsumer<TestPort> use) throws IOException {
     List<String> warnings = new CopyOnWriteArrayList<>();
     AppenderBase<ILoggingEvent> listener =
         new AppenderBase<>() {
@@ -175,6 +225,7 @@ class SftpSessionTest {
           protected void append(ILoggingEvent event) {
             if (event.getLevel().isGreaterOrEqual(Level.WARN)
                 && event.getLoggerName().matches(".*\\.(sshd|sftp)\\..*")
+                && !event.getThreadName().contains("SshClient")
                 && !event.getLoggerName().matches(SILENCED_ON_A_NODE)) {
               warnings.add(event.getLoggerName() + ": " + event.getFormattedMessage());
             }
@@ -184,10 +235,7 @@ class SftpSessionTest {
     listener.start();
     root.addAppender(listener);
     try (TestPort own = new TestPort(folder, Map.of(), () -> files)) {
-      for (int progress = 0; progress < 3; progress++) {
-        resetAfter(progress, own.server.port());
-        TestPort.await("the session ends", () -> own.server.sessions() == 0);
-      }
+      use.accept(own);
     } finally {
       root.detachAppender(listener);
     }
