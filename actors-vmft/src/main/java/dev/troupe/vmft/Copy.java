@@ -14,7 +14,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** The actor of one copy of a guest: what all of its {@link CopyState}s share. */
 final class Copy {
@@ -43,7 +42,6 @@ final class Copy {
       ActorRef<? super Report> hypervisor) {}
 
   final ActorContext<Input> context;
-  final TimerScheduler<Input> timers;
   final Means means;
   final Host host;
   final CopyId id;
@@ -55,16 +53,15 @@ final class Copy {
   volatile Vm vm;
 
   private volatile boolean isHalted;
+  private Runnable cancelWake = () -> {};
   private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
 
   private Copy(
       ActorContext<Input> context,
-      TimerScheduler<Input> timers,
       Means means,
       Guest guest,
       CopyId id) {
     this.context = context;
-    this.timers = timers;
     this.means = means;
     this.host = means.host();
     this.guest = guest;
@@ -86,7 +83,7 @@ final class Copy {
                       .register(name(guest.id()), ToCopy.class, context.getSelf());
                   timers.startTimerWithFixedDelay(
                       Signal.TICK, Duration.ZERO, means.host().settings().tick());
-                  return new Starting(new Copy(context, timers, means, guest, id), console);
+                  return new Starting(new Copy(context, means, guest, id), console);
                 }));
   }
 
@@ -113,9 +110,17 @@ final class Copy {
             host.executor());
   }
 
+  /** Replaces an earlier call. */
+  void wakeIn(Duration delay) {
+    ActorRef<Input> self = context.getSelf();
+    cancelWake.run();
+    cancelWake = host.alarm().set(delay, () -> self.tell(Signal.WAKE));
+  }
+
   /** Ends the machine, also one that a job is still booting. */
   void halt() {
     isHalted = true;
+    cancelWake.run();
     Runnable halt = () -> Optional.ofNullable(vm).ifPresent(Vm::halt);
     halt.run();
     var unused = lastJob.whenComplete((done, failure) -> halt.run());

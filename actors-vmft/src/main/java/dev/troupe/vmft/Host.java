@@ -23,6 +23,7 @@ record Host(
     VmSettings settings,
     Network network,
     NodeClock clock,
+    Alarm alarm,
     RandomGenerator random,
     Executor executor,
     Predicate<String> isKnown,
@@ -30,7 +31,7 @@ record Host(
 
   /** For one run of the arbiter, whose network is fenced. */
   Host on(Network other) {
-    return new Host(node, life, settings, other, clock, random, executor, isKnown, arbiter);
+    return new Host(node, life, settings, other, clock, alarm, random, executor, isKnown, arbiter);
   }
 
   void send(String to, String actor, VmMessage message) {

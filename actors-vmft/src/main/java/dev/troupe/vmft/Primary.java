@@ -235,7 +235,7 @@ final class Primary extends CopyState {
       step();
     } else if (due < wakeTimerAt && due - now < 2 * settings.tick().toNanos()) {
       wakeTimerAt = due;
-      copy.timers.startSingleTimer(Copy.Signal.WAKE, Duration.ofNanos(due - now));
+      copy.wakeIn(Duration.ofNanos(due - now));
     }
   }
 

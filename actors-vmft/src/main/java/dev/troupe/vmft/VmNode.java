@@ -69,6 +69,7 @@ public final class VmNode implements Extension {
               settings,
               node.network(),
               NodeClock.system(),
+Alarm.SYSTEM,
               random,
               threads(),
               name -> directory.nodes().containsKey(name),

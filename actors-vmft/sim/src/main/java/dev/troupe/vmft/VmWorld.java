@@ -112,17 +112,19 @@ final class VmWorld implements AutoCloseable {
   private void start(ActorContext<Runnable> root, SimNodeContext node) throws IOException {
     String name = node.nodeName();
     SimulatedNetwork network = new SimulatedNetwork(node);
+    var system = root.getSystem();
     Host host =
         new Host(
             name,
             node.random().nextLong(1, Long.MAX_VALUE),
-            VmSettings.of(root.getSystem().settings().config()),
+            VmSettings.of(system.settings().config()),
             new WatchedNetwork(
                 new FilteredNetwork(network, leftToCarry -> false),
                 (to, message) -> carry(network, to, (VmMessage) message)),
             network,
+            (delay, ring) -> system.scheduler().scheduleOnce(delay, ring, system.executionContext())::cancel,
             node.random(),
-            root.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(MACHINES)),
+            system.dispatchers().lookup(DispatcherSelector.fromConfig(MACHINES)),
             any -> true,
             () -> Optional.of(ARBITER));
     invariants.onStart(name, host.life());
