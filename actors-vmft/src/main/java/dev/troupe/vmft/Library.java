@@ -61,7 +61,7 @@ final class Library extends AbstractBehavior<Library.Input> {
   /** Is answered at once, by one of the next three. */
   record Load(String program, ActorRef<Copy.Input> replyTo) implements Input {}
 
-  record Loading(String progress) implements Copy.Input {}
+  record Loading(String progress, boolean isDiskFailing) implements Copy.Input {}
 
   record Loaded(Program program) implements Copy.Input {}
 
@@ -76,6 +76,7 @@ final class Library extends AbstractBehavior<Library.Input> {
   private static final class Item {
     final String hash;
     boolean isStored;
+    Optional<String> diskFailure = Optional.empty();
 
     /** Jobs that work on its file. */
     int jobs;
@@ -194,12 +195,14 @@ final class Library extends AbstractBehavior<Library.Input> {
           },
           hash -> {
             item.isStored = true;
+            item.diskFailure = Optional.empty();
             stored.complete(hash);
           },
           failure -> {
-            item.progress = "cannot store the program on " + host.node() + ": " + reason(failure);
+            String why = "cannot store the program on " + host.node() + ": " + reason(failure);
+            item.diskFailure = Optional.of(why);
             item.silentTicks = -10 * REPEAT_TICKS;
-            stored.completeExceptionally(new VmException(Reason.REFUSED, item.progress));
+            stored.completeExceptionally(new VmException(Reason.REFUSED, why));
           });
     }
   }
@@ -212,7 +215,8 @@ final class Library extends AbstractBehavior<Library.Input> {
     }
     long seconds = host.settings().tick().multipliedBy(item.compilingTicks).toSeconds();
     String progress = item.isStored ? "compiling the program, " + seconds + " s" : item.progress;
-    load.replyTo().tell(item.compiled.orElse(new Loading(progress)));
+    Loading loading = new Loading(item.diskFailure.orElse(progress), item.diskFailure.isPresent());
+    load.replyTo().tell(item.compiled.orElse(loading));
   }
 
   private Copy.Input compile(Item item) throws IOException, NoSuchAlgorithmException {

@@ -58,6 +58,9 @@ final class Starting extends CopyState {
       return this;
     }
     if (message instanceof Library.Loading loading) {
+      if (loading.isDiskFailing() && isNewBackup) {
+        return cannotBoot(loading.progress()); // the guest is unprotected while this one waits
+      }
       detail = loading.progress();
     } else if (message instanceof Library.Unfit unfit) {
       return cannotBoot(unfit.reason());

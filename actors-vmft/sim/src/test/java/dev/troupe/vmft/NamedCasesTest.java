@@ -330,6 +330,20 @@ class NamedCasesTest {
   }
 
   @Test
+  void aNodeWithoutRoomForTheProgramGivesWayToAnother() {
+    world = new VmWorld(1, "", "");
+    world.sim.node("n2").disk().full(true);
+    world.call("n1", it -> it.run(GuestSpec.of(VmWorld.GUEST, 80), WasmLoader.counter()));
+    world.awaitProtected();
+    assertThat(world.backup()).isEqualTo("n3");
+
+    world.sim.node("n2").disk().full(false);
+    world.sim.node("n3").crash();
+    world.awaitProtected();
+    assertThat(world.backup()).isEqualTo("n2");
+  }
+
+  @Test
   void aCheckpointIsResumedOnlyOnce() {
     begin();
     sim.node(VmWorld.ARBITER).pause();
