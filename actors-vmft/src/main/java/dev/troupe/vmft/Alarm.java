@@ -11,7 +11,13 @@ interface Alarm {
       (delay, ring) -> {
         var isDue =
             new CompletableFuture<Boolean>().completeOnTimeout(true, delay.toNanos(), NANOSECONDS);
-        var unused = isDue.thenAccept(due -> { if (due) { ring.run(); } });
+        var unused =
+            isDue.thenAccept(
+                due -> {
+                  if (due) {
+                    ring.run();
+                  }
+                });
         return () -> isDue.complete(false);
       };
 

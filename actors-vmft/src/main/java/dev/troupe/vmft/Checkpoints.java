@@ -2,6 +2,7 @@ package dev.troupe.vmft;
 
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Registers;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -114,7 +115,7 @@ final class Checkpoints {
                 byte[] bytes = entry.encode();
                 try {
                   out.writeInt(crc(bytes));
-                  Vm.writeBytes(out, bytes);
+                  Registers.writeBytes(out, bytes);
                 } catch (IOException e) {
                   throw new UncheckedIOException(e);
                 }

@@ -2,6 +2,7 @@ package dev.troupe.vmft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.vmft.machine.Registers;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -43,11 +44,11 @@ final class Console {
   synchronized void save(DataOutputStream out) throws IOException {
     long start = Math.max(0, end - KEPT);
     out.writeLong(start);
-    Vm.writeBytes(out, since(start));
+    Registers.writeBytes(out, since(start));
   }
 
   synchronized void restore(DataInputStream in) throws IOException {
     end = in.readLong();
-    append(Vm.readBytes(in));
+    append(Registers.readBytes(in));
   }
 }

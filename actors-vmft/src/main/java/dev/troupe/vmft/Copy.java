@@ -56,11 +56,7 @@ final class Copy {
   private Runnable cancelWake = () -> {};
   private CompletableFuture<?> lastJob = CompletableFuture.completedFuture(null);
 
-  private Copy(
-      ActorContext<Input> context,
-      Means means,
-      Guest guest,
-      CopyId id) {
+  private Copy(ActorContext<Input> context, Means means, Guest guest, CopyId id) {
     this.context = context;
     this.means = means;
     this.host = means.host();

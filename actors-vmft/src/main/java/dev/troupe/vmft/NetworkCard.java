@@ -4,12 +4,12 @@ import dev.troupe.vmft.Entry.Arrival;
 import dev.troupe.vmft.Packet.Kind;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Registers;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,6 @@ import java.util.TreeMap;
  */
 final class NetworkCard {
   private static final int NUMBER_BITS = 40;
-  private static final int PACKET_BYTES = 64 << 10;
   private static final int ENDED_KEPT = 256;
 
   /**
@@ -133,14 +132,7 @@ final class NetworkCard {
     if (session == null || !session.uncredited.containsKey(at)) {
       return;
     }
-    if (bytes.length <= PACKET_BYTES) {
-      emit(session, new Packet(kind, at, 0, bytes));
-    } else {
-      for (int from = 0; from < bytes.length; from += PACKET_BYTES) {
-        int to = Math.min(bytes.length, from + PACKET_BYTES);
-        emit(session, Packet.data(at, Arrays.copyOfRange(bytes, from, to)));
-      }
-    }
+    emit(session, new Packet(kind, at, 0, bytes));
     if (kind == Kind.CLOSE) {
       session.uncredited.remove(at);
     }
@@ -220,7 +212,7 @@ final class NetworkCard {
       }
       out.writeInt(session.unconfirmed.size());
       for (Packet packet : session.unconfirmed) {
-        Vm.writeBytes(out, VmKryo.CODEC.toBytes(packet));
+        Registers.writeBytes(out, VmKryo.CODEC.toBytes(packet));
       }
     }
   }
@@ -242,7 +234,7 @@ final class NetworkCard {
         session.uncredited.put(in.readLong(), in.readInt());
       }
       for (int left = in.readInt(); left > 0; left--) {
-        session.unconfirmed.add((Packet) VmKryo.CODEC.fromBytes(Vm.readBytes(in)));
+        session.unconfirmed.add((Packet) VmKryo.CODEC.fromBytes(Registers.readBytes(in)));
       }
     }
   }

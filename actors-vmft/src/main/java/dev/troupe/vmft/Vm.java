@@ -10,6 +10,7 @@ import dev.troupe.vmft.NetworkCard.Traffic;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Output;
+import dev.troupe.vmft.machine.Registers;
 import dev.troupe.vmft.machine.Step;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -213,7 +214,7 @@ final class Vm {
       out.writeUTF(end.map(End::reason).orElse(""));
       card.save(out);
       console.save(out);
-      writeBytes(out, hasCrashed() ? NOTHING : machine.registers());
+      Registers.writeBytes(out, hasCrashed() ? NOTHING : machine.registers());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -230,20 +231,11 @@ final class Vm {
       card.restore(in);
       console.restore(in);
       if (!hasCrashed()) {
-        machine.writeRegisters(readBytes(in));
+        machine.writeRegisters(Registers.readBytes(in));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
-    out.writeInt(bytes.length);
-    out.write(bytes);
-  }
-
-  static byte[] readBytes(DataInputStream in) throws IOException {
-    return in.readNBytes(in.readInt());
   }
 
   /** From any thread. */

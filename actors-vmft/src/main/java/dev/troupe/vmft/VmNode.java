@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fault-tolerant guests on one member of a Pekko cluster. The arbiter runs on the voter that leads
- * the masters' group, so every voter calls {@link #get} or {@link #standBy} at its start.
+ * the masters' group, so every voter calls {@link #get} at its start.
  */
 public final class VmNode implements Extension {
   /** Its role in the cluster's directory, and the name of its folder. */
@@ -69,7 +69,7 @@ public final class VmNode implements Extension {
               settings,
               node.network(),
               NodeClock.system(),
-Alarm.SYSTEM,
+              Alarm.SYSTEM,
               random,
               threads(),
               name -> directory.nodes().containsKey(name),
@@ -170,11 +170,13 @@ Alarm.SYSTEM,
    *
    * @return the actors below {@code /system} that must never end
    */
+  @InternalApi
   public static List<String> standBy(ClassicActorSystemProvider system) {
     return STAND_BY.of(system).actors();
   }
 
   /** The guests, from a node that need not run any. Such a node refuses {@link Guests#run}. */
+  @InternalApi
   public static Guests guestsOf(ClassicActorSystemProvider system) {
     return STAND_BY.of(system).guests();
   }

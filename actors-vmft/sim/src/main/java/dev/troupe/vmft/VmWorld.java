@@ -122,7 +122,8 @@ final class VmWorld implements AutoCloseable {
                 new FilteredNetwork(network, leftToCarry -> false),
                 (to, message) -> carry(network, to, (VmMessage) message)),
             network,
-            (delay, ring) -> system.scheduler().scheduleOnce(delay, ring, system.executionContext())::cancel,
+            (delay, ring) ->
+                system.scheduler().scheduleOnce(delay, ring, system.executionContext())::cancel,
             node.random(),
             system.dispatchers().lookup(DispatcherSelector.fromConfig(MACHINES)),
             any -> true,

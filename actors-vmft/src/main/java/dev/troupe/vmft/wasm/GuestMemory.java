@@ -67,9 +67,8 @@ final class GuestMemory implements Memory {
 
   void growTo(int wanted) {
     if (wanted * PAGE_SIZE + SPARE_BYTES > bytes.length) {
-      // With some to spare, as malloc grows by single pages. The old array is not reserved for, so
-      // it
-      // must stay small: at most half of the limit, and one at a time.
+      // With some to spare, as malloc grows by single pages. The old array is not reserved for,
+      // so it must stay small: at most half of the limit, and one at a time.
       reserve(wanted);
       int capacity = Math.max(wanted, pages + pages / 2);
       capacity = capacity > reservedPages / 2 ? reservedPages : capacity;

@@ -1,5 +1,6 @@
 package dev.troupe.vmft.wasm;
 
+import dev.troupe.vmft.machine.Registers;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

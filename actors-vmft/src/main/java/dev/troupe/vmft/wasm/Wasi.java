@@ -6,6 +6,7 @@ import static dev.troupe.vmft.wasm.Errno.INVAL;
 import static dev.troupe.vmft.wasm.Errno.SUCCESS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.vmft.machine.Registers;
 import dev.troupe.vmft.machine.Step;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

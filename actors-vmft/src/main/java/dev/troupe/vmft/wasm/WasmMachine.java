@@ -3,6 +3,7 @@ package dev.troupe.vmft.wasm;
 import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Machine;
+import dev.troupe.vmft.machine.Registers;
 import dev.troupe.vmft.machine.Step;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,0 +1,23 @@
+package dev.troupe.vmft.machine;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Arrays in the state outside a machine's memory. */
+@InternalApi
+public final class Registers {
+  private Registers() {}
+
+  /** Writes the length, and then the bytes. */
+  public static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  /** The reverse of {@link #writeBytes}. */
+  public static byte[] readBytes(DataInputStream in) throws IOException {
+    return in.readNBytes(in.readInt());
+  }
+}
