@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.kryo.LinkConditions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -134,6 +135,12 @@ public final class RealNode {
     if (isUp()) {
       ActorSystem<Object> ending = system;
       system = null;
+      // Else the end of Pekko's cluster actor begins all phases, beside the actors that still run.
+      var unused =
+          CoordinatedShutdown.get(ending)
+              .run(
+                  CoordinatedShutdown.unknownReason(),
+                  Optional.of(CoordinatedShutdown.PhaseActorSystemTerminate()));
       ending.terminate();
       await("crash", ending.getWhenTerminated().toCompletableFuture());
     }

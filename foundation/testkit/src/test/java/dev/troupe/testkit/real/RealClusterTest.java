@@ -7,8 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
@@ -50,6 +54,23 @@ class RealClusterTest {
       assertThat(n3.dataFolder().resolve("life-2")).exists();
       n3.stop();
       cluster.awaitAllUp(LIMIT);
+    }
+  }
+
+  @Test
+  void aCrashRunsNoTaskOfAnOrderlyStop() throws TimeoutException {
+    try (RealCluster cluster = RealCluster.of(folder, "n1").start()) {
+      CoordinatedShutdown shutdown = CoordinatedShutdown.get(cluster.node("n1").system());
+      AtomicBoolean hasRun = new AtomicBoolean();
+      shutdown.addTask(
+          CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+          "watch",
+          () -> {
+            hasRun.set(true);
+            return CompletableFuture.completedFuture(Done.done());
+          });
+      cluster.node("n1").crash();
+      assertThat(hasRun).isFalse();
     }
   }
 
