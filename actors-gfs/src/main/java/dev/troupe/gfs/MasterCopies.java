@@ -33,6 +33,11 @@ final class MasterCopies {
   /** Before a chunk whose copy may have failed is tried again. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
+  /**
+   * @param replicas the good ones that the chunk had when it was tried
+   */
+  private record Pause(long sinceNanos, int replicas) {}
+
   private enum Tried {
     BEGUN,
     NOTHING_TO_DO,
@@ -50,7 +55,7 @@ final class MasterCopies {
   private final ChunkSweep sweep = new ChunkSweep();
   private final MasterCensus census = new MasterCensus();
   private final TreeMap<Need, HandleSet> needs = new TreeMap<>();
-  private final TreeMap<Long, Long> triedNanos = new TreeMap<>();
+  private final TreeMap<Long, Pause> pauses = new TreeMap<>();
 
   /** Of chunks that move, the node that is to lose its replica. */
   private final TreeMap<Long, String> leaving = new TreeMap<>();
@@ -88,10 +93,10 @@ final class MasterCopies {
 
   /** Looks at some chunks, and begins copies. */
   void tick(MasterTurn turn) {
-    for (var all = triedNanos.entrySet().iterator(); all.hasNext(); ) {
-      var tried = all.next();
-      if (turn.nanos() - tried.getValue() > PAUSE.toNanos()) {
-        servers.changed(tried.getKey());
+    for (var all = pauses.entrySet().iterator(); all.hasNext(); ) {
+      var pause = all.next();
+      if (turn.nanos() - pause.getValue().sinceNanos() > PAUSE.toNanos()) {
+        servers.changed(pause.getKey());
         all.remove();
       }
     }
@@ -138,6 +143,10 @@ final class MasterCopies {
       learned++;
     }
     census.count(turn, chunk, file, good, locations);
+    Pause pause = pauses.get(chunk.handle());
+    if (pause != null && pause.replicas() < good.size() && good.size() < file.replication()) {
+      pauses.remove(chunk.handle()); // The copy has succeeded, and the chunk needs another.
+    }
     Need need = need(turn, chunk, file, good);
     if (need != null) {
       needs.computeIfAbsent(need, none -> new HandleSet()).add(chunk.handle());
@@ -148,7 +157,7 @@ final class MasterCopies {
   private Need need(MasterTurn turn, MasterChunk chunk, MasterFile file, List<MasterServer> good) {
     if (good.isEmpty()
         || chunks.moving(chunk.handle()) != null
-        || triedNanos.containsKey(chunk.handle())) {
+        || pauses.containsKey(chunk.handle())) {
       return null;
     }
     if (missing(turn, chunk, file, good) > 0) {
@@ -221,7 +230,7 @@ final class MasterCopies {
     if (!chunks.areFree(good)) {
       return Tried.HOLDERS_BUSY;
     }
-    triedNanos.put(chunk.handle(), turn.nanos());
+    pauses.put(chunk.handle(), new Pause(turn.nanos(), good.size()));
     chunks.begin(turn, chunk, List.of(), leases.isInUse(chunk, file, turn.nanos()));
     return Tried.BEGUN;
   }
@@ -243,7 +252,7 @@ final class MasterCopies {
   /** Copies a chunk; the replica on {@code from} is then the one too many. */
   void move(MasterTurn turn, MasterChunk chunk, MasterServer from, MasterServer to) {
     leaving.put(chunk.handle(), from.node());
-    triedNanos.remove(chunk.handle()); // Else the surplus would have to wait.
+    pauses.remove(chunk.handle()); // Else the surplus would have to wait.
     to.placed++;
     chunks.move(turn, chunk, to.address);
   }
@@ -276,7 +285,7 @@ final class MasterCopies {
     }
     Set<String> nodes = new TreeSet<>();
     others.forEach(server -> nodes.add(server.node()));
-    triedNanos.put(chunk.handle(), turn.nanos());
+    pauses.put(chunk.handle(), new Pause(turn.nanos(), all.size()));
     chunks.begin(turn, chunk, nodes, List.of(), false);
     return Tried.BEGUN;
   }
@@ -327,7 +336,7 @@ final class MasterCopies {
       return chosen.isEmpty() ? Tried.NO_JOINER : Tried.JOINERS_BUSY;
     }
     joiners.forEach(server -> server.placed++);
-    triedNanos.put(chunk.handle(), turn.nanos());
+    pauses.put(chunk.handle(), new Pause(turn.nanos(), good.size()));
     List<Address> addresses = joiners.stream().map(server -> server.address).toList();
     chunks.begin(turn, chunk, addresses, leases.isInUse(chunk, file, turn.nanos()));
     return Tried.BEGUN;

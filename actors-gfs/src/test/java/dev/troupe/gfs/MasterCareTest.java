@@ -50,6 +50,22 @@ class MasterCareTest {
     }
   }
 
+  /** Seed 3701390: the second copy waited as if the first had failed, and balancing gave up. */
+  @Test
+  void aChunkThatLacksTwoReplicasGetsTheSecondWithoutAPause() {
+    try (MasterWorld world = new MasterWorld(1, 5, "troupe.gfs.master.copies-at-once = 1")) {
+      long handle = published(world, "/a").handle();
+      world.servers.values().stream()
+          .filter(server -> server.replicas.containsKey(handle))
+          .limit(2)
+          .forEach(server -> world.sim.node(server.node).crash());
+
+      world.sim.runUntil("the first copy", () -> holders(world, handle) == 2, MINUTE);
+      world.sim.runFor(Duration.ofSeconds(1));
+      assertThat(holders(world, handle)).isEqualTo(3);
+    }
+  }
+
   @Test
   void aShortAbsenceCopiesNothing() {
     try (MasterWorld world = new MasterWorld(2, 4)) {
