@@ -3,7 +3,7 @@ package dev.troupe.app.ops;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.annotation.InternalApi;
@@ -31,7 +31,9 @@ public final class Ports {
 
   /** True if a server could listen there now. */
   public static boolean isFree(String host, int port) {
-    try (ServerSocket socket = new ServerSocket()) {
+    // A probe that listened would keep the server out for as long as a child process, which another
+    // thread is just starting, has a copy of the socket.
+    try (Socket socket = new Socket()) {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
       return true;
