@@ -2,6 +2,7 @@ package dev.troupe.app.vm;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
@@ -82,7 +83,11 @@ public final class VmService implements NodeService {
     boolean answers =
         cluster.nodes().stream()
             .anyMatch(it -> it.place().name().equals(leaving) && it.reachable());
-    if (!answers) { // nothing can be moved off it
+    boolean lives =
+        Optional.ofNullable(here.cluster().nodes().get(leaving))
+            .filter(ClusterDirectory.Node::reachable)
+            .isPresent();
+    if (!answers && !lives) { // nothing can be moved off it
       return CompletableFuture.completedFuture(Handover.DONE);
     }
     return guests
@@ -117,7 +122,8 @@ public final class VmService implements NodeService {
     }
     GuestStatus next = primaries.get(0);
     Handover moving = Handover.moving(primaries.size() + " guests to move");
-    return next.isReady()
+    // A second order could arrive after the first move, and would bring the guest back.
+    return next.isReady() && !next.detail().startsWith("moving")
         ? guests.move(next.name(), Optional.empty()).thenApply(begun -> moving)
         : CompletableFuture.completedFuture(moving);
   }
