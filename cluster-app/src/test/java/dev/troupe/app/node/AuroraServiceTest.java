@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -58,8 +57,7 @@ class AuroraServiceTest {
     troupe = new Commands(folder);
     nodes = NodesInThisJvm.prepare(folder, 1, workers);
     nodes.remember();
-    IntStream.rangeClosed(0, workers).forEach(nodes::start);
-    IntStream.rangeClosed(0, workers).forEach(node -> nodes.awaitReady(node, 1));
+    nodes.up();
   }
 
   @AfterEach
@@ -198,6 +196,8 @@ class AuroraServiceTest {
     NodesInThisJvm.await(
         () ->
             get(stays, "/page/aurora/volume").at("/replicas/0/state").asText().equals("following"));
+    NodesInThisJvm.await(
+        () -> get(stays, "/page/aurora/volume").path("writerState").asText().equals("open"));
     assertThat(troupe.run(OK, "sql", "status"))
         .contains("writer " + writer + ": open", "replica " + stays.name());
     NodesInThisJvm.await(

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -91,6 +92,17 @@ final class NodesInThisJvm {
   /** Starts one of them, for the first time or again. */
   void start(int node) {
     begin(node, places().get(node));
+  }
+
+  /**
+   * Starts them all, and waits as {@code up} does. A node is ready as soon as its store is, which
+   * may be before its other services are, and before it knows the other nodes.
+   */
+  void up() {
+    for (int node = 0; node < places().size(); node++) {
+      start(node);
+    }
+    cluster.awaitReady(Map.of(), LIMIT.multipliedBy(2));
   }
 
   void begin(int index, Place place) {

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,8 +44,7 @@ class VmServiceTest {
     program = Files.write(folder.resolve("counter.wasm"), WasmLoader.counter()).toString();
     nodes = NodesInThisJvm.prepare(folder, 1, workers);
     nodes.remember();
-    IntStream.rangeClosed(0, workers).forEach(nodes::start);
-    IntStream.rangeClosed(0, workers).forEach(node -> nodes.awaitReady(node, 1));
+    nodes.up();
   }
 
   @AfterEach
