@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,7 @@ class ClusterDirectoryTest {
 
   private final Map<String, ClusterDirectory> directories = new ConcurrentHashMap<>();
   private final Map<String, AtomicReference<Address>> heard = new ConcurrentHashMap<>();
+  private final Set<String> registered = ConcurrentHashMap.newKeySet();
 
   /** Plays under another's name, as a node's roles are names of services that there are. */
   private final class Greeter implements NodeService {
@@ -57,6 +59,9 @@ class ClusterDirectoryTest {
                               }),
                           "greeter",
                           Props.empty()));
+      // A node may be in the cluster before its services have started, and no greeting is repeated.
+      registered.add(self);
+      NodesInThisJvm.await(() -> registered.size() == 2);
       node.cluster()
           .subscribe(
               nodes ->
