@@ -2,11 +2,11 @@ package dev.troupe.company.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -130,11 +130,10 @@ class GfsFaultsTest {
     troupe.run("gfs", "put", "--replication", 17, some, "/many").refused("1 to 16 replicas");
   }
 
-  /** The replicas of what was put last: the same file names on all nodes. */
-  private static List<String> replicasSince(List<String> before) throws IOException {
-    List<String> now = new ArrayList<>(replicas(0));
-    now.removeAll(before);
-    return now;
+  /** The file names of a file's replicas, which are the same on all nodes. */
+  private static List<String> replicasOf(String path) throws IOException {
+    JsonNode locations = troupe.run("gfs", "locations", "--json", path).ok().json();
+    return locations.findValuesAsText("handle").stream().map(handle -> handle + ".chunk").toList();
   }
 
   private static Path chunks(int node) {
@@ -154,9 +153,9 @@ class GfsFaultsTest {
   @Test
   void damageBehindTheServersBackIsNeverReadAndMended() throws IOException {
     Path whole = file("whole", 5 * CHUNK + 1_000);
-    List<String> before = replicas(0);
     troupe.run("gfs", "put", whole, "/whole").ok();
-    List<String> mine = replicasSince(before);
+    troupe.awaitReplicas("/whole", 3);
+    List<String> mine = replicasOf("/whole");
     assertThat(mine).hasSize(6);
     flip(chunks(0).resolve(mine.get(0)));
     Files.write(chunks(1).resolve(mine.get(0)), new byte[10]);
@@ -227,7 +226,7 @@ class GfsFaultsTest {
   }
 
   private static int master() {
-    String name = trio.status(0).at("/services/gfs/master").asText();
+    String name = trio.awaitValue(0, "/services/gfs/master").asText();
     return Integer.parseInt(name.substring(1)) - 1;
   }
 

@@ -373,7 +373,7 @@ class MapReduceFaultsTest {
   }
 
   private static int coordinator() {
-    String registry = trio.status(0).at("/services/mapreduce/registry").asText();
+    String registry = trio.awaitValue(0, "/services/mapreduce/registry").asText();
     return Integer.parseInt(registry.substring(1)) - 1;
   }
 

@@ -116,7 +116,7 @@ class ShardsTest {
   }
 
   private static int slotsPort(int node) {
-    return trio.status(node).at("/ports/slots").asInt();
+    return trio.awaitValue(node, "/ports/slots").asInt();
   }
 
   /** Each third one expires. */

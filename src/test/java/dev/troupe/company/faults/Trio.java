@@ -257,6 +257,19 @@ final class Trio implements AutoCloseable {
     }
   }
 
+  /** A value of a node's status, as soon as the node answers and knows it. */
+  JsonNode awaitValue(int i, String pointer) {
+    JsonNode[] value = new JsonNode[1];
+    Await.until(
+        "n" + (i + 1) + " tells " + pointer,
+        LIMIT,
+        () -> {
+          value[0] = status(i).at(pointer);
+          return value[0].isValueNode() && !value[0].isNull();
+        });
+    return value[0];
+  }
+
   /** Waits until a node tells how it stands. */
   void awaitAnswer(int i) {
     Await.until("n" + (i + 1) + " answers", LIMIT, () -> !status(i).isMissingNode());
