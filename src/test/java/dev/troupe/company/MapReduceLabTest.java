@@ -51,7 +51,11 @@ class MapReduceLabTest {
     Path data = Files.createDirectories(folder.resolve("data"));
     Files.writeString(
         data.resolve("troupe.conf"),
-        "troupe.mapreduce.slots = 1\ntroupe.node.members.n3.roles = [store, gfs]\n");
+        """
+        troupe.node.members.n3.roles = [store, gfs]
+        # A task that waits for its JVM to start gets no backup, which jobCount would count.
+        troupe.mapreduce { slots = 1, slow-least = 60s }
+        """);
     cluster = new TestCluster(data, 3);
     cluster.up().expect(0);
     jar = jarOf(folder.resolve("lab.jar"), "dev/troupe/company/lab");
