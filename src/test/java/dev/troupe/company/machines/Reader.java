@@ -1,5 +1,6 @@
 package dev.troupe.company.machines;
 
+import dev.troupe.app.ops.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Looks whether a machine has what was written through any of them. */
 final class Reader implements AutoCloseable {
@@ -46,7 +48,7 @@ final class Reader implements AutoCloseable {
     List<String> missing = new ArrayList<>();
     for (int from = 0; from < keys.size(); from += BATCH) {
       List<String> batch = keys.subList(from, Math.min(keys.size(), from + BATCH));
-      List<String> values = connection.mget(batch.toArray(String[]::new));
+      List<String> values = read(batch);
       for (int i = 0; i < batch.size(); i++) {
         if (!valueOf(batch.get(i)).equals(values.get(i))) {
           missing.add("%s at %s: %s".formatted(batch.get(i), machine, values.get(i)));
@@ -54,6 +56,22 @@ final class Reader implements AutoCloseable {
       }
     }
     return missing;
+  }
+
+  /** An election may come at any time on a busy machine, and a read is refused if it lasts. */
+  private List<String> read(List<String> keys) {
+    long deadline = System.nanoTime() + PATIENT.toNanos();
+    while (true) {
+      try {
+        return connection.mget(keys.toArray(String[]::new));
+      } catch (JedisDataException e) {
+        if (!e.getMessage().matches("(CLUSTERDOWN|TRYAGAIN) .*")
+            || System.nanoTime() - deadline > 0
+            || !Waits.pause(IMPATIENT)) {
+          throw e;
+        }
+      }
+    }
   }
 
   @Override

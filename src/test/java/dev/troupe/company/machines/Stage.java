@@ -1,5 +1,6 @@
 package dev.troupe.company.machines;
 
+import dev.troupe.app.ops.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ final class Stage {
 
   /** Drops packets for so many seconds. */
   void cut(Cut cut, int seconds) throws Exception {
-    String leader = new View(members).leader().orElse("");
+    String leader = awaitLeader();
     Machine it =
         members.stream()
             .filter(machine -> machine.name().equals(leader) != (cut == Cut.FOLLOWER))
@@ -127,6 +128,19 @@ final class Stage {
           network.heal();
           return System.nanoTime();
         });
+  }
+
+  /** Empty if there is none for long. */
+  private String awaitLeader() {
+    String[] leader = new String[1];
+    Waits.until(
+        Recovery.LIMIT,
+        Duration.ofMillis(50),
+        () -> {
+          leader[0] = new View(members).leader().orElse("");
+          return !leader[0].isEmpty();
+        });
+    return leader[0];
   }
 
   /** A rolling restart: each is stopped and started again while the others serve. */
