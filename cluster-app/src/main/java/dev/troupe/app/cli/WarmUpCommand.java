@@ -92,7 +92,8 @@ final class WarmUpCommand implements Callable<Integer> {
       WarmUp.run(); // child JVMs use the archive of their node
       return ExitCode.OK;
     } finally {
-      Disk.deleteTree(data);
+      // The node still runs, and could make a file in a folder that is just being emptied.
+      Disk.deleteTree(Files.move(data, Path.of(data + "-ended")));
     }
   }
 
