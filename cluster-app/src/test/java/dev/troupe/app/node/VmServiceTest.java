@@ -71,7 +71,7 @@ class VmServiceTest {
         0,
         """
         troupe.node { roles = [store, gfs], with = [vm] }
-        troupe.node.tls { certificate = "PEM/localhost.pem", key = "PEM/ec.key", ca = "PEM/ca.pem" }
+        troupe.node.tls { certificate = "PEM/ec.pem", key = "PEM/ec.key", ca = "PEM/ca.pem" }
         troupe.vm.max-program-bytes = 1 MiB
         """
             .replace("PEM", pem.toString()));
