@@ -42,6 +42,10 @@
       <artifactId>compiler</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-cluster-testkit</artifactId>
       <scope>test</scope>

@@ -6,6 +6,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.apache.pekko.annotation.InternalApi;
 import run.endive.runtime.ConstantEvaluators;
 import run.endive.runtime.Instance;
 import run.endive.runtime.Memory;
@@ -15,16 +16,20 @@ import run.endive.wasm.types.DataSegment;
 /**
  * A guest's memory, as one array. Unlike Endive's own, it reserves its limit in the node's share of
  * the heap, so that no guest fails for what another takes. It also shows its pages without a copy,
- * and has room behind its end for a saved stack.
+ * and has room behind its end for a saved stack. What is public, the compiled code uses.
  */
 @SuppressWarnings("removal") // the interface still demands its methods for threads
-final class GuestMemory implements Memory {
+@InternalApi
+public final class GuestMemory implements Memory {
   /** The room behind the end. */
   static final int SPARE_BYTES = 256 << 10;
 
   private static final VarHandle SHORTS = byteArrayViewVarHandle(short[].class, LITTLE_ENDIAN);
   private static final VarHandle INTS = byteArrayViewVarHandle(int[].class, LITTLE_ENDIAN);
   private static final VarHandle LONGS = byteArrayViewVarHandle(long[].class, LITTLE_ENDIAN);
+
+  /** The module's globals. They are here because each compiled function has the memory at hand. */
+  public final long[] globals;
 
   private final HeapShare.Account heap;
   private final int initialPages;
@@ -35,7 +40,8 @@ final class GuestMemory implements Memory {
   private int pages;
   private int end;
 
-  GuestMemory(int initialPages, int maximumPages, HeapShare share) {
+  GuestMemory(int initialPages, int maximumPages, long[] globals, HeapShare share) {
+    this.globals = globals;
     this.heap = share.open(this);
     this.initialPages = initialPages;
     limitTo(maximumPages);
@@ -127,6 +133,60 @@ final class GuestMemory implements Memory {
       throw outside(address);
     }
     return address;
+  }
+
+  /** An instruction of the guest. */
+  public static byte memoryReadByte(int base, int offset, GuestMemory memory) {
+    int address = base + offset;
+    if ((base | address) < 0 || address > memory.end - 1) {
+      throw memory.outside(base < 0 ? base : address);
+    }
+    return memory.bytes[address];
+  }
+
+  /** An instruction of the guest. */
+  public static void memoryWriteByte(int base, byte value, int offset, GuestMemory memory) {
+    int address = base + offset;
+    if ((base | address) < 0 || address > memory.end - 1) {
+      throw memory.outside(base < 0 ? base : address);
+    }
+    memory.bytes[address] = value;
+  }
+
+  /** An instruction of the guest. */
+  public static int memoryReadInt(int base, int offset, GuestMemory memory) {
+    int address = base + offset;
+    if ((base | address) < 0 || address > memory.end - 4) {
+      throw memory.outside(base < 0 ? base : address);
+    }
+    return (int) INTS.get(memory.bytes, address);
+  }
+
+  /** An instruction of the guest. */
+  public static void memoryWriteInt(int base, int value, int offset, GuestMemory memory) {
+    int address = base + offset;
+    if ((base | address) < 0 || address > memory.end - 4) {
+      throw memory.outside(base < 0 ? base : address);
+    }
+    INTS.set(memory.bytes, address, value);
+  }
+
+  /** An instruction of the guest. */
+  public static long memoryReadLong(int base, int offset, GuestMemory memory) {
+    int address = base + offset;
+    if ((base | address) < 0 || address > memory.end - 8) {
+      throw memory.outside(base < 0 ? base : address);
+    }
+    return (long) LONGS.get(memory.bytes, address);
+  }
+
+  /** An instruction of the guest. */
+  public static void memoryWriteLong(int base, long value, int offset, GuestMemory memory) {
+    int address = base + offset;
+    if ((base | address) < 0 || address > memory.end - 8) {
+      throw memory.outside(base < 0 ? base : address);
+    }
+    LONGS.set(memory.bytes, address, value);
   }
 
   private Trap outside(int address) {

@@ -25,7 +25,6 @@ final class WasmMachine implements Machine {
   /** Registers are stored in checkpoints, so their layout has a number. */
   private static final int FORMAT = 1;
 
-  private final Instance instance;
   private final GuestMemory memory;
   private final CallStack stack;
   private final Sockets sockets;
@@ -37,7 +36,7 @@ final class WasmMachine implements Machine {
 
   WasmMachine(
       WasmProgram program, List<String> arguments, List<String> environment, Watchdog watchdog) {
-    this.instance = program.instantiate(this::systemCall);
+    Instance instance = program.instantiate(this::systemCall);
     this.memory = (GuestMemory) instance.memory();
     this.stack = program.stackOf(instance);
     this.sockets = new Sockets(memory);
@@ -133,8 +132,8 @@ final class WasmMachine implements Machine {
       out.writeLong(position);
       out.writeInt(memory.pages());
       out.writeInt(memory.maximumPages());
-      for (int i = 0; i < globals(); i++) {
-        out.writeLong(instance.global(i).getValue());
+      for (long global : memory.globals) {
+        out.writeLong(global);
       }
       Registers.writeBytes(out, stack.saved());
       wasi.write(out);
@@ -154,8 +153,8 @@ final class WasmMachine implements Machine {
       position = in.readLong();
       memory.growTo(in.readInt());
       memory.limitTo(in.readInt());
-      for (int i = 0; i < globals(); i++) {
-        instance.global(i).setValue(in.readLong());
+      for (int i = 0; i < memory.globals.length; i++) {
+        memory.globals[i] = in.readLong();
       }
       stack.restore(Registers.readBytes(in));
       wasi.read(in);
@@ -163,10 +162,6 @@ final class WasmMachine implements Machine {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private int globals() {
-    return instance.module().globalSection().globalCount();
   }
 
   @Override

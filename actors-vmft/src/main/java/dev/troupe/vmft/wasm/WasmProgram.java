@@ -5,18 +5,21 @@ import dev.troupe.vmft.machine.Program;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.objectweb.asm.MethodTooLargeException;
 import run.endive.compiler.InterpreterFallback;
-import run.endive.compiler.MachineFactoryCompiler;
-import run.endive.runtime.CompiledModule;
+import run.endive.compiler.internal.ByteClassCollector;
+import run.endive.compiler.internal.Compiler;
+import run.endive.runtime.GlobalInstance;
 import run.endive.runtime.HostFunction;
 import run.endive.runtime.ImportValues;
 import run.endive.runtime.Instance;
 import run.endive.wasm.WasmEngineException;
 import run.endive.wasm.WasmModule;
 import run.endive.wasm.types.Import;
-import run.endive.wasm.types.MemoryLimits;
+import run.endive.wasm.types.MutabilityType;
+import run.endive.wasm.types.ValType;
 
 /** A module as JVM classes. */
 final class WasmProgram implements Program {
@@ -64,12 +67,13 @@ final class WasmProgram implements Program {
       }
     }
     var compiler =
-        MachineFactoryCompiler.builder(module)
+        Compiler.builder(module)
+            .withClassCollectorFactory(ByteClassCollector::new)
             .withInterpreterFallback(InterpreterFallback.FAIL)
             .withInterpretedFunctions(interpreted)
             .withMaxFunctionsPerClass(FUNCTIONS_PER_CLASS);
     try {
-      return new Compiled(((CompiledModule) compiler.compile()).machineFactory(), interpreted);
+      return new Compiled(GuestClasses.load(compiler.build().compile().collector()), interpreted);
     } catch (WasmEngineException e) {
       if (e.getCause() instanceof MethodTooLargeException && mostInstructions > 0) {
         return compile(module, mostInstructions / 2);
@@ -100,16 +104,52 @@ final class WasmProgram implements Program {
               call.type(),
               (self, arguments) -> host.call(function, call, arguments)));
     }
+    long[] globals = new long[module.globalSection().globalCount()];
+    AtomicInteger numbers = new AtomicInteger();
     return Instance.builder(module)
+        .withGlobalFactory(
+            (value, high, type, mutability) ->
+                new Global(globals, numbers.getAndIncrement(), value, type, mutability))
         .withStart(false)
         .withImportValues(imports.build())
-        .withMemoryFactory(limits -> memory(limits, maxPages))
+        .withMemoryFactory(
+            limits ->
+                new GuestMemory(
+                    limits.initialPages(),
+                    Math.min(limits.maximumPages(), maxPages),
+                    globals,
+                    share))
         .withMachineFactory(code)
         .build();
   }
 
-  private GuestMemory memory(MemoryLimits limits, int maxPages) {
-    return new GuestMemory(limits.initialPages(), Math.min(limits.maximumPages(), maxPages), share);
+  /** How code that is not rewritten reaches {@link GuestMemory#globals}. */
+  private static final class Global extends GlobalInstance {
+    private final long[] values;
+    private final int number;
+
+    @SuppressWarnings("deprecation") // a builder makes no subclass
+    Global(long[] values, int number, long value, ValType type, MutabilityType mutability) {
+      super(value, 0, type, mutability);
+      this.values = values;
+      this.number = number;
+      values[number] = value;
+    }
+
+    @Override
+    public long getValue() {
+      return values[number];
+    }
+
+    @Override
+    public long getValueLow() {
+      return values[number];
+    }
+
+    @Override
+    public void setValue(long value) {
+      values[number] = value;
+    }
   }
 
   CallStack stackOf(Instance instance) {

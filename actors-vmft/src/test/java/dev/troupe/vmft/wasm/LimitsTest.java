@@ -36,6 +36,10 @@ class LimitsTest {
       value = {
         "(i32.store (i32.const 262141) (i32.const 1)) | a bad pointer: the access at 0x3fffd",
         "(drop (i64.load (i32.const -4))) | a bad pointer: the access at 0xfffffffc",
+        "(drop (i32.load8_u offset=262143 (i32.const 1))) | a bad pointer: the access at 0x40000",
+        "(i32.store8 offset=8 (i32.const -4) (i32.const 1)) | a bad pointer: the access at 0xfffffffc",
+        "(drop (i32.load offset=0x7ffffffe (i32.const 0x7fffffff))) | a bad pointer",
+        "(i64.store offset=262137 (i32.const 0) (i64.const 1)) | a bad pointer",
         "(memory.fill (i32.const 8) (i32.const 1) (i32.const -1)) | a bad pointer",
         "(memory.copy (i32.const 0) (i32.const 1) (i32.const 262144)) | a bad pointer",
         "(drop (call $fd_write (i32.const 1) (i32.const 0) (i32.const 1) (i32.const 8))) | a bad pointer",
