@@ -112,7 +112,9 @@ final class GuestCalls implements AutoCloseable {
   private boolean runs(GuestStatus guest) {
     long nodes =
         cluster.playing(VmNode.ROLE).stream().filter(ClusterDirectory.Node::reachable).count();
-    return (nodes > 1 ? guest.isReady() : guest.isServing()) && guest.gateways().size() >= nodes;
+    // The arbiter may know of a new node before this one does.
+    boolean isOnlyNode = nodes <= 1 && guest.gateways().size() <= 1 && guest.backup().isEmpty();
+    return (isOnlyNode ? guest.isServing() : guest.isReady()) && guest.gateways().size() >= nodes;
   }
 
   private void logs(Call call) throws IOException {
