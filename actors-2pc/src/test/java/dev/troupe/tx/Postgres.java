@@ -3,10 +3,9 @@ package dev.troupe.tx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.troupe.testkit.process.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,10 +81,7 @@ final class Postgres {
   /** Starts the server, on another port each time. */
   void start(int maxPreparedTransactions) throws IOException, InterruptedException {
     stop();
-    try (ServerSocket free =
-        new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
-      port = free.getLocalPort();
-    }
+    port = FreePorts.one();
     server =
         spawn(
             "postgres",

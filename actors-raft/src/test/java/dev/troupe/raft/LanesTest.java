@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.raft.RaftMessage.TimeoutNow;
 import dev.troupe.raft.lane.LaneHello;
 import dev.troupe.raft.lane.Lanes;
+import dev.troupe.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -132,7 +133,7 @@ class LanesTest {
   @Test
   void aNodeThatStartsAgainIsFoundAtItsNewPort() throws Exception {
     Node a = start();
-    Node b = start();
+    Node b = start(FreePorts.one(), "");
     String address = b.address();
     int port = b.arteryPort();
     awaitLane(a, address);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testkit.process.FreePorts;
 import dev.troupe.testkit.process.TcpRelay;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -74,12 +75,6 @@ class DeadLinksTest {
     }
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return any.getLocalPort();
-    }
-  }
-
   private static void await(String what, BooleanSupplier condition) {
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (!condition.getAsBoolean()) {
@@ -90,8 +85,8 @@ class DeadLinksTest {
 
   @Test
   void aLaneWithoutAnswersIsGivenUpAndMadeAnew() throws Exception {
-    int port = freePort();
-    int lanePort = freePort();
+    int port = FreePorts.one();
+    int lanePort = FreePorts.one();
     try (TcpRelay remoting = TcpRelay.to(port, new InetSocketAddress(BEHIND_RELAYS, port));
         TcpRelay lane = TcpRelay.to(lanePort, new InetSocketAddress(BEHIND_RELAYS, lanePort))) {
       assertThat(remoting.port()).isEqualTo(port);
