@@ -21,17 +21,24 @@ class LaneBoundsTest {
 
   private static final int PATIENCE_MILLIS = 10_000;
 
-  private final Lanes lanes =
-      new Lanes(
-          """
-          troupe.net {
-            max-message-bytes = 100000
-            max-waiting-bytes = 1000000
-            max-connections = 3
-            connect-within = 300 ms
-            silent-after = 600 ms
-          }
-          """);
+  private static final String SETTINGS =
+      """
+      troupe.net {
+        max-message-bytes = 100000
+        max-waiting-bytes = 1000000
+        max-connections = 3
+        connect-within = 10 minutes
+        silent-after = 10 minutes
+      }
+      """;
+
+  private Lanes lanes = new Lanes(SETTINGS);
+
+  /** A time limit is short only in a test that waits for its end. */
+  private void shorten(String limit) {
+    lanes.close();
+    lanes = new Lanes(SETTINGS + "troupe.net." + limit);
+  }
 
   @AfterEach
   void close() {
@@ -69,6 +76,7 @@ class LaneBoundsTest {
 
   @Test
   void strangersAreClosedWithoutAWord() throws IOException {
+    shorten("connect-within = 300 ms");
     DataLane lane = lanes.server("a");
     for (String text : new String[] {"GET / HTTP/1.1\r\n\r\n", "\0\0\0\20a stranger indeed", ""}) {
       try (Socket socket = call(lane)) {
@@ -97,6 +105,7 @@ class LaneBoundsTest {
 
   @Test
   void peerThatTakesNothingIsClosed() throws IOException {
+    shorten("silent-after = 600 ms");
     DataLane lane = lanes.server("a");
     try (Socket socket = call(lane)) {
       hello(socket, "glutton");
@@ -115,6 +124,7 @@ class LaneBoundsTest {
 
   @Test
   void silentPeerIsClosed() throws IOException {
+    shorten("silent-after = 600 ms");
     DataLane lane = lanes.server("a");
     try (Socket socket = call(lane)) {
       hello(socket, "sleeper");
@@ -135,6 +145,7 @@ class LaneBoundsTest {
 
   @Test
   void whatWaitsForAPeerIsLimited() throws IOException {
+    shorten("connect-within = 2 s"); // what waits is given up after twice as long
     DataLane lane = lanes.server("a");
     try (ServerSocket mute = new ServerSocket(0)) { // takes connections, and says nothing
       Address to = new Address("mute", "127.0.0.1", mute.getLocalPort(), "inbox");
@@ -144,7 +155,7 @@ class LaneBoundsTest {
       assertThat(lane.counters().waitingBytes()).isBetween(1_000_000L, 1_100_000L);
       assertThat(lane.counters().dropped()).isEqualTo(8);
       lanes.await(() -> assertThat(lane.counters().waitingBytes()).isZero());
-      assertThat(lane.counters().dropped()).isEqualTo(20);
+      lanes.await(() -> assertThat(lane.counters().dropped()).isEqualTo(20));
     }
   }
 

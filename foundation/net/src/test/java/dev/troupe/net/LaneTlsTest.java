@@ -19,12 +19,22 @@ class LaneTlsTest {
   private static LaneSettings.Tls otherName;
   private static LaneSettings.Tls otherAuthority;
 
-  private final Lanes lanes =
-      new Lanes(
-          """
-          troupe.net.connect-within = 1 s
-          pekko.remote.artery.ssl.rotating-keys-engine.ssl-context-cache-ttl = 1 ms
-          """);
+  private Lanes lanes = connectingWithin("30 s");
+
+  private static Lanes connectingWithin(String limit) {
+    return new Lanes(
+        """
+        troupe.net.connect-within = %s
+        pekko.remote.artery.ssl.rotating-keys-engine.ssl-context-cache-ttl = 1 ms
+        """
+            .formatted(limit));
+  }
+
+  /** For a test that waits until a message is given up. A first handshake may take longer. */
+  private void giveUpSoon() {
+    lanes.close();
+    lanes = connectingWithin("1 s");
+  }
 
   @BeforeAll
   static void issue() throws Exception {
@@ -60,6 +70,7 @@ class LaneTlsTest {
 
   @Test
   void nobodyElseGetsIn() {
+    giveUpSoon();
     DataLane server = server(ours);
     Address to = lanes.inboxOf(server);
     DataLane[] strangers = {
@@ -78,6 +89,7 @@ class LaneTlsTest {
 
   @Test
   void callerDoesNotSpeakToStrangers() {
+    giveUpSoon();
     DataLane client = client("client", ours);
     DataLane[] strangers = {server(otherName), server(otherAuthority), lanes.server("a")};
     for (DataLane stranger : strangers) {

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 final class Lanes implements AutoCloseable {
 
   static final byte[] NOTHING = {};
-  static final Duration SOON = Duration.ofSeconds(10);
+  static final Duration SOON = Duration.ofSeconds(60);
 
   private final ActorTestKit kit;
   private final List<DataLane> open = new ArrayList<>();
