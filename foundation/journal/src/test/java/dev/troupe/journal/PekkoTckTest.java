@@ -23,9 +23,15 @@ class PekkoTckTest {
 
   private static final int SNAPSHOT_TESTS = 13;
 
+  /** The kit's first answer waits until RocksDB is unpacked and the folder is opened. */
+  private static Config config(Path dir) {
+    return ConfigFactory.parseString("pekko.test.single-expect-default = 60 s")
+        .withFallback(TestStores.config(dir));
+  }
+
   @TestFactory
   Stream<DynamicTest> journal(@TempDir Path dir) {
-    return ScalaTests.of(new Journal(TestStores.config(dir)), JOURNAL_TESTS);
+    return ScalaTests.of(new Journal(config(dir)), JOURNAL_TESTS);
   }
 
   /** The kit has no switch for tags, so an adapter gives one to each of its events. */
@@ -33,9 +39,9 @@ class PekkoTckTest {
   Stream<DynamicTest> journalWithTags(@TempDir Path dir) {
     String tagging =
         "troupe.journal { event-adapters.tag = \"%s\", event-adapter-bindings.\"java.lang.Object\" = tag }";
-    Config config = ConfigFactory.parseString(tagging.formatted(Tagging.class.getName()));
+    Config tags = ConfigFactory.parseString(tagging.formatted(Tagging.class.getName()));
     Stream<DynamicTest> kit =
-        ScalaTests.of(new Journal(config.withFallback(TestStores.config(dir))), JOURNAL_TESTS);
+        ScalaTests.of(new Journal(tags.withFallback(config(dir))), JOURNAL_TESTS);
     try (EventStore store = TestStores.open(dir)) {
       assertThat(store.page(Streams.tag("kit"), 1, 1, 1).highest())
           .isGreaterThan(5 * JOURNAL_TESTS);
@@ -58,7 +64,7 @@ class PekkoTckTest {
 
   @TestFactory
   Stream<DynamicTest> snapshotStore(@TempDir Path dir) {
-    return ScalaTests.of(new Snapshots(TestStores.config(dir)), SNAPSHOT_TESTS);
+    return ScalaTests.of(new Snapshots(config(dir)), SNAPSHOT_TESTS);
   }
 
   static final class Journal extends JavaJournalSpec {
