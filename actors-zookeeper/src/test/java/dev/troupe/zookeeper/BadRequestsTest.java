@@ -181,10 +181,12 @@ class BadRequestsTest {
         assertThat(client.next().xid()).isEqualTo(-8);
       }
       byte[] read = request(1, OpCode.exists, jute(new ExistsRequest(paths.get(0), false)));
+      ByteBuffer reads = ByteBuffer.allocate(1_000 * read.length);
+      while (reads.hasRemaining()) {
+        reads.put(read);
+      }
       for (int round = 0; round < 100; round++) {
-        for (int i = 0; i < 1_000; i++) {
-          client.send(read);
-        }
+        client.send(reads.array());
         for (int i = 0; i < 1_000; i++) {
           assertThat(client.next().error()).isZero();
         }
