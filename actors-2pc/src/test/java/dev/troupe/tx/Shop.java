@@ -1,5 +1,7 @@
 package dev.troupe.tx;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
@@ -12,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -123,6 +126,16 @@ final class Shop {
       system.getWhenTerminated().toCompletableFuture().join();
       lane.close();
       threads.shutdown();
+      awaitLastCall();
+    }
+  }
+
+  /** A scan that is still under way would open the database again behind the test's back. */
+  private void awaitLastCall() {
+    try {
+      assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
     }
   }
 
