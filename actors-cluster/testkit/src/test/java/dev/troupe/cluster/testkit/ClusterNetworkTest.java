@@ -11,8 +11,11 @@ import dev.troupe.net.DataLane;
 import dev.troupe.net.Fenced;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.testkit.process.FreePorts;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -177,14 +180,21 @@ class ClusterNetworkTest {
     send("n2", "n1", new Parcel(1, new byte[2_000_000], false));
     inbox.awaitAssert(
         () -> assertThat(node("n2").remotingCounters().dropped()).isEqualTo(dropped + 1));
-    assertThat(node("n2").remotingCounters().waitingBytes()).isZero();
+    inbox.awaitAssert(() -> assertThat(node("n2").remotingCounters().waitingBytes()).isZero());
 
     CLUSTER.heal();
+    // Until the newest note has come, so that none is left for the inbox of the next test.
+    List<Integer> received = new ArrayList<>();
+    AtomicInteger newest = new AtomicInteger(1);
     inbox.awaitAssert(
         () -> {
-          send("n2", "n1", Parcel.note(2));
-          return assertThat(inbox.receiveMessage(ofSeconds(1)).number()).isEqualTo(2);
+          send("n2", "n1", Parcel.note(newest.incrementAndGet()));
+          do {
+            received.add(inbox.receiveMessage(ofSeconds(1)).number());
+          } while (!received.contains(newest.get()));
+          return received;
         });
+    assertThat(received).doesNotContain(1);
   }
 
   @Test
