@@ -69,6 +69,7 @@ class DamagedSnapshotOnDiskTest {
                 """
                 pekko.remote.artery.advanced.maximum-frame-size = 2 MiB
                 pekko.remote.artery.advanced.compression.actor-refs.max = off
+                pekko.cluster.downing-provider-class = "" # who is away stays a member
                 troupe.raft.membership.founding-wait = forever
                 troupe.raft.client.request-timeout = 10 s
                 troupe.raft.snapshot.log-bytes = 10 KiB

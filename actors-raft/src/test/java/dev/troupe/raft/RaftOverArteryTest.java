@@ -42,11 +42,16 @@ class RaftOverArteryTest {
 
   @BeforeEach
   void prepare() {
+    prepare("");
+  }
+
+  private void prepare(String more) {
     cluster =
         RealCluster.of(dir, "n1", "n2", "n3", "n4")
             .config(
                 """
                 pekko.loglevel = INFO
+                pekko.cluster.downing-provider-class = "" # who is away stays a member
                 pekko.remote.artery.advanced.maximum-frame-size = 2 MiB
                 pekko.remote.artery.advanced.compression.actor-refs.max = off
                 troupe.raft.membership.founding-wait = 10 s
@@ -55,7 +60,8 @@ class RaftOverArteryTest {
                 troupe.raft.client.request-timeout = 30 s
                 troupe.raft.snapshot.log-bytes = 200 KiB
                 troupe.raft.snapshot.keep-bytes = 10 KiB
-                """)
+                """
+                    + more)
             .configOfNode(
                 node ->
                     ConfigFactory.parseString(
@@ -224,6 +230,9 @@ class RaftOverArteryTest {
 
   @Test
   void aMemberIsAddedAndTakesOver() throws Exception {
+    cluster.close();
+    // A transfer is given up after one election timeout.
+    prepare("troupe.raft { election-timeout-min = 3 s, election-timeout-max = 4 s }");
     startThree();
     call("n1", Call.Kind.WRITE, "before=1");
     List<String> all = List.of("n1", "n2", "n3", "n4");

@@ -43,7 +43,7 @@ class SlowMachineTest {
   private final Roles roles = new Roles("g");
   private RealCluster cluster;
 
-  private void start(String logBytes) {
+  private void start(String logBytes, String elections) {
     cluster =
         RealCluster.of(dir, "n1", "n2", "n3")
             .config(
@@ -57,9 +57,10 @@ class SlowMachineTest {
                   max-append-bytes = 32 KiB
                   client.request-timeout = 30 s
                   snapshot { log-bytes = %s, keep-bytes = 32 KiB }
+                  %s
                 }
                 """
-                    .formatted(BOUND, WINDOW, logBytes))
+                    .formatted(BOUND, WINDOW, logBytes, elections))
             .configOfNode(
                 node ->
                     ConfigFactory.parseString(
@@ -88,15 +89,16 @@ class SlowMachineTest {
   /** It takes what the bounds allow, stays a follower of the same leader, and comes on later. */
   @Test
   void aFollowerTakesNoMoreThanItsBoundsAllowUntilItHasCaughtUp() throws Exception {
-    start("32 MiB");
+    // A pause of the whole JVM must not end the term.
+    start("32 MiB", "election-timeout-min = 3 s, election-timeout-max = 4 s");
     String leader = roles.awaitLeader(THREE, Duration.ofSeconds(30));
     write(leader, "first=1").outcome.get(30, TimeUnit.SECONDS);
     String slow = THREE.stream().filter(node -> !node.equals(leader)).findFirst().get();
-    long term = status(slow).term();
+    long term = status(leader).term();
     gates.put(slow, new CountDownLatch(1));
 
     writeMuch(leader);
-    long until = System.nanoTime() + Duration.ofSeconds(3).toNanos(); // elections are due by then
+    long until = System.nanoTime() + Duration.ofSeconds(5).toNanos(); // elections are due by then
     while (System.nanoTime() < until) {
       write(leader, "k=1").outcome.get(30, TimeUnit.SECONDS);
     }
@@ -118,7 +120,7 @@ class SlowMachineTest {
   @Test
   @Tag("slow")
   void aFollowerThatStandsStillTakesNoSnapshotAfterSnapshot() throws Exception {
-    start("128 KiB");
+    start("128 KiB", "");
     String leader = roles.awaitLeader(THREE, Duration.ofSeconds(30));
     write(leader, "first=1").outcome.get(30, TimeUnit.SECONDS);
     String slow = THREE.stream().filter(node -> !node.equals(leader)).findFirst().get();
@@ -190,7 +192,7 @@ class SlowMachineTest {
     public byte[] apply(long index, long timeMillis, byte[] command) {
       try {
         CountDownLatch gate = gates.get(node);
-        if (gate != null && !gate.await(60, TimeUnit.SECONDS)) {
+        if (gate != null && !gate.await(10, TimeUnit.MINUTES)) {
           throw new IllegalStateException("nobody has opened the gate of " + node);
         }
       } catch (InterruptedException e) {

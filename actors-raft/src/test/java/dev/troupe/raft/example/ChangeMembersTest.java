@@ -91,6 +91,8 @@ class ChangeMembersTest {
             pekko.remote.artery.advanced.maximum-frame-size = 2 MiB
             pekko.remote.artery.advanced.compression.actor-refs.max = off
             troupe.raft.membership.founding-wait = forever
+            # An election makes a change's outcome unknown, and a transfer has one such timeout.
+            troupe.raft { election-timeout-min = 3 s, election-timeout-max = 4 s }
             """)
         .configOfNode(
             node ->

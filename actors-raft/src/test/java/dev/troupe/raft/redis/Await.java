@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 /** Waits for what only the operating system and other threads bring about. */
 final class Await {
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private Await() {}
 

@@ -9,6 +9,8 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.troupe.raft.CallFailure;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,7 @@ class BadInputTest {
             "troupe.redis.stall-timeout = 300ms", "troupe.redis.output-high-water = 64 KiB");
     bystander = redis.connect();
     assertThat(bystander.ask("SET a 1")).isEqualTo("+OK");
+    log.list = new CopyOnWriteArrayList<>(); // other threads add to it while it is read
     log.start();
     logger.addAppender(log);
   }
@@ -50,7 +53,7 @@ class BadInputTest {
   }
 
   private List<String> warnings() {
-    return List.copyOf(log.list).stream()
+    return log.list.stream()
         .filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
         .map(ILoggingEvent::getFormattedMessage)
         .toList();
@@ -170,11 +173,16 @@ class BadInputTest {
 
   @Test
   void aClientThatReadsSlowlyGetsAll() {
-    bystander.send(RawClient.encode("SET", "large", "x".repeat(100_000))).reply();
-    try (RawClient client = redis.connect()) {
+    // All of the reading takes longer than the limit, and a pause of the JVM does not.
+    try (Redis other =
+            Redis.start(
+                "troupe.redis { stall-timeout = 2s, output-high-water = 64 KiB, request-timeout = 60s }");
+        RawClient client = other.connect()) {
+      client.send(RawClient.encode("SET", "large", "x".repeat(100_000))).reply();
       client.send(RawClient.encode("GET", "large").repeat(500));
       for (int i = 0; i < 500; i++) {
         assertThat(client.reply()).hasSize(100_000);
+        LockSupport.parkNanos(5_000_000);
       }
       assertThat(warnings()).isEmpty();
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +30,7 @@ class RealDiskTest {
 
   @BeforeEach
   void listen() {
+    log.list = new CopyOnWriteArrayList<>(); // other threads add to it while it is read
     log.start();
     logger.addAppender(log);
   }
@@ -40,7 +42,7 @@ class RealDiskTest {
 
   /** The lines about this test's folder alone. */
   private List<String> lines(String text) {
-    return List.copyOf(log.list).stream()
+    return log.list.stream()
         .map(RealDiskTest::textOf)
         .filter(line -> line.contains(text) && line.contains(folder.toString()))
         .toList();

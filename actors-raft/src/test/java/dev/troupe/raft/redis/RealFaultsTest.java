@@ -48,6 +48,13 @@ class RealFaultsTest {
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(LIMIT.plus(MORE));
   }
 
+  /** For what must succeed: the other ports give a command only a second. */
+  private static String patiently(RealGroup group, String member, String command) {
+    try (RawClient client = group.connect(member, "troupe.redis.request-timeout = 20 s")) {
+      return client.ask(command);
+    }
+  }
+
   @Test
   void withoutALeaderEachCommandIsRefusedInTimeAndNeverExecuted() {
     try (RealGroup group = new RealGroup(folder, GROUP_LIMIT, "n1", "n2", "n3").start("n1");
@@ -68,7 +75,7 @@ class RealFaultsTest {
       inTime(() -> assertThat(client.ask("PING")).isEqualTo("+PONG"));
       group.start("n2");
       Await.until(() -> client.ask("SET later 1").equals("+OK"));
-      assertThat(client.ask("EXISTS a b c n")).isEqualTo(":0");
+      assertThat(patiently(group, "n1", "EXISTS a b c n")).isEqualTo(":0");
     }
   }
 
@@ -116,8 +123,8 @@ class RealFaultsTest {
           RawClient reads = new RawClient(port);
           RawClient told = group.connect(cut, REQUEST_TIMEOUT, TELLS);
           RawClient beside = group.connect(other, REQUEST_TIMEOUT, TELLS)) {
-        assertThat(closes.ask("SET a old")).isEqualTo("+OK");
-        assertThat(told.ask("SET b old")).isEqualTo("+OK");
+        assertThat(patiently(group, cut, "SET a old")).isEqualTo("+OK");
+        assertThat(patiently(group, cut, "SET b old")).isEqualTo("+OK");
         group.cluster.isolate(cut);
         inTime(
             () -> {
@@ -136,9 +143,16 @@ class RealFaultsTest {
         inTime(() -> assertThat(told.ask("SET e 1")).startsWith("-CLUSTERDOWN"));
         group.cluster.heal();
         Await.until(() -> told.ask("SET healed 1").equals("+OK"));
-        assertThat(reads.ask("GET a")).isEqualTo("new");
-        assertThat(told.ask("GET e")).isEqualTo("nil");
-        assertThat(told.ask("EXISTS c d")).as("all of a transaction or nothing").isIn(":0", ":2");
+        Await.until(
+            () -> {
+              String read = reads.ask("GET a");
+              assertThat(read).matches("new|-(CLUSTERDOWN|TRYAGAIN).*");
+              return read.equals("new");
+            });
+        assertThat(patiently(group, cut, "GET e")).isEqualTo("nil");
+        assertThat(patiently(group, cut, "EXISTS c d"))
+            .as("all of a transaction or nothing")
+            .isIn(":0", ":2");
       }
     }
   }
@@ -150,7 +164,7 @@ class RealFaultsTest {
       String cut = group.leader();
       int port = group.listen(cut, "troupe.redis.request-timeout = 500 ms", CLOSES);
       try (RawClient first = group.connect(cut, REQUEST_TIMEOUT, TELLS)) {
-        assertThat(first.ask("SET a 1")).isEqualTo("+OK");
+        assertThat(patiently(group, cut, "SET a 1")).isEqualTo("+OK");
         group.cluster.isolate(cut);
         // What comes at the same time may be taken as a whole: there is room when it comes.
         Set<String> refused = new TreeSet<>(refused(port, "early", 20));
@@ -159,7 +173,7 @@ class RealFaultsTest {
         refused.addAll(late);
         group.cluster.heal();
         Await.until(() -> first.ask("SET healed 1").equals("+OK"));
-        assertThat(first.ask("EXISTS " + String.join(" ", refused))).isEqualTo(":0");
+        assertThat(patiently(group, cut, "EXISTS " + String.join(" ", refused))).isEqualTo(":0");
       }
     }
   }
