@@ -42,6 +42,8 @@ class OutsideClientsTest {
     cluster =
         TroupeCluster.ofVoters(3)
             .config(PortSettings.SECTION + " {" + Ports.secured(folder) + "}")
+            // pgbench gives up at a takeover, and loading its tables fills a small machine.
+            .config("troupe.aurora.volume.writer-timeout = 30 s")
             .with(AuroraNode::get)
             .start();
     String other = writer(cluster).equals("n1") ? "n2" : "n1";

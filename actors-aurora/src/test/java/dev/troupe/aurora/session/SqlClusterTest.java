@@ -79,24 +79,26 @@ class SqlClusterTest {
 
   /** Does what the manual asks of a client after a takeover. */
   private static void finish(SqlSession session, CompletionStage<?> attempt, int id) {
-    Throwable error = await(attempt.handle((result, failure) -> failure));
-    if (error == null) {
-      return;
+    boolean mayHaveCommitted = false;
+    for (Throwable error = errorOf(attempt);
+        error != null;
+        error = errorOf(transfer(session, id))) {
+      Reason reason = ((SqlException) error).reason();
+      if (mayHaveCommitted && reason == Reason.SQL) {
+        assertThat(error).hasMessageContaining("done.id");
+        run(session, "ROLLBACK");
+        return;
+      }
+      assertThat(reason).as("%s", error).isIn(Reason.TRANSACTION_LOST, Reason.UNKNOWN_OUTCOME);
+      mayHaveCommitted |= reason == Reason.UNKNOWN_OUTCOME;
+      if (session.transaction() != Transaction.NONE) {
+        run(session, "ROLLBACK");
+      }
     }
-    Reason reason = ((SqlException) error).reason();
-    assertThat(reason).as("%s", error).isIn(Reason.TRANSACTION_LOST, Reason.UNKNOWN_OUTCOME);
-    if (session.transaction() != Transaction.NONE) {
-      run(session, "ROLLBACK");
-    }
-    CompletionStage<?> again = transfer(session, id);
-    if (reason == Reason.UNKNOWN_OUTCOME
-        && await(again.handle((result, failure) -> failure)) instanceof SqlException clash
-        && clash.reason() == Reason.SQL) {
-      assertThat(clash).hasMessageContaining("done.id");
-      run(session, "ROLLBACK");
-    } else {
-      finish(session, again, id);
-    }
+  }
+
+  private static Throwable errorOf(CompletionStage<?> attempt) {
+    return await(attempt.handle((result, failure) -> failure));
   }
 
   private Aurora client(String node) {
