@@ -233,7 +233,7 @@ public final class RealCluster implements AutoCloseable {
   public void close() throws TimeoutException {
     try {
       // All at once, as each waits a second for its last messages.
-      nodes.values().stream().filter(RealNode::isUp).forEach(node -> node.system().terminate());
+      nodes.values().stream().filter(RealNode::isUp).forEach(RealNode::beginCrash);
       for (RealNode node : nodes.values()) {
         node.crash();
       }

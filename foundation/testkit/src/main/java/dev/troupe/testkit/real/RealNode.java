@@ -133,17 +133,22 @@ public final class RealNode {
    */
   public void crash() throws TimeoutException {
     if (isUp()) {
+      beginCrash();
       ActorSystem<Object> ending = system;
       system = null;
-      // Else the end of Pekko's cluster actor begins all phases, beside the actors that still run.
-      var unused =
-          CoordinatedShutdown.get(ending)
-              .run(
-                  CoordinatedShutdown.unknownReason(),
-                  Optional.of(CoordinatedShutdown.PhaseActorSystemTerminate()));
-      ending.terminate();
       await("crash", ending.getWhenTerminated().toCompletableFuture());
     }
+  }
+
+  /** Does not wait for the end, and may be repeated. */
+  void beginCrash() {
+    // Else the end of Pekko's cluster actor begins all phases, beside the actors that still run.
+    var unused =
+        CoordinatedShutdown.get(system)
+            .run(
+                CoordinatedShutdown.unknownReason(),
+                Optional.of(CoordinatedShutdown.PhaseActorSystemTerminate()));
+    system.terminate();
   }
 
   private void await(String what, java.util.concurrent.CompletableFuture<Done> end)

@@ -58,20 +58,23 @@ class RealClusterTest {
   }
 
   @Test
-  void aCrashRunsNoTaskOfAnOrderlyStop() throws TimeoutException {
-    try (RealCluster cluster = RealCluster.of(folder, "n1").start()) {
-      CoordinatedShutdown shutdown = CoordinatedShutdown.get(cluster.node("n1").system());
-      AtomicBoolean hasRun = new AtomicBoolean();
-      shutdown.addTask(
-          CoordinatedShutdown.PhaseBeforeServiceUnbind(),
-          "watch",
-          () -> {
-            hasRun.set(true);
-            return CompletableFuture.completedFuture(Done.done());
-          });
+  void aCrashAndTheClustersEndRunNoTaskOfAnOrderlyStop() throws TimeoutException {
+    AtomicBoolean hasRun = new AtomicBoolean();
+    try (RealCluster cluster = RealCluster.of(folder, "n1", "n2", "n3").start()) {
+      for (RealNode node : cluster.nodes()) {
+        CoordinatedShutdown.get(node.system())
+            .addTask(
+                CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+                "watch",
+                () -> {
+                  hasRun.set(true);
+                  return CompletableFuture.completedFuture(Done.done());
+                });
+      }
       cluster.node("n1").crash();
       assertThat(hasRun).isFalse();
     }
+    assertThat(hasRun).isFalse();
   }
 
   @Test
