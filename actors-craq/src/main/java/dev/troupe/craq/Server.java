@@ -303,6 +303,8 @@ final class Server extends AbstractBehavior<Server.Input> {
   }
 
   private Behavior<Input> end() {
+    // The supervisor would stop more than four in an order that no seed decides.
+    getContext().getChildren().forEach(getContext()::stop);
     host.lease().set(null);
     host.network().unregister(NAME);
     members.forEach(member -> host.network().unregister(member.path().name()));
