@@ -40,7 +40,7 @@ record Configuration(
 
   record WriterAppointed(String node, long life) implements Event {}
 
-  record LogCut(Point at) implements Event {}
+  record LogCut(Point at, long seenBelow) implements Event {}
 
   record DrainedChanged(String node, long disk, boolean drained) implements Event {}
 
@@ -73,7 +73,7 @@ record Configuration(
       return with(epoch.recovering(), appointed.node(), appointed.life(), drained);
     }
     if (event instanceof LogCut cut) {
-      return with(epoch.cutAt(cut.at()), writer, writerLife, drained);
+      return with(epoch.cutAt(cut.at(), cut.seenBelow()), writer, writerLife, drained);
     }
     DrainedChanged changed = (DrainedChanged) event;
     Map<String, Long> nodes = new TreeMap<>(drained);

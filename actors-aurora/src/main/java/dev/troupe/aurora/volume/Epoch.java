@@ -10,7 +10,7 @@ import java.util.List;
  * @param open whether its writer has recovered, and may append
  * @param cut where the last recovery ended the log
  * @param firstLsn what the last open writer began with; 0 if there has been none
- * @param annulled the truncation ranges of all recoveries (§4.3), in their order
+ * @param annulled the truncation ranges (§4.3) that a segment may not have seen yet, in their order
  */
 record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> annulled) {
   static final Epoch NONE = new Epoch(0, false, Point.ZERO, 0, List.of());
@@ -33,21 +33,20 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
     return new Epoch(number + 1, false, cut, firstLsn, annulled);
   }
 
-  /** Annuls each LSN above the point that an earlier writer can have given. */
-  Epoch cutAt(Point point) {
+  /**
+   * Annuls each LSN above the point that an earlier writer can have given.
+   *
+   * @param seenBelow all segments have the ranges below this LSN on their disks, so those can go
+   */
+  Epoch cutAt(Point point, long seenBelow) {
     if (firstLsn == 0) {
       return new Epoch(number + 1, true, point, 1, annulled);
     }
     long through = Math.max(point.lsn(), firstLsn - 1) + ALLOCATION_LIMIT;
     List<Range> ranges = new ArrayList<>(annulled);
-    ranges.removeIf(covered -> covered.after() >= point.lsn());
+    ranges.removeIf(range -> range.through() < seenBelow || range.after() >= point.lsn());
     ranges.add(new Range(point.lsn(), through));
     return new Epoch(number + 1, true, point, through + 1, List.copyOf(ranges));
-  }
-
-  boolean annuls(long lsn) {
-    return lsn < firstLsn
-        && annulled.stream().anyMatch(range -> range.after() < lsn && lsn <= range.through());
   }
 
   /** How many records lie between two points of the log. */

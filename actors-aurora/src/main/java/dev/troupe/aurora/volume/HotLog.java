@@ -36,9 +36,7 @@ final class HotLog {
   }
 
   void add(RedoRecord record) {
-    if (record.lsn() > scl
-        && !epoch.annuls(record.lsn())
-        && records.putIfAbsent(record.lsn(), record) == null) {
+    if (record.lsn() > scl && records.putIfAbsent(record.lsn(), record) == null) {
       bytes += record.change().bytes();
       followLinks();
     }
@@ -57,14 +55,13 @@ final class HotLog {
     durable = durable.orLater(point);
   }
 
-  void enter(Epoch later) {
-    if (later.number() > epoch.number()) {
-      epoch = later;
-      later.annulled().forEach(it -> drop(records.subMap(it.after(), false, it.through(), true)));
-      scl = Objects.requireNonNullElse(records.floorKey(scl), merged);
-      followLinks();
-      learn(later.cut());
-    }
+  /** A replay also brings epochs from before the checkpoint, whose ranges later ones may lack. */
+  void enter(Epoch next) {
+    epoch = next.number() > epoch.number() ? next : epoch;
+    next.annulled().forEach(it -> drop(records.subMap(it.after(), false, it.through(), true)));
+    scl = Objects.requireNonNullElse(records.floorKey(scl), merged);
+    followLinks();
+    learn(next.cut());
   }
 
   /** The pages now have all up to this LSN, which a repair may have moved past the SCL. */

@@ -202,7 +202,8 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private Effect<Event, Configuration> onCut(Configuration configuration, Cut cut) {
     boolean current =
         cut.volume() == configuration.volume() && cut.epoch() == configuration.epoch().number();
-    return persist(current ? List.of(new LogCut(cut.at())) : List.of(), now -> {});
+    long seenBelow = configuration.copies().mapToLong(nodes::seenBelow).min().orElse(0);
+    return persist(current ? List.of(new LogCut(cut.at(), seenBelow)) : List.of(), now -> {});
   }
 
   private Effect<Event, Configuration> onOrder(Configuration configuration, Order order) {

@@ -88,7 +88,16 @@ final class Nodes {
   }
 
   Optional<SegmentReport> report(Copy copy) {
-    return alive(copy.node()).filter(beat -> beat.disk() == copy.disk()).stream()
+    return reportIn(alive(copy.node()), copy);
+  }
+
+  /** An old report will do, because a segment never leaves its epoch for an earlier one. */
+  long seenBelow(Copy copy) {
+    return reportIn(last(copy.node()), copy).map(SegmentReport::seenBelow).orElse(0L);
+  }
+
+  private static Optional<SegmentReport> reportIn(Optional<Heartbeat> heartbeat, Copy copy) {
+    return heartbeat.filter(beat -> beat.disk() == copy.disk()).stream()
         .flatMap(beat -> beat.segments().stream())
         .filter(report -> report.id() == copy.id())
         .findFirst();

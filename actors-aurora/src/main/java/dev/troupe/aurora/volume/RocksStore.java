@@ -8,7 +8,12 @@ import org.rocksdb.Status;
 /** The store in RocksDB. */
 final class RocksStore extends RocksRows implements Store {
   private RocksStore(Path folder, VolumeSettings settings) {
-    super(folder, settings.storeCacheBytes(), settings.writeBufferBytes(), settings.keptFree(), usual -> usual);
+    super(
+        folder,
+        settings.storeCacheBytes(),
+        settings.writeBufferBytes(),
+        settings.keptFree(),
+        usual -> usual);
   }
 
   static Store open(Path folder, VolumeSettings settings) {

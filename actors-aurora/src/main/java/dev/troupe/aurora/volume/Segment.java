@@ -407,7 +407,9 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     pages.scrub(request -> toPeer(host.random.nextInt(), request));
     Segment next = onTick();
     SegmentState state = host.full ? SegmentState.FULL : next.state();
-    host.segments.put(id, new SegmentReport(id, state, hot.scl(), hot.merged(), hot.bytes()));
+    host.segments.put(
+        id,
+        new SegmentReport(id, state, hot.scl(), hot.merged(), hot.bytes(), hot.epoch().firstLsn()));
     return next;
   }
 

@@ -8,7 +8,6 @@ import dev.troupe.aurora.volume.RedoJournal.Stored;
 import dev.troupe.aurora.volume.Segment.Input;
 import dev.troupe.aurora.volume.Segment.Reconfigured;
 import dev.troupe.aurora.volume.VolumeMessage.SegmentReport;
-import dev.troupe.aurora.volume.VolumeStatus.SegmentState;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -111,10 +110,7 @@ final class SegmentLife {
   /** It has forgotten what it acknowledged, so it answers nobody until it is replaced. */
   private Behavior<Input> lost() {
     LOG.warn("Segment {} has lost its journal, and waits to be replaced", parts.id());
-    parts
-        .host()
-        .segments
-        .put(parts.id(), new SegmentReport(parts.id(), SegmentState.AWAY, 0, 0, 0));
+    parts.host().segments.put(parts.id(), SegmentReport.away(parts.id()));
     return Behaviors.receiveMessage(
         input ->
             input instanceof Reconfigured told && isRemoved(parts.id(), told.configuration())

@@ -78,8 +78,7 @@ record StatusRules(Configuration configuration, Nodes nodes) {
   }
 
   private SegmentStatus segment(Copy copy) {
-    SegmentReport report =
-        nodes.report(copy).orElse(new SegmentReport(copy.id(), SegmentState.AWAY, 0, 0, 0));
+    SegmentReport report = nodes.report(copy).orElse(SegmentReport.away(copy.id()));
     return new SegmentStatus(
         copy.id(),
         copy.node(),

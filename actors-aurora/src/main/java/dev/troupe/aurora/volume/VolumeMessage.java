@@ -174,9 +174,23 @@ interface VolumeMessage extends KryoMessage {
       List<Long> proven,
       List<VolumeStatus.ReplicaStatus> replicas) {}
 
-  /** Of a segment; {@code AWAY} means that it has lost its journal. */
+  /**
+   * Of a segment.
+   *
+   * @param state {@code AWAY} means that it has lost its journal
+   * @param seenBelow it has dropped the records of all truncation ranges below this LSN
+   */
   record SegmentReport(
-      long id, VolumeStatus.SegmentState state, long scl, long merged, long redoBytes) {}
+      long id,
+      VolumeStatus.SegmentState state,
+      long scl,
+      long merged,
+      long redoBytes,
+      long seenBelow) {
+    static SegmentReport away(long id) {
+      return new SegmentReport(id, VolumeStatus.SegmentState.AWAY, 0, 0, 0, 0);
+    }
+  }
 
   /** A recovering writer has all records up to the point on four segments. */
   record Cut(long volume, long epoch, Point at) implements ToManager {}

@@ -101,6 +101,74 @@ class RecoveryTest extends Scripted {
   }
 
   @Test
+  void truncationRangesDoNotPileUp() {
+    start(3, "");
+    for (int round = 1; round <= 5; round++) {
+      write(round, 0);
+      replaceWriter();
+      assertThat(world.configuration().epoch().annulled()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aTruncationRangeStaysUntilTheSegmentThatHasItsRecordHasSeenIt() {
+    String away = leaveARecordOnTheWriterAlone();
+    long cut = world.configuration().epoch().cut().lsn();
+    write(3, 0);
+    replaceWriter();
+    assertThat(world.configuration().epoch().annulled())
+        .hasSize(2)
+        .first()
+        .matches(range -> range.after() == cut);
+
+    sim.node(away).restart();
+    write(4, 2);
+    world.awaitMerged();
+  }
+
+  /** The record's event stays in the journal, because its group has nothing to merge. */
+  @Test
+  void aReplayRevivesNoRecordOfARangeThatWasForgotten() {
+    String node = leaveARecordOnTheWriterAlone();
+    sim.node(node).restart();
+    world.awaitSettled();
+    write(3, 0);
+    replaceWriter();
+    assertThat(world.configuration().epoch().annulled()).hasSize(1);
+    world.awaitMerged();
+
+    sim.node(node).crash();
+    sim.node(node).restart();
+    sim.runFor(Duration.ofMillis(100));
+    write(4, 2);
+    world.awaitMerged();
+  }
+
+  /** Returns that node, which is down, once another writer has annulled the record. */
+  private String leaveARecordOnTheWriterAlone() {
+    start(6, "replace-after = 60s");
+    write(1, 0, 2);
+    String old = world.writer();
+    world.carries =
+        sent ->
+            !(sent.content() instanceof Pull) && (records(sent).isEmpty() || sent.to().equals(old));
+    append(old, image(2, 1), 3);
+    sim.runFor(Duration.ofMillis(20));
+    sim.node(old).crash();
+    world.carries = sent -> true;
+    awaitWriter();
+    return old;
+  }
+
+  private void replaceWriter() {
+    sim.runFor(Duration.ofMillis(300)); // the manager hears of the segments' epochs
+    String old = world.writer();
+    sim.node(old).crash();
+    awaitWriter();
+    sim.node(old).restart();
+  }
+
+  @Test
   void aRecoveryWaitsForAReadQuorumOfEachGroup() {
     start(3, "");
     List<Long> late = world.configuration().group(1).members().stream().map(Copy::id).toList();
