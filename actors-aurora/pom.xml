@@ -74,6 +74,10 @@
     <!-- SqlLogicTest reads the files of this suite, which are too large for every build. -->
     <profile>
       <id>soak</id>
+      <properties>
+        <!-- Else the JVM only interprets SQLite's main loop. -->
+        <test.compiler>-XX:-DontCompileHugeMethods</test.compiler>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>net.hydromatic</groupId>
