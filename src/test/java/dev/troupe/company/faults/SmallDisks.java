@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A real small disk for each of three nodes, to be filled by somebody else. */
-final class SmallDisks implements AutoCloseable {
+public final class SmallDisks implements AutoCloseable {
 
   private final Path folder;
   private final List<Path> mounted = new ArrayList<>();
@@ -23,7 +23,7 @@ final class SmallDisks implements AutoCloseable {
   }
 
   /** Skips the test where none can be had. */
-  static SmallDisks mount(Path folder, int mebibytes) throws Exception {
+  public static SmallDisks mount(Path folder, int mebibytes) throws Exception {
     SmallDisks disks = mountIfPossible(folder, mebibytes);
     disks.assumeMounted();
     return disks;
@@ -54,12 +54,12 @@ final class SmallDisks implements AutoCloseable {
   }
 
   /** Where a node's disk is. */
-  Path of(int node) {
+  public Path of(int node) {
     return folder.resolve("disk" + node);
   }
 
   /** Writes a file until only so many bytes are left. */
-  void fill(int node, String file, long left) throws IOException {
+  public void fill(int node, String file, long left) throws IOException {
     assumeMounted();
     byte[] chunk = new byte[left == 0 ? 1024 : 1 << 20];
     try (OutputStream out = Files.newOutputStream(of(node).resolve(file))) {
@@ -72,7 +72,7 @@ final class SmallDisks implements AutoCloseable {
   }
 
   /** Makes room again. */
-  void delete(int node, String file) throws IOException {
+  public void delete(int node, String file) throws IOException {
     Files.delete(of(node).resolve(file));
   }
 

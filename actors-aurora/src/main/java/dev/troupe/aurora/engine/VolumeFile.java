@@ -6,6 +6,7 @@ import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.volume.Change;
 import dev.troupe.aurora.volume.Volume.Snapshot;
+import dev.troupe.aurora.volume.Volume.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +27,7 @@ public final class VolumeFile implements DatabaseFile {
   private static final int SCHEMA_COOKIE = 40;
   private static final int READ_AHEAD = 32;
   private static final int ERASED_AT_ONCE = 4096;
+  private static final int REPORTED_EVERY = 256;
 
   /** What a block may count as redo, with its record's header. */
   private static final int LARGEST_CHANGE = PAGE_BYTES + 128;
@@ -94,6 +96,9 @@ public final class VolumeFile implements DatabaseFile {
     }
     if (position + bytes.length > size()) {
       current = current.withSize(position + bytes.length);
+    }
+    if (dirty.size() % REPORTED_EVERY == 0 && snapshot instanceof Transaction transaction) {
+      transaction.hasChanged((long) dirty.size() * PAGE_BYTES);
     }
     if ((dirty.size() + 1L) * LARGEST_CHANGE > maxRedoBytes) {
       throw new Failure(

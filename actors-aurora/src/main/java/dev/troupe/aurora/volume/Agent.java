@@ -73,6 +73,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
             disk,
             host.settings.holdSegments(),
             host.full,
+            host.isLaden(),
             host.instance,
             List.copyOf(host.segments.values())));
   }

@@ -33,6 +33,7 @@ final class BufferPool implements Volume {
   private volatile Role role = new Role(State.ATTACHING, 0, Optional.empty());
   private Point durable = Point.ZERO;
   private long views;
+  private long uncommittedBytes;
 
   /** Null unless this node may append. */
   private Head head;
@@ -245,12 +246,18 @@ final class BufferPool implements Volume {
   synchronized void makeDurable(Point vdl, List<RedoRecord> records) {
     durable = vdl;
     head.undurableBytes -= RedoRecord.bytes(records);
+    weigh();
     cache.trim(vdl.lsn());
   }
 
   synchronized void abandonHead() {
     head = null;
+    weigh();
     cache.discardAbove(durable.lsn());
+  }
+
+  private void weigh() {
+    host.undurableBytes = uncommittedBytes + (head == null ? 0 : head.undurableBytes);
   }
 
   /** A snapshot, or a transaction. It is made under the lock. */
@@ -263,6 +270,7 @@ final class BufferPool implements Volume {
     private final Head begunAt;
 
     private boolean closed;
+    private long changedBytes;
 
     View(Point point, Head begunAt) {
       this.point = point;
@@ -309,18 +317,32 @@ final class BufferPool implements Volume {
     }
 
     @Override
+    public void hasChanged(long bytes) {
+      synchronized (BufferPool.this) {
+        if (!closed) {
+          uncommittedBytes += bytes - changedBytes;
+          changedBytes = bytes;
+          weigh();
+        }
+      }
+    }
+
+    @Override
     public Commit commit(List<Change> changes) {
       List<Change> real = changes.stream().filter(change -> !change.isEmpty()).toList();
       long bytes = real.stream().mapToLong(Change::bytes).sum();
       synchronized (BufferPool.this) {
         requireNotClosed();
-        close();
-        if (!real.isEmpty()) {
-          requireOpen(begunAt);
-          requireNext(bytes);
-          append(real, bytes);
-        } else if (begunAt != head) {
-          throw notWriter();
+        try {
+          if (!real.isEmpty()) {
+            requireOpen(begunAt);
+            requireNext(bytes);
+            append(real, bytes);
+          } else if (begunAt != head) {
+            throw notWriter();
+          }
+        } finally {
+          close();
         }
         long end = real.isEmpty() ? lsn() : head.point.lsn();
         return new Commit(end, whenDurable(end));
@@ -354,6 +376,7 @@ final class BufferPool implements Volume {
       cache.append(records);
       head.point = new Point(previous, tails);
       head.undurableBytes += bytes;
+      weigh();
       if (head.unsent.isEmpty()) {
         instance.accept(Instance.Signal.APPENDED);
       }
@@ -386,6 +409,7 @@ final class BufferPool implements Volume {
     @Override
     public void close() {
       synchronized (BufferPool.this) {
+        hasChanged(0);
         closed = true;
         pins.remove(this);
       }

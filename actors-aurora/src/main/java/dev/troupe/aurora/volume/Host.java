@@ -33,6 +33,7 @@ final class Host {
   volatile long disk;
   volatile Configuration saved = Configuration.NONE;
   volatile boolean full;
+  volatile long undurableBytes;
   volatile InstanceReport instance =
       new InstanceReport(Volume.State.ATTACHING, 0, 0, 0, false, List.of(), List.of());
   final Map<Long, SegmentReport> segments = new ConcurrentSkipListMap<>();
@@ -72,6 +73,15 @@ final class Host {
 
   long deadline() {
     return now() + settings.callTimeout().toNanos();
+  }
+
+  /** Whether it has so much redo on its heap that the collector may stop it for long. */
+  boolean isLaden() {
+    long most =
+        segments.values().stream()
+            .mapToLong(SegmentReport::redoBytes)
+            .reduce(undurableBytes, Math::max);
+    return most / 2 > settings.mergeBytes();
   }
 
   Optional<String> manager() {

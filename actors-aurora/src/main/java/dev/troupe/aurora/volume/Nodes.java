@@ -69,6 +69,11 @@ final class Nodes {
     return 2 * (ticks - heard.get(node).at()) < settings.timeoutTicks();
   }
 
+  /** Since the start of this run, if the node was never heard. */
+  long silentTicks(String node) {
+    return ticks - (heard.containsKey(node) ? heard.get(node).at() : 0);
+  }
+
   List<Heartbeat> alive() {
     return heard.keySet().stream().map(this::alive).flatMap(Optional::stream).toList();
   }

@@ -16,6 +16,9 @@ final class PromotionRules {
   /** By then a new manager has heard each node that is there. */
   private static final int FIRST_TICKS = 4;
 
+  /** A writer with much redo on its heap may be silent for so many timeouts. */
+  private static final int LADEN_TIMEOUTS = 4;
+
   private final VolumeSettings settings;
   private final Nodes nodes;
   private final String managerNode;
@@ -39,7 +42,7 @@ final class PromotionRules {
     Optional<Heartbeat> best = best(configuration);
     boolean replace =
         writer.isEmpty()
-            ? isGone(configuration)
+            ? isGone(configuration) && !mayBeCollecting(configuration)
             : (isStuck(configuration, writer.get()) || isDrained(configuration, writer.get()))
                 && best.filter(other -> !isDrained(configuration, other)).isPresent();
     // When all fall silent, the writer may happen to be the first to go or the last to return.
@@ -62,6 +65,17 @@ final class PromotionRules {
         || nodes.ticks() >= settings.timeoutTicks()
         || (nodes.ticks() >= FIRST_TICKS
             && nodes.alive().stream().anyMatch(node -> node.instance().writerSilent()));
+  }
+
+  /** A manager that has never heard the writer judges by the others, which get the same redo. */
+  private boolean mayBeCollecting(Configuration configuration) {
+    boolean laden =
+        nodes
+            .last(configuration.writer())
+            .map(beat -> beat.laden() && beat.life() == configuration.writerLife())
+            .orElseGet(() -> nodes.alive().stream().anyMatch(Heartbeat::laden));
+    return laden
+        && nodes.silentTicks(configuration.writer()) < LADEN_TIMEOUTS * settings.timeoutTicks();
   }
 
   /** Whether it stays closed although the manager hears a write quorum: it is cut off from that. */

@@ -84,6 +84,9 @@ public interface Volume {
      *     {@code CONFLICT} or {@code TOO_LARGE}
      */
     Commit commit(List<Change> changes);
+
+    /** Tells how much it has changed so far. Much of that on the heap makes long pauses likely. */
+    default void hasChanged(long bytes) {}
   }
 
   /**

@@ -145,6 +145,7 @@ interface VolumeMessage extends KryoMessage {
    *
    * @param disk 0 until its store was opened
    * @param holds whether it may have segments and the writer
+   * @param laden see {@link Host#isLaden}
    */
   record Heartbeat(
       String node,
@@ -155,6 +156,7 @@ interface VolumeMessage extends KryoMessage {
       long disk,
       boolean holds,
       boolean full,
+      boolean laden,
       InstanceReport instance,
       List<SegmentReport> segments)
       implements ToManager {}

@@ -298,6 +298,38 @@ class RecoveryTest extends Scripted {
   }
 
   @Test
+  void aWriterMayPauseForLongerOnlyWhileItsTransactionIsLarge() {
+    start(3, "");
+    String writer = world.writer();
+    Transaction large = await(world.on(writer, Volume::begin));
+
+    large.hasChanged(9_000);
+    assertThat(writerAfterPauseOf(1_200)).isEqualTo(writer);
+    large.close();
+    assertThat(writerAfterPauseOf(1_200)).isNotEqualTo(writer);
+  }
+
+  @Test
+  void aWriterWhoseSegmentsHaveMuchToMergeMayPauseForFourTimeouts() {
+    start(3, "replace-after = 60s");
+    String writer = world.writer();
+    snapshot(writer, 0); // keeps them from merging
+    await(append(writer, image(1, 4_096), 0, 1, 4).durable());
+
+    assertThat(writerAfterPauseOf(1_700)).isEqualTo(writer);
+    assertThat(writerAfterPauseOf(2_300)).isNotEqualTo(writer);
+  }
+
+  private String writerAfterPauseOf(long millis) {
+    String writer = world.writer();
+    sim.runFor(Duration.ofMillis(300));
+    sim.node(writer).pause();
+    sim.runFor(Duration.ofMillis(millis));
+    sim.node(writer).resume();
+    return world.writer();
+  }
+
+  @Test
   void aWriterThatIsCutOffServesNoStaleSnapshot() {
     start(3, "");
     String old = world.writer();
@@ -327,6 +359,7 @@ class RecoveryTest extends Scripted {
     start(3, "writer-timeout = 1200ms, batch-bytes = 64 KiB, max-redo-bytes = 8 MiB");
     write(1, LongStream.range(0, pages).toArray());
     write(2, 0);
+    world.awaitMerged();
     List<VolumeWorld.Sent> sent = watch(Object.class);
     Duration before = sim.now();
 
