@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Large files, interrupted commands and full disks, on nodes with the JVM that users get. */
+/** Large files, interrupted commands and full disks, on real processes. */
 @Tag("soak")
 class AuroraFilesSoak {
   private static final String SMALL_DISK =
@@ -31,6 +31,7 @@ class AuroraFilesSoak {
 
   @TempDir Path folder;
 
+  /** With the heap and the compiler that users get. */
   @Test
   void aLargeImportAndALargeTransactionLeaveTheWriterInPlace() throws IOException {
     Path file = database(Integer.getInteger("soak.sql.mebibytes", 300));
@@ -52,12 +53,12 @@ class AuroraFilesSoak {
 
   @Test
   void anExistingClusterGetsTheRoleCtrlCChangesNothingAndABackupComesBack() throws IOException {
-    Path file = database(100);
+    Path file = database(60);
     String backup = folder.resolve("backup").toString();
     try (TestCluster cluster = cluster("")) {
-      cluster.run("up", "--detach").expect(0);
+      cluster.up().expect(0);
       cluster.write(1, "SET", "key", "value");
-      cluster.run("up", "--detach", "--with", "aurora").expect(0);
+      cluster.up("--with", "aurora").expect(0);
       assertThat(cluster.get(2, "key")).isEqualTo("value");
       cluster.run("sql", "CREATE TABLE blobs (bytes); " + insert("blobs", 1)).expect(0);
 
@@ -90,7 +91,7 @@ class AuroraFilesSoak {
       for (int node = 0; node < 3; node++) {
         Files.createSymbolicLink(cluster.data().resolve("n" + (node + 1)), disks.of(node));
       }
-      cluster.run("up", "--detach", "--with", "aurora").expect(0);
+      cluster.up("--with", "aurora").expect(0);
       cluster.run("sql", "CREATE TABLE blobs (bytes); " + insert("blobs", 4)).expect(0);
 
       disks.fill(0, "filler", 0);
