@@ -75,8 +75,8 @@
     <profile>
       <id>soak</id>
       <properties>
-        <!-- Else the JVM only interprets SQLite's main loop. -->
-        <test.compiler>-XX:-DontCompileHugeMethods</test.compiler>
+        <!-- The suite runs long enough for the better compiler. -->
+        <test.compiler />
       </properties>
       <dependencies>
         <dependency>

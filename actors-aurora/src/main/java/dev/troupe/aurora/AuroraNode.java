@@ -83,6 +83,7 @@ public final class AuroraNode implements Extension {
   }
 
   /** The node that has the manager, where known. */
+  @InternalApi
   public Optional<String> managerNode() {
     return volume.managerNode();
   }

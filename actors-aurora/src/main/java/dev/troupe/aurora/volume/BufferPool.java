@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -306,13 +305,6 @@ final class BufferPool implements Volume {
         host.meters.pageFetches.increment();
         instance.accept(new PageReads.Fetch(page, base, host.deadline(), image));
         return changed;
-      }
-    }
-
-    @Override
-    public Optional<Set<Long>> changedSince(long otherLsn) {
-      synchronized (BufferPool.this) {
-        return cache.changedBetween(otherLsn, lsn());
       }
     }
 

@@ -4,14 +4,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -142,27 +139,11 @@ final class PageCache {
     return found;
   }
 
-  Optional<Set<Long>> changedBetween(long one, long other) {
-    if (one != other && !(isKnown(one) && isKnown(other))) {
-      return Optional.empty();
-    }
-    Set<Long> pages = new HashSet<>();
-    recent
-        .subMap(Math.min(one, other), false, Math.max(one, other), true)
-        .values()
-        .forEach(records -> records.forEach(record -> pages.add(record.page())));
-    return Optional.of(pages);
-  }
-
   /** Leaves the image as it is, because readers share it. */
   static byte[] apply(byte[] image, List<RedoRecord> records) {
     byte[] changed = records.isEmpty() ? image : image.clone();
     records.forEach(record -> record.change().applyTo(changed));
     return changed;
-  }
-
-  private boolean isKnown(long lsn) {
-    return lsn == floor || recent.containsKey(lsn);
   }
 
   private Image advance(long page, Image image, long lsn) {

@@ -2,7 +2,6 @@ package dev.troupe.aurora.volume;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
@@ -59,13 +58,6 @@ public interface Volume {
      * @return bytes that others share, and that nobody may change
      */
     CompletionStage<byte[]> read(long page);
-
-    /**
-     * The pages that may differ between this snapshot and another, older or newer.
-     *
-     * @return empty if this node no longer knows; then any page may differ
-     */
-    Optional<Set<Long>> changedSince(long otherLsn);
 
     /** Lets the segments merge past the read point. A second call does nothing. */
     @Override

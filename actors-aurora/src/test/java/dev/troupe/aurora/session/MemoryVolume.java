@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -135,11 +134,6 @@ final class MemoryVolume {
       return closed.get()
           ? failedFuture(new IllegalStateException("the snapshot is closed"))
           : completedFuture(image(page, lsn));
-    }
-
-    @Override
-    public Optional<Set<Long>> changedSince(long otherLsn) {
-      return Optional.empty();
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,7 +55,7 @@ class PageCacheTest {
   }
 
   @Test
-  void aStateThatWasLostWithItsWriterIsUnknown() {
+  void aRecordThatWasLostWithItsWriterIsForgotten() {
     PageCache cache = new PageCache(1 << 20);
     cache.append(List.of(new RedoRecord(1, 0, 0, true, Change.erase(5))));
     cache.append(List.of(new RedoRecord(2, 1, 1, true, Change.erase(6))));
@@ -64,7 +63,7 @@ class PageCacheTest {
     cache.discardAbove(1);
     cache.append(List.of(new RedoRecord(9, 1, 1, true, Change.erase(7))));
 
-    assertThat(cache.changedBetween(2, 9)).isEmpty();
-    assertThat(cache.changedBetween(9, 0)).contains(Set.of(5L, 7L));
+    assertThat(cache.between(6, 0, 9)).isEmpty();
+    assertThat(cache.between(5, 0, 9)).hasSize(1);
   }
 }

@@ -17,8 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -145,21 +143,15 @@ final class ListAppends {
     return over;
   }
 
-  /** Compares the pages with the log, and what the snapshot says about changes since a state. */
+  /** Compares the pages with the log. */
   private Result checked(Snapshot snapshot, List<Long> pages, List<byte[]> images) {
     Invariants log = world.invariants;
     log.onReadPoint(snapshot.lsn());
-    Optional<Set<Long>> changed = snapshot.changedSince(seen);
     for (int i = 0; i < pages.size(); i++) {
       long page = pages.get(i);
       String where = "page " + page + " at " + snapshot.lsn();
       boolean right = Arrays.equals(images.get(i), log.page(page, snapshot.lsn()));
       log.require(right, "a snapshot shows the log up to its read point", where);
-      boolean same = Arrays.equals(images.get(i), log.page(page, seen));
-      log.require(
-          same || changed.isEmpty() || changed.get().contains(page),
-          "a page that has changed is named",
-          where);
     }
     return result(images, snapshot.lsn());
   }

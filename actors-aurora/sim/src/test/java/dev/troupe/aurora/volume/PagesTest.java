@@ -13,7 +13,6 @@ import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
 import dev.troupe.aurora.volume.VolumeMessage.Write;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -79,7 +78,6 @@ class PagesTest extends Scripted {
 
     try (Snapshot snapshot = snapshot(replica, write(2, 0))) {
       assertThat(read(replica, snapshot, 0)).isEqualTo(2);
-      assertThat(snapshot.changedSince(first)).contains(Set.of(0L));
     }
     assertThat(world.sum(VolumeCounters::pageFetches)).isEqualTo(fetched);
 
