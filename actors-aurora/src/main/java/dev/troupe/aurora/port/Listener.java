@@ -1,22 +1,12 @@
 package dev.troupe.aurora.port;
 
+import dev.troupe.net.ClientPort;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLException;
@@ -24,23 +14,17 @@ import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A listening socket with its threads, which keeps its connections within their number. */
+/** A port that keeps its connections within their number. */
 @InternalApi
 public final class Listener implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
 
-  /** After a node's death all its clients come at once. */
-  private static final int BACKLOG = 4096;
-
   /** Connections beyond the limit that stay long enough to be told so, or to cancel a statement. */
   private static final int SPARE = 64;
 
-  private static final long CLOSE_MILLIS = 1_500;
-
   private final AtomicInteger admitted = new AtomicInteger();
   private final AtomicInteger spare = new AtomicInteger();
-  private final EventLoopGroup loops;
-  private final int port;
+  private final ClientPort socket;
 
   /**
    * Listens.
@@ -49,43 +33,19 @@ public final class Listener implements AutoCloseable {
    */
   public Listener(String name, PortSettings settings, int port, BiConsumer<Channel, Boolean> serve)
       throws IOException {
-    int threads = Math.max(1, Math.min(8, Runtime.getRuntime().availableProcessors() / 2));
-    loops =
-        new MultiThreadIoEventLoopGroup(
-            threads, new DefaultThreadFactory("troupe-" + name, true), NioIoHandler.newFactory());
-    InetSocketAddress address = new InetSocketAddress(settings.host(), port);
-    ChannelFuture bound =
-        new ServerBootstrap()
-            .group(loops)
-            .channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(
-                new ChannelInitializer<Channel>() {
-                  @Override
-                  protected void initChannel(Channel channel) {
-                    if (count(channel, admitted, settings.maxConnections())) {
-                      serve.accept(channel, true);
-                    } else if (count(channel, spare, SPARE)) {
-                      serve.accept(channel, false);
-                    } else {
-                      var unused = channel.close();
-                    }
-                  }
-                })
-            .bind(address)
-            .awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      close();
-      IOException failure =
-          new BindException(
-              "cannot open the " + name + " port " + address + ": " + bound.cause().getMessage());
-      failure.initCause(bound.cause());
-      throw failure;
-    }
-    this.port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    socket =
+        new ClientPort(
+            name,
+            new InetSocketAddress(settings.host(), port),
+            channel -> {
+              if (count(channel, admitted, settings.maxConnections())) {
+                serve.accept(channel, true);
+              } else if (count(channel, spare, SPARE)) {
+                serve.accept(channel, false);
+              } else {
+                var unused = channel.close();
+              }
+            });
   }
 
   private static boolean count(Channel channel, AtomicInteger count, int most) {
@@ -117,7 +77,7 @@ public final class Listener implements AutoCloseable {
   }
 
   public int port() {
-    return port;
+    return socket.port();
   }
 
   public int connections() {
@@ -126,7 +86,6 @@ public final class Listener implements AutoCloseable {
 
   @Override
   public void close() {
-    var unused =
-        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_MILLIS);
+    socket.close();
   }
 }
