@@ -8,6 +8,7 @@ import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.Volume.Snapshot;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class Engine {
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
+  private static final AtomicBoolean PRELOADED = new AtomicBoolean();
   private static final long UNKNOWN = -1;
   private static final int SQLITE_INTERNAL = 2;
 
@@ -45,6 +47,33 @@ public final class Engine {
     this.writable = writable;
     this.limits = limits;
     this.file = new VolumeFile(maxRedoBytes);
+  }
+
+  /**
+   * Loads SQLite's classes, once in a JVM. Otherwise a replica's first reader would wait for that,
+   * and so would all clients of a new writer.
+   */
+  public static void preload(Limits limits) {
+    if (PRELOADED.getAndSet(true)) {
+      return;
+    }
+    try {
+      Connection scratch = new Connection(new NoFile(), false, limits, Engine::never);
+      scratch.enter(Variables.INITIAL);
+      scratch.run(Query.of("SELECT * FROM sqlite_schema"));
+    } catch (RuntimeException e) {
+      LOG.debug("SQLite was not loaded ahead", e); // A node that stops interrupts it.
+    }
+  }
+
+  private record NoFile() implements DatabaseFile {
+    @Override
+    public long size() {
+      return 0;
+    }
+
+    @Override
+    public void read(long position, byte[] into, int length) {}
   }
 
   /** Shows this snapshot from now on. */

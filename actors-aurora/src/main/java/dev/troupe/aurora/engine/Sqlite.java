@@ -77,7 +77,7 @@ final class Sqlite {
     int maxPages = (int) (maxBytes / Memory.PAGE_SIZE);
     instance =
         Instance.builder(MODULE)
-            .withMachineFactory(SQLiteModule::create)
+            .withMachineFactory(SqliteLoader::machine)
             .withMemoryLimits(new MemoryLimits(INITIAL_PAGES, maxPages))
             .withMemoryFactory(limits -> new ByteArrayMemory(limits, new GrowOnce(maxPages)))
             .withImportValues(imports.build())

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.session;
 
 import dev.troupe.aurora.Aurora;
+import dev.troupe.aurora.engine.Engine;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.VolumeNode;
 import dev.troupe.cluster.ClusterNode;
@@ -12,6 +13,7 @@ import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -38,8 +40,9 @@ public final class SqlNode {
     router.start(
         system.systemActorOf(
             SqlHost.create(database, peers, router, random), SqlHost.NAME, Props.empty()));
-    client =
-        new SqlClient(router, system.dispatchers().lookup(DispatcherSelector.blocking()), random);
+    Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    blocking.execute(() -> Engine.preload(database.settings.read()));
+    client = new SqlClient(router, blocking, random);
   }
 
   /** Starts them on a member of a cluster, above its part of the volume. */

@@ -5,7 +5,6 @@ import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.HugeMethods;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.HranaPort;
@@ -57,7 +56,6 @@ public final class AuroraService implements NodeService {
 
   @Override
   public Running start(NodeContext node) throws Exception {
-    HugeMethods.expect(name());
     AuroraNode aurora = AuroraNode.get(node.system());
     Map<NodePort, Integer> ports = node.settings().ports();
     // If the second port fails, the first closes with the ActorSystem.
