@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  */
 final class Connection {
   static final int NOMEM = 7;
+  private static final int ERROR = 1;
   private static final int INTERRUPT = 9;
   private static final int FULL = 13;
   private static final int TOOBIG = 18;
@@ -40,6 +41,7 @@ final class Connection {
   private static final int CACHED_STATEMENTS = 128;
   private static final int LONGEST_CACHED_TEXT = 8 << 10;
   private static final int LONGEST_MESSAGE = 1000;
+  private static final List<List<Object>> NO_ARGUMENTS = List.of(List.of());
   private static final Flag[] FLAGS = Flag.values();
 
   /**
@@ -180,10 +182,35 @@ final class Connection {
   }
 
   private List<SqlResult> runEach(Query query) {
-    Prepared statement = cache.remove(query.sql());
-    if (statement == null) {
-      statement = prepare(query.sql());
+    String sql = query.sql();
+    boolean isPlain = query.arguments().equals(NO_ARGUMENTS) && sql.length() <= LONGEST_CACHED_TEXT;
+    Template template = isPlain && !cache.containsKey(sql) ? Template.of(sql) : null;
+    Prepared shared = template == null ? null : compiledIfValid(template.sql());
+    if (shared == null) {
+      return runEach(compiled(sql), query);
     }
+    List<List<Object>> values = List.of(template.values());
+    return runEach(shared, new Query(template.sql(), List.of(), values, query.changesRows()));
+  }
+
+  private Prepared compiled(String sql) {
+    Prepared cached = cache.remove(sql);
+    return cached != null ? cached : prepare(sql);
+  }
+
+  /** Null if SQLite rejects it. The client's own text then gets its own error, or runs. */
+  private Prepared compiledIfValid(String sql) {
+    try {
+      return compiled(sql);
+    } catch (SqlException e) {
+      if (e.reason() == Reason.SQL && e.code() == ERROR) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  private List<SqlResult> runEach(Prepared statement, Query query) {
     List<SqlResult> results = new ArrayList<>(query.arguments().size());
     try {
       for (List<Object> arguments : query.arguments()) {

@@ -154,14 +154,22 @@ public final class Tokens {
     } while (depth > 0 && !atEnd());
   }
 
-  /** Passes the token if it is one of these. */
-  public boolean takeAny(String... words) {
+  boolean isAny(String... words) {
     for (String word : words) {
-      if (take(word)) {
+      if (is(word)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Passes the token if it is one of these. */
+  public boolean takeAny(String... words) {
+    boolean found = isAny(words);
+    if (found) {
+      next();
+    }
+    return found;
   }
 
   /** Goes to this keyword or sign, or to the end. */

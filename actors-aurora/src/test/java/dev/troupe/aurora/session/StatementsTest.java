@@ -65,6 +65,29 @@ class StatementsTest {
   }
 
   @Test
+  void statementsOfOneShapeKeepTheirOwnValuesNamesAndErrors() {
+    run(a, "INSERT INTO t VALUES (-1, 'it''s'), (2, 007); INSERT INTO t VALUES (-3, ''), (4, 8)");
+    run(a, "UPDATE t SET v = 1e+2 WHERE id = 4; UPDATE t SET v = v - 1 WHERE v = 7");
+    assertThat(run(a, "SELECT id, quote(v) FROM t"))
+        .isEqualTo("[[-3, ''], [-1, 'it''s'], [2, '6'], [4, '100.0']]");
+    SqlResult result = await(a.execute("SELECT id = 2, 'x' FROM t WHERE id = 2 ORDER BY 1"));
+    assertThat(result.columns()).extracting(SqlColumn::name).containsExactly("id = 2", "'x'");
+    fails(a.execute("SELECT v FROM t WHERE = 5"), Reason.SQL, "near \"=\"");
+    fails(a.execute("INSERT INTO t VALUES (5, 'a'), 6"), Reason.SQL, "near \"6\"");
+    fails(a.execute("SELECT v FROM t WHERE id = 2 AND v = ?1"), Reason.SQL, "but got 0");
+  }
+
+  @Test
+  void aPartialIndexServesOnlyTheValueThatItNames() {
+    run(a, "INSERT INTO t VALUES (1, 'a'), (2, 'b'); ALTER TABLE t ADD state DEFAULT 1");
+    run(a, "INSERT INTO t VALUES (3, 'c', 0); CREATE INDEX open ON t (v DESC) WHERE state = 1");
+    // The order shows which plan has run.
+    assertThat(run(a, "SELECT v FROM t WHERE state = 1")).isEqualTo("[[b], [a]]");
+    assertThat(run(a, "SELECT v FROM t WHERE state = 0")).isEqualTo("[[c]]");
+    assertThat(run(a, "SELECT v FROM t INDEXED BY open WHERE state = 1")).isEqualTo("[[b], [a]]");
+  }
+
+  @Test
   void resultsAndDescriptionsFollowAnotherSessionsChangeOfTheSchema() {
     SqlResult inserted = await(a.execute("INSERT INTO t(v) VALUES ('x'), ('y') RETURNING id"));
     assertThat(inserted.changes()).isEqualTo(2);
