@@ -3,6 +3,7 @@ package dev.troupe.aurora.session;
 import dev.troupe.aurora.engine.Engine;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.net.NodeClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
@@ -10,6 +11,8 @@ import java.util.stream.Stream;
 
 /** What the sessions of one node share. */
 final class Database {
+  private static final Duration LONGEST_GATHERING = Duration.ofMillis(5);
+
   final Volume volume;
   final SqlSettings settings;
   final NodeClock clock;
@@ -17,6 +20,8 @@ final class Database {
 
   /** Has one engine, and to hold it is to have the turn to write. */
   final Pool writer;
+
+  final GroupCommit groupCommit;
 
   /** A query with one of these may keep its engine while others wait. */
   final Semaphore longQueries;
@@ -36,6 +41,7 @@ final class Database {
                 .limit(settings.readEngines())
                 .toList());
     writer = new Pool(List.of(new Engine(true, settings.write(), volume.maxTransactionBytes())));
+    groupCommit = new GroupCommit(volume::holdRedo, LONGEST_GATHERING);
     longQueries = new Semaphore(settings.readEngines() - 1);
     sessions = new Semaphore(settings.maxActiveSessions());
   }

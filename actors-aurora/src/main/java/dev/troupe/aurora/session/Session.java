@@ -330,8 +330,7 @@ final class Session extends AbstractBehavior<Session.Command> {
 
   private State takeTurn() {
     if (database.volume.role().state() == Volume.State.RECOVERING) {
-      return notNow(
-          "the writer recovers"); // A write that waited here would be in doubt if it died.
+      return notNow("the writer recovers"); // A write that waited would be in doubt if it died.
     }
     return await(database.writer.take(false), this::takeEndOfLog, database.writer::give);
   }
@@ -370,7 +369,7 @@ final class Session extends AbstractBehavior<Session.Command> {
   private State commit(Answer answer) {
     Volume.Commit commit;
     try {
-      commit = held.writer.commit(held.transaction);
+      commit = held.commit();
     } catch (SqlException e) {
       return rollBack(e);
     } catch (VolumeException e) {
@@ -446,5 +445,6 @@ final class Session extends AbstractBehavior<Session.Command> {
     Job answered = job;
     job = null;
     answered.replyTo.accept(outcome);
+    held.expectCallAfter(answered);
   }
 }

@@ -33,6 +33,7 @@ final class BufferPool implements Volume {
   private Point durable = Point.ZERO;
   private long views;
   private long uncommittedBytes;
+  private boolean holdsRedo;
 
   /** Null unless this node may append. */
   private Head head;
@@ -131,6 +132,19 @@ final class BufferPool implements Volume {
                 role.state() == State.RECOVERING
                     ? "the writer has not recovered"
                     : "the segments have not caught up with the earlier commits"));
+  }
+
+  @Override
+  public void holdRedo(CompletionStage<?> until) {
+    setHoldsRedo(true);
+    var unused = until.whenComplete((result, error) -> setHoldsRedo(false));
+  }
+
+  private synchronized void setHoldsRedo(boolean holds) {
+    holdsRedo = holds;
+    if (!holds && head != null && !head.unsent.isEmpty()) {
+      instance.accept(Instance.Signal.APPENDED);
+    }
   }
 
   private void requireOpen(Head expected) {
@@ -369,7 +383,7 @@ final class BufferPool implements Volume {
       head.point = new Point(previous, tails);
       head.undurableBytes += bytes;
       weigh();
-      if (head.unsent.isEmpty()) {
+      if (head.unsent.isEmpty() && !holdsRedo) {
         instance.accept(Instance.Signal.APPENDED);
       }
       head.unsent.addAll(records);

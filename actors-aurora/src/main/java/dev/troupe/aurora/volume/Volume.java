@@ -110,6 +110,12 @@ public interface Volume {
    */
   CompletionStage<Transaction> begin();
 
+  /**
+   * Keeps the redo of the next commits on this node until the stage ends, so that they share their
+   * messages. Transactions see them at once, but they cannot become durable before then.
+   */
+  void holdRedo(CompletionStage<?> until);
+
   /** The limit for the sum of {@link Change#bytes} in one commit. */
   long maxTransactionBytes();
 }

@@ -152,6 +152,9 @@ final class MemoryVolume {
   Volume on(String node) {
     return new Volume() {
       @Override
+      public void holdRedo(CompletionStage<?> until) {}
+
+      @Override
       public Role role() {
         synchronized (MemoryVolume.this) {
           State state = node.equals(writer) ? State.OPEN : State.FOLLOWING;

@@ -13,6 +13,7 @@ import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
 import dev.troupe.aurora.volume.VolumeMessage.Write;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,29 @@ class PagesTest extends Scripted {
     assertThat(read(writer, 0, 0)).containsExactly(0);
     await(commits.get(19).durable());
     assertThat(world.sum(VolumeCounters::redoMessages)).isEqualTo(2 * 3);
+  }
+
+  @Test
+  void redoThatIsHeldLeavesInOneMessageAndIsNotDurableBefore() {
+    start(3, "batch-bytes = 64 KiB");
+    String writer = world.writer();
+    CompletableFuture<Void> until = new CompletableFuture<>();
+    await(
+        world.on(
+            writer,
+            volume -> {
+              volume.holdRedo(until);
+              return CompletableFuture.completedFuture(true);
+            }));
+
+    Commit first = append(writer, image(1, 1), 0);
+    Commit second = append(writer, image(2, 1), 0);
+    world.sim.runFor(Duration.ofMillis(300));
+    assertThat(first.durable()).isNotDone();
+
+    await(world.on(writer, volume -> CompletableFuture.completedFuture(until.complete(null))));
+    await(second.durable());
+    assertThat(world.sum(VolumeCounters::redoMessages)).isEqualTo(3);
   }
 
   @Test
