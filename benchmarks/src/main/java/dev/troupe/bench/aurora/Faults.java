@@ -3,7 +3,6 @@ package dev.troupe.bench.aurora;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.bench.aurora.Cluster.Node;
 import dev.troupe.bench.aurora.Pgbench.Server;
-import dev.troupe.bench.work.StopWatch;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,7 +26,7 @@ record Faults(Plan plan, Pgbench pgbench, Figures figures) {
   void takeovers(Cluster cluster) throws IOException, InterruptedException, SQLException {
     List<String> options = new ArrayList<>(Loads.PREPARED);
     options.add("--max-tries=100");
-    for (int size : List.of(0, plan.mebibytes() / 2, plan.mebibytes())) {
+    for (int size : List.of(0, plan.mebibytes() / 4, plan.mebibytes())) {
       if (size > 0) {
         cluster.revive();
       }
@@ -46,7 +45,7 @@ record Faults(Plan plan, Pgbench pgbench, Figures figures) {
         long begin = kill(nodes.get(0));
         awaitWrite(probe, begin);
         figures.add("takeover, s, at " + mebibytes + " MiB", (System.nanoTime() - begin) / 1e9);
-        long committed = load.await(StopWatch.latencies(), true);
+        long committed = load.await(true).size();
         // A client gives up at the first commit whose outcome it does not learn.
         Pgbench.checkSums(survivor, noted + committed, noted + committed + plan.clients());
         plan.progress().accept("  " + committed + " transactions are there, and the sums agree");
@@ -80,7 +79,7 @@ record Faults(Plan plan, Pgbench pgbench, Figures figures) {
 
   /** Of four nodes one dies, and the other three rebuild its segments. */
   void repair(Cluster cluster) throws IOException, InterruptedException, SQLException {
-    long mebibytes = Cluster.grow(cluster.writerFirst().get(0).server(), plan.mebibytes());
+    long mebibytes = Cluster.grow(cluster.writerFirst().get(0).server(), plan.mebibytes() / 4);
     List<Node> nodes = cluster.writerFirst();
     Node writer = nodes.get(0);
     Node victim = nodes.get(nodes.size() - 1);

@@ -10,9 +10,9 @@ import dev.troupe.bench.work.StopWatch;
 import dev.troupe.bench.work.Work;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,9 @@ final class Loads {
 
   static final List<Work> WORKS = List.of(WRITES, SIMPLE, READS);
 
-  private static final long LAG_EVERY_MILLIS = 20;
+  private static final long LAG_EVERY_MILLIS = 10;
+  private static final String WRITE_MARK = "UPDATE pgbench_branches SET filler = ? WHERE bid = 1";
+  private static final String READ_MARK = "SELECT trim(filler) FROM pgbench_branches WHERE bid = 1";
 
   /** A system: where it writes, where it reads beside, and how many transactions it has noted. */
   private static final class Side {
@@ -101,6 +103,12 @@ final class Loads {
 
   Stints run() throws IOException, InterruptedException, SQLException {
     plan.progress().accept("warming up");
+    long begin = System.nanoTime();
+    ours.replica.numbers("SELECT count(*) FROM pgbench_branches");
+    figures.add("a replica's first query, ms", (System.nanoTime() - begin) / 1e6);
+    for (Side side : List.of(ours, peer)) {
+      pgbench.run(side.replica, OPTIONS.get(READS), plan.seconds(), StopWatch.latencies());
+    }
     measure(peer, WRITES, plan.seconds());
     for (Work work : List.of(READS, SIMPLE, WRITES, WRITES)) {
       measure(ours, work, Math.max(1, plan.warmUpSeconds() / 4));
@@ -122,11 +130,14 @@ final class Loads {
             stints.spread(WRITES, OURS, Stint::perSecond).median(),
             stints.spread(WRITES, POSTGRES, Stint::perSecond).median());
     List<String> paced = new ArrayList<>(PREPARED);
-    paced.addAll(List.of("-R", "" + Math.max(1, (long) least / 2)));
-    figures.add("paced transactions a second", (double) Math.max(1, (long) least / 2));
-    for (int run = 1; run <= plan.runs(); run++) {
-      slowNode(paced);
-    }
+    // At a higher rate the wait for the turn to write would hide what a slow node adds.
+    long rate = Math.max(1, (long) least / 4);
+    paced.addAll(List.of("-R", "" + rate));
+    figures.add("paced transactions a second", (double) rate);
+    plan.progress().accept("slowing a node, again and again");
+    SlowNode slow = new SlowNode(nodes.get(2), pgbench, figures);
+    ours.committed += slow.measure(ours.primary, paced, 2 * plan.runs() * plan.seconds());
+    slow.measureSlowness();
     for (Side side : List.of(ours, peer)) {
       lag(side, paced);
       Pgbench.checkSums(side.primary, side.committed, side.committed);
@@ -169,56 +180,39 @@ final class Loads {
     return stint;
   }
 
-  private void slowNode(List<String> paced) throws IOException, InterruptedException {
-    double usual = p99Millis(paced);
-    double slowed;
-    SlowProcess slow = new SlowProcess(nodes.get(2).process());
-    try (slow) {
-      slowed = p99Millis(paced);
-    }
-    figures.add("p99 ms, paced", usual);
-    figures.add("p99 ms, paced, with a slow node", slowed);
-    figures.add("p99 with / without the slow node", slowed / usual);
-    // Its catching up belongs to no later measurement.
-    long vdl = nodes.get(0).await(it -> it.path("settled").asBoolean()).path("vdl").asLong();
-    nodes.get(0).await(it -> it.findValues("lsn").stream().allMatch(lsn -> lsn.asLong() >= vdl));
-  }
-
-  private double p99Millis(List<String> paced) throws IOException, InterruptedException {
-    Histogram latencies = StopWatch.latencies();
-    ours.committed += pgbench.run(ours.primary, paced, plan.seconds(), latencies);
-    return latencies.getValueAtPercentile(99) / 1e3;
-  }
-
   /** From the answer to a commit until another connection, at a replica, has read it. */
   private void lag(Side side, List<String> paced)
       throws IOException, InterruptedException, SQLException {
     Histogram lags = StopWatch.latencies();
     try (Connection primary = side.primary.connect();
         Connection replica = side.replica.connect();
-        Statement write = primary.createStatement();
-        Statement read = replica.createStatement();
-        Pgbench.Running load = pgbench.start(side.primary, paced, plan.seconds())) {
+        PreparedStatement write = primary.prepareStatement(WRITE_MARK);
+        PreparedStatement read = replica.prepareStatement(READ_MARK);
+        Pgbench.Running load = pgbench.start(side.primary, paced, 3 * plan.seconds())) {
+      // The first third warms up both ends of these connections.
+      long counted = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
       for (int mark = 1; load.process().isAlive(); mark++) {
-        write.execute("UPDATE pgbench_branches SET filler = '" + mark + "' WHERE bid = 1");
+        write.setString(1, "" + mark);
+        write.execute();
         long begin = System.nanoTime();
         while (!sees(read, mark)) {
           if (System.nanoTime() - begin > TimeUnit.MINUTES.toNanos(1)) {
             throw new IOException("the replica of " + side.name + " does not follow");
           }
         }
-        lags.recordValue((System.nanoTime() - begin) / 1_000);
+        if (begin - counted > 0) {
+          lags.recordValue((System.nanoTime() - begin) / 1_000);
+        }
         Thread.sleep(LAG_EVERY_MILLIS);
       }
-      side.committed += load.await(StopWatch.latencies(), false);
+      side.committed += load.await(false).size();
     }
     figures.add("replica's lag, p50 ms, " + side.name, lags.getValueAtPercentile(50) / 1e3);
     figures.add("replica's lag, p99 ms, " + side.name, lags.getValueAtPercentile(99) / 1e3);
   }
 
-  private static boolean sees(Statement read, int mark) throws SQLException {
-    try (ResultSet row =
-        read.executeQuery("SELECT trim(filler) FROM pgbench_branches WHERE bid = 1")) {
+  private static boolean sees(PreparedStatement read, int mark) throws SQLException {
+    try (ResultSet row = read.executeQuery()) {
       return row.next() && ("" + mark).equals(row.getString(1));
     }
   }

@@ -65,7 +65,9 @@ record Pgbench(Path program, Path folder, int clients) {
   long run(Server server, List<String> options, int seconds, Histogram latencies)
       throws IOException, InterruptedException {
     try (Running running = start(server, options, seconds)) {
-      return running.await(latencies, false);
+      List<Transaction> all = running.await(false);
+      all.forEach(it -> latencies.recordValue(it.micros()));
+      return all.size();
     }
   }
 
@@ -85,15 +87,15 @@ record Pgbench(Path program, Path folder, int clients) {
 
   /** One that is under way. */
   record Running(Process process, Path logs) implements AutoCloseable {
-    /** Returns how many transactions have committed. */
-    long await(Histogram latencies, boolean mayAbort) throws IOException, InterruptedException {
+    /** Returns the transactions that have committed. */
+    List<Transaction> await(boolean mayAbort) throws IOException, InterruptedException {
       int status =
           process.waitFor(2 * LIMIT.toSeconds(), TimeUnit.SECONDS) ? process.exitValue() : -1;
       if (status != 0 && !(mayAbort && status == CLIENT_ABORTED)) {
         throw new IOException("pgbench has failed: " + Files.readString(logs.resolve("out")));
       }
       try (Stream<String> lines = Files.lines(logs.resolve("log." + process.pid()))) {
-        return count(lines, latencies);
+        return lines.flatMap(Transaction::of).toList();
       }
     }
 
@@ -103,14 +105,18 @@ record Pgbench(Path program, Path folder, int clients) {
     }
   }
 
-  /** A line's third word is the microseconds of a transaction, or says why it has failed. */
-  static long count(Stream<String> lines, Histogram latencies) {
-    long before = latencies.getTotalCount();
-    lines
-        .map(line -> line.split(" ", 4)[2])
-        .filter(time -> Character.isDigit(time.charAt(0)))
-        .forEach(time -> latencies.recordValue(Long.parseLong(time)));
-    return latencies.getTotalCount() - before;
+  /** Its latency counts from when it was due, which is a time of the wall clock. */
+  record Transaction(long dueMillis, long micros) {
+    /** A line's third word is the latency or a failure's cause, and its fifth and sixth the end. */
+    private static Stream<Transaction> of(String line) {
+      String[] words = line.split(" ", 7);
+      if (!Character.isDigit(words[2].charAt(0))) {
+        return Stream.empty();
+      }
+      long micros = Long.parseLong(words[2]);
+      long end = Long.parseLong(words[4]) * 1_000_000 + Long.parseLong(words[5]);
+      return Stream.of(new Transaction((end - micros) / 1_000, micros));
+    }
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  *
  * @param scale pgbench's: 100,000 accounts for each
  * @param seconds of each measurement
- * @param mebibytes the size to which the database grows for the takeovers and the repair
+ * @param mebibytes the size to which the database grows for the last takeover
  */
 public record Plan(
     Path launcher,

@@ -73,7 +73,7 @@ final class AuroraCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "256",
       description =
-          "Size of the data at the last takeover and the repair (default: ${DEFAULT-VALUE}).")
+          "Size of the data at the last takeover; the repair has a quarter (default: ${DEFAULT-VALUE}).")
   private int mebibytes;
 
   @Override
