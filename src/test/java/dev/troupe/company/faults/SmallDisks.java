@@ -77,7 +77,7 @@ public final class SmallDisks implements AutoCloseable {
   }
 
   @Override
-  public void close() throws Exception {
+  public void close() {
     for (Path disk : mounted) {
       assertThat(run("umount", disk.toString())).isEmpty();
     }
@@ -85,13 +85,15 @@ public final class SmallDisks implements AutoCloseable {
   }
 
   /** Returns what went wrong, or nothing. */
-  private static String run(String... command) throws Exception {
+  private static String run(String... command) {
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       String said = new String(process.getInputStream().readAllBytes());
       return process.waitFor() == 0 ? "" : said.isEmpty() ? "exit code not 0" : said;
     } catch (IOException e) {
       return e.getMessage();
+    } catch (InterruptedException e) {
+      throw Await.interrupted(e);
     }
   }
 }
