@@ -71,13 +71,6 @@ final class Holdings {
     return database.groupCommit.commit(database.writer.waiters(), () -> writer.commit(transaction));
   }
 
-  /** Lets the next call of a transaction that keeps others waiting find its thread awake. */
-  void expectCallAfter(Job answered) {
-    if (writer != null && database.writer.waiters() > 0) {
-      answered.spinUntilFollowed(database.clock);
-    }
-  }
-
   void release() {
     releaseTurn();
     releaseSnapshot();

@@ -445,6 +445,5 @@ final class Session extends AbstractBehavior<Session.Command> {
     Job answered = job;
     job = null;
     answered.replyTo.accept(outcome);
-    held.expectCallAfter(answered);
   }
 }
