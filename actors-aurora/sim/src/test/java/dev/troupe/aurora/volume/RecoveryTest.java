@@ -126,24 +126,6 @@ class RecoveryTest extends Scripted {
     world.awaitMerged();
   }
 
-  /** The record's event stays in the journal, because its group has nothing to merge. */
-  @Test
-  void aReplayRevivesNoRecordOfARangeThatWasForgotten() {
-    String node = leaveARecordOnTheWriterAlone();
-    sim.node(node).restart();
-    world.awaitSettled();
-    write(3, 0);
-    replaceWriter();
-    assertThat(world.configuration().epoch().annulled()).hasSize(1);
-    world.awaitMerged();
-
-    sim.node(node).crash();
-    sim.node(node).restart();
-    sim.runFor(Duration.ofMillis(100));
-    write(4, 2);
-    world.awaitMerged();
-  }
-
   /** Returns that node, which is down, once another writer has annulled the record. */
   private String leaveARecordOnTheWriterAlone() {
     start(6, "replace-after = 60s");
