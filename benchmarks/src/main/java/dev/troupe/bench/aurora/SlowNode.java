@@ -47,7 +47,7 @@ record SlowNode(Node node, Pgbench pgbench, Figures figures) {
     List<Period> usual = new ArrayList<>();
     List<Period> slowed = new ArrayList<>();
     List<Transaction> all;
-    int seconds = 3 + (int) (2 * pairs * (PERIOD_MILLIS + CHANGE_MILLIS + 20) / 1_000);
+    int seconds = 3 + (int) (2L * pairs * (PERIOD_MILLIS + CHANGE_MILLIS + 20) / 1_000);
     try (Pgbench.Running load = pgbench.start(writer, paced, seconds)) {
       Thread.sleep(1_000);
       for (int pair = 0; pair < pairs; pair++) {
