@@ -17,8 +17,10 @@ final class NodeConfigs {
   private static final String MEMBERS = "troupe.replicated.members";
 
   private final Map<String, Config> byName = new HashMap<>();
+  private final List<String> portKeys;
 
   NodeConfigs(RealCluster cluster, List<String> voters, List<String> portKeys) {
+    this.portKeys = portKeys;
     Map<String, String> addresses = new HashMap<>();
     voters.forEach(name -> addresses.put(name, cluster.node(name).address().toString()));
     Config shared =
@@ -40,6 +42,10 @@ final class NodeConfigs {
     return ConfigValueFactory.fromMap(addresses)
         .withFallback(ConfigValueFactory.fromAnyRef(null))
         .atPath(key);
+  }
+
+  List<Integer> ports(String name) {
+    return portKeys.stream().map(of(name)::getInt).toList();
   }
 
   Config of(String name) {

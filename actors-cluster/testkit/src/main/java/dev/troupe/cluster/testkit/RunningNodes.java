@@ -8,7 +8,9 @@ import dev.troupe.testkit.real.RealNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +35,7 @@ final class RunningNodes {
   private static final int MOST_RELAYED = 7;
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+  private static final Duration PORTS_LIMIT = Duration.ofSeconds(10);
 
   private record Cut(String from, String to) {}
 
@@ -145,6 +148,30 @@ final class RunningNodes {
     if (cluster.node(name).isUp()) {
       others(name).forEach(other -> cluster.cutOneWay(name, other));
       within(cluster.node(name)::crash);
+      awaitPorts(name);
+    }
+  }
+
+  /**
+   * A killed process has no sockets, but Netty's threads release theirs a moment after the
+   * ActorSystem has ended. A port that stays taken is left for the next start to report.
+   */
+  private void awaitPorts(String name) {
+    long start = System.nanoTime();
+    for (int port : configs.ports(name)) {
+      while (!isFree(port) && System.nanoTime() - start < PORTS_LIMIT.toNanos()) {
+        LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+      }
+    }
+  }
+
+  private static boolean isFree(int port) {
+    try (Socket probe = new Socket()) {
+      probe.setReuseAddress(true);
+      probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      return true;
+    } catch (IOException taken) {
+      return false;
     }
   }
 
@@ -237,7 +264,9 @@ final class RunningNodes {
   }
 
   void close() {
+    List<String> ending = up().map(RealNode::name).toList();
     within(cluster::close);
+    ending.forEach(this::awaitPorts);
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);
