@@ -10,6 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
 import run.endive.runtime.ConstantEvaluators;
 import run.endive.runtime.Instance;
 import run.endive.runtime.Memory;
+import run.endive.runtime.WasmInterruptedException;
 import run.endive.wasm.types.ActiveDataSegment;
 import run.endive.wasm.types.DataSegment;
 
@@ -284,19 +285,28 @@ public final class GuestMemory implements Memory {
     System.arraycopy(source, offset, bytes, range(address, length), length);
   }
 
+  /** Ends a run that the {@link Watchdog} has interrupted. */
+  public static void checkInterruption() {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new WasmInterruptedException("interrupted");
+    }
+  }
+
   @Override
   public void fill(byte value, int from, int to) {
+    checkInterruption();
     Arrays.fill(bytes, range(from, to - from), to, value);
   }
 
   @Override
   public void copy(int to, int from, int length) {
+    checkInterruption();
     System.arraycopy(bytes, range(from, length), bytes, range(to, length), length);
   }
 
   @Override
   public void zero() {
-    fill((byte) 0, 0, end);
+    Arrays.fill(bytes, 0, end, (byte) 0);
   }
 
   @Override

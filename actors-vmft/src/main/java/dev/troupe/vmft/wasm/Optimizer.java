@@ -28,6 +28,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 final class Optimizer implements Opcodes {
   private static final int MOST_CASES = 16;
+  private static final int MOST_UNCHECKED = 100;
   private static final String CHECK = "checkInterruption";
   private static final Pattern ACCESS = Pattern.compile("memory(Read|Write)(Byte|Int|Long)");
   private static final Pattern COMPARISON = Pattern.compile("I(32|64)_(EQZ?|NE|[LG][TE]_S)");
@@ -45,7 +46,7 @@ final class Optimizer implements Opcodes {
   static void optimize(MethodNode method) {
     Optimizer optimizer = new Optimizer(method);
     optimizer.shortenJumps();
-    optimizer.checkOnEntry();
+    optimizer.checkOnEntry(method.name.startsWith("func_"));
     AbstractInsnNode[] all = method.instructions.toArray();
     // Backwards, so that a comparison finds the jump which the one after it has become.
     for (int i = all.length - 1; i >= 0; i--) {
@@ -88,8 +89,11 @@ final class Optimizer implements Opcodes {
     }
   }
 
-  /** Endive looks for the watchdog's interrupt before each call. Once for each caller is enough. */
-  private void checkOnEntry() {
+  /**
+   * Endive looks for the watchdog's interrupt before each call. Once in each function is enough,
+   * and a short one that calls nothing needs no look: its callers run out before long.
+   */
+  private void checkOnEntry(boolean isFunction) {
     AbstractInsnNode check = null;
     for (AbstractInsnNode at : code.toArray()) {
       if (isCheck(at) && at.getNext().getOpcode() == ALOAD) {
@@ -99,6 +103,8 @@ final class Optimizer implements Opcodes {
     }
     if (check != null) {
       code.insert(check);
+    } else if (isFunction && code.size() > MOST_UNCHECKED) {
+      code.insert(new MethodInsnNode(INVOKESTATIC, GuestClasses.MEMORY, CHECK, "()V"));
     }
   }
 

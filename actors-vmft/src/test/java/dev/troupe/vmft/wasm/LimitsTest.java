@@ -74,6 +74,24 @@ class LimitsTest {
     assertFalse(Thread.interrupted());
   }
 
+  /** No loop, and all calls come after the last entry into a caller. */
+  @ParameterizedTest
+  @CsvSource({
+    "(memory.fill (i32.const 0) (i32.const 1) (i32.const 65536)), 1",
+    "(i32.store (i32.const 0) (i32.rem_u (i32.const -1) (i32.or (i32.load (i32.const 0)) (i32.const 7)))), 1000"
+  })
+  void aLongWayOutOfARecursionIsEnded(String work, int times) {
+    anEndlessLoopIsEnded(
+        """
+        (func (export "_start") (call $down (i32.const 1000)))
+        (func $down (param $n i32)
+          (if (local.get $n) (then (call $down (i32.sub (local.get $n) (i32.const 1)))))
+          %s)
+        (func $leaf %s)
+        """
+            .formatted("(call $leaf)".repeat(2000), work.repeat(times)));
+  }
+
   @Test
   void aLoopOfSystemCallsPausesAtTheSameCallOnBothCopies() {
     Driven guest =
