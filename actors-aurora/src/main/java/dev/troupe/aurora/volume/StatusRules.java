@@ -62,7 +62,7 @@ record StatusRules(Configuration configuration, Nodes nodes) {
       if (node.life() != configuration.writerLife()) {
         boolean following = node.instance().state() == Volume.State.FOLLOWING;
         long lsn = node.instance().vdl();
-        long lag = configuration.epoch().recordsBetween(lsn, vdl);
+        long lag = following ? configuration.epoch().recordsBetween(lsn, vdl) : 0;
         all.add(
             measured.stream()
                 .filter(replica -> following && replica.node().equals(node.node()))
