@@ -188,7 +188,7 @@ final class Leader extends Role {
    * command, and a round costs the nodes as much with one command as with ten.
    */
   private boolean waitsForCommit() {
-    return me.isOneOfMany()
+    return me.setup().network().savesRounds()
         && me.commitIndex() < me.log().lastIndex()
         && batch.bytes() < me.settings().maxAppendBytes();
   }

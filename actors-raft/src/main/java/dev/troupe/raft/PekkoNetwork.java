@@ -32,6 +32,7 @@ final class PekkoNetwork implements RaftNetwork {
   private final Map<String, String> known = new ConcurrentHashMap<>();
   private final Map<String, ActorRef<Object>> members = new ConcurrentHashMap<>();
   private final Map<String, ActorRef<Object>> clients = new ConcurrentHashMap<>();
+  private volatile boolean savesRounds;
 
   PekkoNetwork(ActorSystem<?> system, GroupSpec spec, PekkoHub hub, Optional<Lanes> lanes) {
     this.group = spec.group();
@@ -79,6 +80,15 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public boolean gathers() {
     return hub.isOn();
+  }
+
+  void saveRounds() {
+    savesRounds = true;
+  }
+
+  @Override
+  public boolean savesRounds() {
+    return savesRounds || gathers();
   }
 
   @Override

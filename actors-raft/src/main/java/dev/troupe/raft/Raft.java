@@ -55,7 +55,11 @@ public final class Raft implements Extension {
   private static final int ENVELOPE = 64 << 10; // what a frame holds beside the payloads
 
   private record Started(
-      String self, ActorRef<RaftNode.Command> member, ClientBounds bounds, GroupClient client) {}
+      String self,
+      PekkoNetwork network,
+      ActorRef<RaftNode.Command> member,
+      ClientBounds bounds,
+      GroupClient client) {}
 
   /** What waits in this node's client of a group: calls that are not answered yet. */
   public record ClientQueue(int calls, long bytes) {}
@@ -104,7 +108,8 @@ public final class Raft implements Extension {
     requireRefCompressionOff();
     requireFrames();
     ClientBounds bounds = new ClientBounds(settings.client());
-    if (groups.putIfAbsent(spec.group(), new Started(spec.self(), null, bounds, null)) != null) {
+    if (groups.putIfAbsent(spec.group(), new Started(spec.self(), null, null, bounds, null))
+        != null) {
       throw new IllegalStateException("group " + spec.group() + " was started on this node before");
     }
     PekkoNetwork network = new PekkoNetwork(system, spec, hub, lanes);
@@ -119,8 +124,16 @@ public final class Raft implements Extension {
             DispatcherSelector.fromConfig(DISPATCHER));
     network.local(member, client);
     GroupClient calls = spec.checked(new LocalGroupClient(spec.group(), client, bounds));
-    groups.put(spec.group(), new Started(spec.self(), member, bounds, calls));
+    groups.put(spec.group(), new Started(spec.self(), network, member, bounds, calls));
     return calls;
+  }
+
+  /**
+   * From now on this node's member of the group {@linkplain RaftNetwork#savesRounds saves rounds}.
+   */
+  @InternalApi
+  public void saveRounds(String group) {
+    started(group).network().saveRounds();
   }
 
   /**

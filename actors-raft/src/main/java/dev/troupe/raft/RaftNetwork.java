@@ -29,6 +29,14 @@ public interface RaftNetwork {
   }
 
   /**
+   * The group shares its nodes with other busy groups. So its leader gathers commands until its
+   * last entries are committed, and sends no message only to tell of a commit.
+   */
+  default boolean savesRounds() {
+    return gathers();
+  }
+
+  /**
    * Tells this node's member of the group something after a while, by a timer that all members of
    * the node share; up to a tenth of a heartbeat interval early.
    *

@@ -188,10 +188,10 @@ final class Replicator {
 
   /**
    * When idle, followers learn at once what is committed; else the next entries tell them. Of a
-   * group that is one of many the next heartbeat does, too: half of all messages would be for this.
+   * group that saves rounds the next heartbeat does, too: half of all messages would be for this.
    */
   void announceCommit() {
-    if (me.isOneOfMany()) {
+    if (savesRounds()) {
       return;
     }
     for (Progress follower : followers.values()) {
@@ -201,6 +201,10 @@ final class Replicator {
         heartbeat(follower);
       }
     }
+  }
+
+  private boolean savesRounds() {
+    return me.setup().network().savesRounds();
   }
 
   // ---- replies
@@ -218,7 +222,7 @@ final class Replicator {
       follower.gotOn(me.now());
     }
     boolean upToDate = follower.matchIndex == me.log().lastIndex();
-    if (upToDate && follower.commitSent < me.commitIndex() && !me.isOneOfMany()) {
+    if (upToDate && follower.commitSent < me.commitIndex() && !savesRounds()) {
       heartbeat(follower);
     }
     return news;
@@ -227,7 +231,7 @@ final class Replicator {
   /** A follower is about to wait until it has applied what is committed by now. */
   void tellCommit(String peer) {
     Progress follower = followers.get(peer);
-    if (follower != null && follower.commitSent < me.commitIndex() && me.isOneOfMany()) {
+    if (follower != null && follower.commitSent < me.commitIndex() && savesRounds()) {
       heartbeat(follower);
     }
   }

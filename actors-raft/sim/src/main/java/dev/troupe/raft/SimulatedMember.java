@@ -6,6 +6,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Puts a member of one group on a simulated node, for the simulations of systems that stand on
@@ -34,9 +35,20 @@ public final class SimulatedMember {
   /** One of several groups of a node. While it is not connected, all its messages are lost. */
   public static GroupClient start(
       ActorSystem<?> system, SimNodeContext world, GroupSpec spec, BooleanSupplier connected) {
+    return start(system, world, spec, connected, false);
+  }
+
+  /** The same for a member that may {@linkplain RaftNetwork#savesRounds save rounds}. */
+  @InternalApi
+  public static GroupClient start(
+      ActorSystem<?> system,
+      SimNodeContext world,
+      GroupSpec spec,
+      BooleanSupplier connected,
+      boolean savesRounds) {
     RaftSettings settings = RaftSettings.of(system.settings().config());
     String prefix = spec.group().replace('-', '_') + ".";
-    RaftNetwork network = new GroupNetwork(world, prefix, connected);
+    RaftNetwork network = new GroupNetwork(world, prefix, connected, savesRounds);
     ClientBounds bounds = new ClientBounds(settings.client());
     ClientSetup ofClient =
         new ClientSetup(
@@ -66,7 +78,8 @@ public final class SimulatedMember {
     return spec.checked(new LocalGroupClient(spec.group(), client, bounds));
   }
 
-  private record GroupNetwork(SimNodeContext world, String prefix, BooleanSupplier connected)
+  private record GroupNetwork(
+      SimNodeContext world, String prefix, BooleanSupplier connected, boolean savesRounds)
       implements RaftNetwork {
     @Override
     public void toMember(String node, Object message) {
