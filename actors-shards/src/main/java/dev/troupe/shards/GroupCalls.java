@@ -35,6 +35,11 @@ record GroupCalls(Groups groups, Executor actor) {
     return now() + groups.setup.settings().requestTimeout().toNanos();
   }
 
+  /** True if a request of then has taken much longer than a round of Raft should. */
+  boolean isLongAgo(long nanos) {
+    return now() - nanos > groups.setup.settings().slowAfter().toNanos();
+  }
+
   void ask(String group, ShardMessage request, long deadline, Consumer<ShardMessage> then) {
     GroupClient client = groups.client(group);
     if (client == null) {

@@ -51,6 +51,9 @@ final class Job {
   /** It has met a lock, and takes its turn in a transaction. */
   boolean contended;
 
+  /** How often a group has aborted its transaction as overdue. */
+  int aborts;
+
   /** It goes to its group by itself, but may share a transaction. */
   boolean apart;
 

@@ -9,16 +9,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Sends the jobs of one turn that need just one group in as few requests as they fit into. */
+/**
+ * Sends the jobs that need just one group in as few requests as they fit into. A round of Raft
+ * costs much more than a job, so those that come while a request is under way wait for its answer,
+ * unless it is slow or they fill a request.
+ */
 final class LocalBatches {
   /** A request has the earliest deadline of its jobs, so these must be close. */
   private static final long SPREAD_NANOS = 20_000_000;
 
+  /** About a hundred small commands, beside which a round costs little. */
+  private static final int ENOUGH_BYTES = 16 << 10;
+
   private record Way(String group, boolean writes, boolean numbered) {}
+
+  private static final class Gathered {
+    List<Job> jobs = new ArrayList<>();
+    int weight;
+    int underWay;
+    long lastSent;
+  }
 
   private final GroupCalls calls;
   private final BiConsumer<List<Job>, ShardMessage> onAnswer;
-  private final Map<Way, List<Job>> gathered = new LinkedHashMap<>();
+  private final Map<Way, Gathered> gathered = new LinkedHashMap<>();
 
   LocalBatches(GroupCalls calls, BiConsumer<List<Job>, ShardMessage> onAnswer) {
     this.calls = calls;
@@ -26,22 +40,38 @@ final class LocalBatches {
   }
 
   void add(String group, Job job) {
-    job.timedByGroup = true;
-    job.proposed = job.footprint.writes;
     Way way = new Way(group, job.footprint.writes, job.footprint.numbered);
     if (job.alone || job.apart) {
-      ask(way, List.of(job));
+      ask(way, List.of(job), () -> {});
     } else {
-      gathered.computeIfAbsent(way, any -> new ArrayList<>()).add(job);
+      Gathered its = gathered.computeIfAbsent(way, any -> new Gathered());
+      its.jobs.add(job);
+      its.weight += job.weight;
     }
   }
 
   void send() {
-    gathered.forEach(this::divide);
-    gathered.clear();
+    gathered.forEach(this::sendIfDue);
   }
 
-  private void divide(Way way, List<Job> jobs) {
+  private void sendIfDue(Way way, Gathered its) {
+    if (its.jobs.isEmpty()
+        || (its.underWay > 0 && its.weight < ENOUGH_BYTES && !calls.isLongAgo(its.lastSent))) {
+      return;
+    }
+    List<Job> jobs = its.jobs;
+    its.jobs = new ArrayList<>();
+    its.weight = 0;
+    its.lastSent = calls.now();
+    jobs.removeIf(job -> job.ended); // its client was told that it is not executed
+    for (List<Job> part : divide(jobs)) {
+      its.underWay++;
+      ask(way, part, () -> its.underWay--);
+    }
+  }
+
+  private static List<List<Job>> divide(List<Job> jobs) {
+    List<List<Job>> parts = new ArrayList<>(1);
     int from = 0;
     int weight = 0;
     for (int i = 0; i < jobs.size(); i++) {
@@ -50,18 +80,23 @@ final class LocalBatches {
       if (i > from
           && (weight > Job.MOST_BYTES
               || Math.abs(job.deadline() - jobs.get(from).deadline()) > SPREAD_NANOS)) {
-        ask(way, jobs.subList(from, i));
+        parts.add(jobs.subList(from, i));
         from = i;
         weight = job.weight;
       }
     }
-    ask(way, jobs.subList(from, jobs.size()));
+    if (from < jobs.size()) {
+      parts.add(jobs.subList(from, jobs.size()));
+    }
+    return parts;
   }
 
-  private void ask(Way way, List<Job> jobs) {
+  private void ask(Way way, List<Job> jobs, Runnable answered) {
     List<Operation> operations = new ArrayList<>(jobs.size());
     long deadline = jobs.get(0).deadline();
     for (Job job : jobs) {
+      job.timedByGroup = true;
+      job.proposed = way.writes();
       operations.addAll(job.operations);
       deadline += Math.min(0, job.deadline() - deadline);
     }
@@ -70,6 +105,9 @@ final class LocalBatches {
         way.group(),
         way.writes() ? new Write(work) : new Read(work),
         deadline,
-        answer -> onAnswer.accept(jobs, answer));
+        answer -> {
+          answered.run();
+          onAnswer.accept(jobs, answer);
+        });
   }
 }

@@ -13,8 +13,8 @@ import java.util.Set;
 
 /**
  * The transactions of one group in the order of their coming. One has its locks when none before it
- * wants the same key. All ask the groups in one order, so none waits in a circle. A router has one
- * transaction at a time, so the queue is short.
+ * wants the same key. All wait for the groups in one order, so none waits in a circle. A router
+ * gathers its jobs into few transactions, so the queue is short.
  */
 final class LockQueue {
 

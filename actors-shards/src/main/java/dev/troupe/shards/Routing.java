@@ -14,7 +14,6 @@ import dev.troupe.shards.ShardMessage.ScriptsMissing;
 import dev.troupe.shards.ShardMessage.TooLarge;
 import dev.troupe.shards.ShardMessage.Unanswered;
 import dev.troupe.shards.ShardMessage.WrongGroup;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +33,9 @@ final class Routing {
   private final Jobs jobs;
   private final SnapshotReads snapshots;
   private final Backups backups;
-  private final Acknowledged acknowledged;
+  private final Transactions transactions;
   private final LocalBatches local;
-  private final ArrayDeque<Job> forTransaction = new ArrayDeque<>();
-  private final long router;
   private List<Runnable> atNextTick = new ArrayList<>();
-  private long transactions;
-  private boolean committing;
-  private int abortsInARow;
 
   /** Shards that no group was found to serve. Their jobs wait, so that they hold up no others. */
   private long inTransit;
@@ -52,9 +46,8 @@ final class Routing {
     this.jobs = jobs;
     this.snapshots = new SnapshotReads(calls);
     this.backups = new Backups(calls);
-    this.acknowledged = new Acknowledged(calls);
+    this.transactions = new Transactions(calls, backups, this::later, this::onAnswers);
     this.local = new LocalBatches(calls, this::onLocalAnswer);
-    this.router = groups.setup.random().nextLong();
   }
 
   /** Begins all that can be begun. */
@@ -63,23 +56,19 @@ final class Routing {
       route(job);
     }
     local.send();
-    if (!committing) {
-      beginTransaction();
-    }
+    transactions.begin();
   }
 
   void tick() {
     jobs.failOverdue(calls.now());
-    if (!committing) {
-      acknowledged.send();
-    }
+    transactions.tick();
     List<Runnable> due = atNextTick;
     atNextTick = new ArrayList<>();
     due.forEach(Runnable::run);
   }
 
   boolean isIdle() {
-    return jobs.isIdle() && atNextTick.isEmpty() && acknowledged.isEmpty();
+    return jobs.isIdle() && atNextTick.isEmpty() && transactions.isIdle();
   }
 
   private void later(Runnable action) {
@@ -97,7 +86,7 @@ final class Routing {
     } else if ((job.footprint.shards & inTransit) != 0) {
       later(() -> route(job));
     } else if (job.contended) {
-      forTransaction.add(job);
+      toTransaction(job);
     } else {
       routeByKeys(job, answer -> onAnswer(job, answer));
     }
@@ -108,7 +97,7 @@ final class Routing {
     if (group != null) {
       local.add(group, job);
     } else if (job.footprint.writes || !job.footprint.digests.isEmpty()) {
-      forTransaction.add(job);
+      toTransaction(job);
     } else {
       snapshots.read(job, then);
     }
@@ -131,7 +120,7 @@ final class Routing {
       then.accept(Job.reply(Resp.OK));
     } else if (op == KvOp.FLUSH || (op == KvOp.BACKUP && backups.begins(job))) {
       if (inTransit == 0) {
-        forTransaction.add(job);
+        toTransaction(job);
       } else {
         later(() -> route(job));
       }
@@ -146,42 +135,11 @@ final class Routing {
     }
   }
 
-  /** All jobs that have come since the last one share a transaction: a group commit. */
-  private void beginTransaction() {
-    List<Job> batch = new ArrayList<>();
-    forTransaction.removeIf(job -> job.ended);
-    int weight = 0;
-    while (!forTransaction.isEmpty()) {
-      Job next = forTransaction.element();
-      weight += next.weight;
-      if (!batch.isEmpty() && (next.alone || batch.get(0).alone || weight > Job.MOST_BYTES)) {
-        break;
-      }
-      batch.add(forTransaction.remove());
+  private void toTransaction(Job job) {
+    if (!transactions.offer(job)) {
+      job.obstacle = CallFailure.NO_LEADER;
+      later(() -> route(job));
     }
-    if (!batch.isEmpty()) {
-      committing = true;
-      // A transaction that is slower than the groups' patience would be aborted again and again.
-      long patience =
-          groups.setup.settings().resolveAfter().toMillis() << Math.min(abortsInARow, 4);
-      TransactionId id = new TransactionId(router, ++transactions);
-      new TwoPhaseCommit(
-              calls,
-              id,
-              patience,
-              batch,
-              backups,
-              acknowledged,
-              this::later,
-              this::onTransactionEnd)
-          .prepareNext();
-    }
-  }
-
-  private void onTransactionEnd(List<Job> batch, ShardMessage answer) {
-    committing = false;
-    abortsInARow = answer instanceof Aborted ? abortsInARow + 1 : 0;
-    onAnswers(batch, answer);
   }
 
   /** One job's lock must not send all the others through a transaction. */
@@ -231,6 +189,7 @@ final class Routing {
         onWrongGroup(wrong);
       }
       job.contended |= answer instanceof Locked;
+      job.aborts += answer instanceof Aborted ? 1 : 0;
       route(job);
     }
   }

@@ -17,6 +17,8 @@ public record ShardSettings(
 
   private static final String SECTION = "troupe.shards.";
 
+  private static final int SLOW_RETRIES = 5;
+
   /** What a message takes beside its rows. */
   private static final int ENVELOPE = 256;
 
@@ -46,6 +48,10 @@ public record ShardSettings(
 
   Duration requestTimeout() {
     return raft.client().requestTimeout();
+  }
+
+  Duration slowAfter() {
+    return retryInterval.multipliedBy(SLOW_RETRIES);
   }
 
   int roomForRows() {

@@ -118,6 +118,9 @@ final class StoreMembers implements StorePart {
     if (store.isSharded()) {
       List<RaftStatus> others = own.stream().filter(it -> !isFirst(it)).toList();
       others.forEach(founders::see);
+      groups.stream()
+          .filter(group -> !group.equals(Shards.CONTROLLER))
+          .forEach(Raft.get(node.system())::saveRounds);
       upkeep.step(first, others, store.placement().latest().groups());
     }
   }

@@ -22,8 +22,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Leads one transaction through its groups, as Spanner's client does (§4.2.1). It keeps nothing
@@ -33,14 +32,16 @@ final class TwoPhaseCommit {
   /** A holder needs a few rounds of Raft, and each request for the lock takes one. */
   private static final int ASKED_AT_ONCE = 32;
 
+  /** A transaction that is slower than the groups' patience would be aborted again and again. */
+  private static final int MOST_DOUBLINGS = 4;
+
+  private final Transactions all;
+  private final TransactionQueue queue;
   private final GroupCalls calls;
   private final TransactionId id;
   private final long patienceMillis;
   private final List<Job> batch;
-  private final Backups backups;
-  private final Acknowledged acknowledged;
-  private final Executor later;
-  private final BiConsumer<List<Job>, ShardMessage> onEnd;
+  private final Map<RowKey, Boolean> keys = new LinkedHashMap<>();
   private final NavigableMap<String, Scope> scopes;
   private final String coordinator;
   private final boolean isBackup;
@@ -48,31 +49,22 @@ final class TwoPhaseCommit {
   private final Set<String> asked = new TreeSet<>();
   private long deadline;
   private int refusals;
+  private int awaited;
+  private boolean ended;
 
-  /** {@code onEnd} gets the jobs that were still wanted, and their results or the obstacle. */
-  TwoPhaseCommit(
-      GroupCalls calls,
-      TransactionId id,
-      long patienceMillis,
-      List<Job> batch,
-      Backups backups,
-      Acknowledged acknowledged,
-      Executor later,
-      BiConsumer<List<Job>, ShardMessage> onEnd) {
-    this.calls = calls;
-    this.id = id;
-    this.patienceMillis = patienceMillis;
+  TwoPhaseCommit(Transactions all, TransactionQueue queue, List<Job> batch) {
+    this.all = all;
+    this.queue = queue;
+    this.calls = all.calls;
+    this.id = all.ids.next();
     this.batch = batch;
-    this.backups = backups;
-    this.acknowledged = acknowledged;
-    this.later = later;
-    this.onEnd = onEnd;
-    Map<RowKey, Boolean> keys = new LinkedHashMap<>();
     Set<Integer> slots = new HashSet<>();
+    int aborts = 0;
     deadline = calls.now();
     for (Job job : batch) {
       job.footprint.keys.forEach((key, value) -> keys.merge(key, value, Boolean::logicalOr));
       slots.addAll(job.footprint.slots);
+      aborts = Math.max(aborts, job.aborts);
       deadline += Math.max(0, job.deadline() - deadline);
     }
     // A script may read a key of which another command needs only the name.
@@ -80,10 +72,56 @@ final class TwoPhaseCommit {
     scopes = calls.groups().scopes(keys, batch.get(0).wholeShards);
     coordinator = scopes.lastKey();
     isBackup = batch.get(0).op() == KvOp.BACKUP;
+    patienceMillis =
+        calls.groups().setup.settings().resolveAfter().toMillis()
+            << Math.min(aborts, MOST_DOUBLINGS);
   }
 
-  /** One group after the other, in the order of their names, so that there is no deadlock. */
-  void prepareNext() {
+  Set<RowKey> keys() {
+    return keys.keySet();
+  }
+
+  boolean hasMetLock() {
+    return refusals > 0;
+  }
+
+  /** Asks all participants at once, unless a lock is likely to be in the way. */
+  void begin(boolean contended) {
+    Set<String> participants = scopes.headMap(coordinator).keySet();
+    if (contended || participants.isEmpty()) {
+      prepareNext();
+      return;
+    }
+    awaited = participants.size();
+    participants.forEach(group -> ask(group, prepare(group), vote -> onFirstVote(group, vote)));
+  }
+
+  /**
+   * A transaction may wait only while it has no place in a group with a later name, so none waits
+   * in a circle. Any other gives up, and its jobs begin again as contended ones. It cannot just
+   * leave the later groups, as that Abort might arrive after its next Prepare.
+   */
+  private void onFirstVote(String group, ShardMessage answer) {
+    String last = scopes.lowerKey(coordinator);
+    if (ended) {
+      return;
+    } else if (answer instanceof Rows yes) {
+      votes.put(group, yes);
+    } else if (!(answer instanceof Locked) || !group.equals(last)) {
+      abort(answer);
+      return;
+    }
+    if (--awaited == 0) {
+      onVote(last, votes.containsKey(last) ? new Done() : new Locked());
+    }
+  }
+
+  private void ask(String group, ShardMessage request, Consumer<ShardMessage> then) {
+    all.silent.ask(group, request, deadline, then);
+  }
+
+  /** One group after the other, in the order of their names. */
+  private void prepareNext() {
     batch.removeIf(job -> job.ended);
     String group =
         scopes.keySet().stream().filter(name -> !votes.containsKey(name)).findFirst().orElse(null);
@@ -94,7 +132,7 @@ final class TwoPhaseCommit {
     } else if (group.equals(coordinator) && !isBackup) {
       decide();
     } else {
-      calls.ask(group, prepare(group), deadline, answer -> onVote(group, answer));
+      ask(group, prepare(group), answer -> onVote(group, answer));
     }
   }
 
@@ -120,16 +158,13 @@ final class TwoPhaseCommit {
     } else if (++refusals <= ASKED_AT_ONCE) {
       askAgain(group);
     } else {
-      later.execute(() -> askAgain(group));
+      all.later.execute(() -> askAgain(group));
     }
   }
 
   private void askAgain(String group) {
-    calls.ask(
-        group,
-        new GetVote(id, isBackup || !group.equals(coordinator)),
-        deadline,
-        answer -> onVote(group, answer));
+    GetVote get = new GetVote(id, isBackup || !group.equals(coordinator));
+    ask(group, get, answer -> onVote(group, answer));
   }
 
   private void decide() {
@@ -138,17 +173,16 @@ final class TwoPhaseCommit {
       operations.addAll(job.operations);
       job.proposed = job.footprint.writes;
     }
-    acknowledged.send();
+    all.acknowledged.send(coordinator);
     Work work = new Work(operations, batch.get(0).scriptsSought);
-    calls.ask(
-        coordinator, new Decide(prepare(coordinator), votes, work), deadline, this::onDecision);
+    ask(coordinator, new Decide(prepare(coordinator), votes, work), this::onDecision);
   }
 
   private void onDecision(ShardMessage answer) {
     if (answer instanceof Executed executed) {
       commit(executed);
     } else if (isOpen(answer)) {
-      onEnd.accept(batch, answer); // only the coordinator knows, and the participants will ask it
+      finish(answer); // only the coordinator knows, and the participants will ask it
     } else {
       onVote(coordinator, answer);
     }
@@ -161,24 +195,39 @@ final class TwoPhaseCommit {
 
   /** Clients need not wait for the participants, whose locks keep the old values from view. */
   private void commit(Executed executed) {
-    if (!executed.changes().isEmpty()) {
-      calls.commit(id, executed.changes(), () -> acknowledged.add(id, coordinator), () -> {});
-    }
+    Runnable finished = () -> queue.onFinished(this);
+    Runnable acknowledged =
+        () -> {
+          all.acknowledged.add(id, coordinator);
+          finished.run();
+        };
+    calls.commit(
+        id, executed.changes(), executed.changes().isEmpty() ? finished : acknowledged, finished);
     votes.keySet().stream()
         .filter(group -> !executed.changes().containsKey(group))
         .forEach(group -> calls.tell(group, new Abort(id)));
-    onEnd.accept(batch, executed);
+    end(executed);
   }
 
   private void abort(ShardMessage why) {
     asked.forEach(group -> calls.tell(group, new Abort(id)));
-    onEnd.accept(batch, why);
+    finish(why);
+  }
+
+  private void finish(ShardMessage why) {
+    end(why);
+    queue.onFinished(this);
+  }
+
+  private void end(ShardMessage outcome) {
+    ended = true;
+    all.ids.end(id);
+    queue.onOutcome(this, batch, outcome);
   }
 
   /** All shards are locked. An empty commit shows that they were until each group had its view. */
   private void backUp() {
     Decide empty = new Decide(prepare(coordinator), Map.of(), new Work(List.of(), true));
-    backups.open(
-        batch.get(0), scopes, then -> calls.ask(coordinator, empty, deadline, then), this::abort);
+    all.backups.open(batch.get(0), scopes, then -> ask(coordinator, empty, then), this::abort);
   }
 }

@@ -93,6 +93,11 @@ public final class StoreDatabase implements Database {
   }
 
   @Override
+  public int callsAtOnce() {
+    return sim.random().nextInt(12) == 0 ? 6 : 1;
+  }
+
+  @Override
   public void operate() {
     int choice = sim.random().nextInt(40);
     int shard = sim.random().nextInt(USED_SHARDS);

@@ -70,6 +70,7 @@ final class StoreWorld extends World {
 
   final Map<String, KvUsage> usage = new TreeMap<>();
   final GroupWatch watch = new GroupWatch(this);
+  private final RouterWatch routers = new RouterWatch(this);
   Consumer<Asked> onAsked = Asked::send;
 
   private final Map<String, ShardedStore> stores = new HashMap<>();
@@ -93,8 +94,11 @@ final class StoreWorld extends World {
           known.put(group, founders);
           GroupSpec spec =
               new GroupSpec(group, name, founders, () -> watch.over(name, group, machine.get()));
+          // n3 stands for a node of an earlier release.
+          boolean savesRounds = !group.equals(Shards.CONTROLLER) && !name.equals("n3");
           return new Tapped(
-              name, SimulatedMember.start(system, node, spec, () -> !down.contains(group)));
+              name,
+              SimulatedMember.start(system, node, spec, () -> !down.contains(group), savesRounds));
         };
     usage.put(name, new KvUsage());
     ShardSettings settings = ShardSettings.of(system.settings().config());
@@ -255,7 +259,9 @@ final class StoreWorld extends World {
     public void submit(List<? extends Call> calls) {
       for (Call call : calls) {
         if (Wire.isMessage(call.payload())) {
-          onAsked.accept(new Asked(node, group(), Wire.message(call.payload()), call, client));
+          Asked asked = new Asked(node, group(), Wire.message(call.payload()), call, client);
+          routers.see(asked);
+          onAsked.accept(asked);
         } else {
           client.submit(call);
         }

@@ -30,6 +30,11 @@ public interface Database {
   /** Whether the operation may have taken effect; empty for a failure that must not occur. */
   Optional<Boolean> mayHaveHappened(Throwable failure);
 
+  /** How many calls the load's next step makes at its node. */
+  default int callsAtOnce() {
+    return 1;
+  }
+
   /** What an operator does now and then. */
   default void operate() {}
 

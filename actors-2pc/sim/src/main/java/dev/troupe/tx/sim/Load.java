@@ -36,8 +36,14 @@ final class Load {
     this.sim = world.sim;
   }
 
-  void step() {
+  void steps() {
     SimNode node = sim.anyNode();
+    for (int left = database.callsAtOnce(); left > 0; left--) {
+      step(node);
+    }
+  }
+
+  private void step(SimNode node) {
     if (!node.isUp()) {
       return;
     }

@@ -46,7 +46,7 @@ public record TxSimulation(String replay, Optional<Consumer<String>> trace)
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
       Load load = new Load(database);
-      Cancellable clients = sim.events("load", Duration.ofMillis(40), load::step);
+      Cancellable clients = sim.events("load", Duration.ofMillis(40), load::steps);
       Cancellable operator = sim.events("loadOperator", Duration.ofMillis(400), database::operate);
       sim.runFor(Duration.ofMillis(sim.random().nextInt(2_000)));
       UsualFaults faults = UsualFaults.begin(sim);

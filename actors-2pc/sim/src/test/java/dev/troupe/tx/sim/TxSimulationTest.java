@@ -28,6 +28,8 @@ class TxSimulationTest {
             "transfers",
             "two-phase commits",
             "commits over groups",
+            "prepares at once",
+            "transactions side by side",
             "shards moved",
             "inquiries",
             "commits at entities",

@@ -1,0 +1,80 @@
+package dev.troupe.shards;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+
+/**
+ * A router's transactions. Jobs share one only if they need the same groups, so that none waits for
+ * a group that it does not need.
+ */
+final class Transactions {
+  /** Four groups have 15 combinations. Beyond that, batches would be too small. */
+  private static final int MOST_QUEUES = 16;
+
+  /** In place of the groups, for the queue that takes all further jobs. */
+  private static final Set<String> ANY = Set.of();
+
+  final GroupCalls calls;
+  final SilentGroups silent;
+  final Backups backups;
+  final Acknowledged acknowledged;
+  final TransactionIds ids;
+
+  /** Runs an action at the router's next tick. */
+  final Executor later;
+
+  /** Gets the jobs that were still wanted, and their results or the obstacle. */
+  final BiConsumer<List<Job>, ShardMessage> onEnd;
+
+  private final Map<Set<String>, TransactionQueue> queues = new LinkedHashMap<>();
+
+  Transactions(
+      GroupCalls calls,
+      Backups backups,
+      Executor later,
+      BiConsumer<List<Job>, ShardMessage> onEnd) {
+    this.calls = calls;
+    this.silent = new SilentGroups(calls);
+    this.backups = backups;
+    this.acknowledged = new Acknowledged(calls);
+    this.ids = new TransactionIds(calls.groups().setup.random());
+    this.later = later;
+    this.onEnd = onEnd;
+  }
+
+  /** False if one of its groups is silent: the job is not taken then. */
+  boolean offer(Job job) {
+    Set<String> groups = new TreeSet<>();
+    for (int shard : Shards.each(job.footprint.shards | job.wholeShards)) {
+      String group = calls.groups().owner(shard);
+      if (groups.add(group) && silent.isSilent(group)) {
+        return false;
+      }
+    }
+    boolean hasRoom = queues.size() < MOST_QUEUES || queues.containsKey(groups);
+    queues.computeIfAbsent(hasRoom ? groups : ANY, any -> new TransactionQueue(this)).add(job);
+    return true;
+  }
+
+  /** Begins all that can be begun. */
+  void begin() {
+    if (!queues.isEmpty()) {
+      new ArrayList<>(queues.values()).forEach(TransactionQueue::begin);
+      queues.values().removeIf(TransactionQueue::isIdle);
+    }
+  }
+
+  void tick() {
+    acknowledged.sendOverdue();
+  }
+
+  boolean isIdle() {
+    return acknowledged.isEmpty();
+  }
+}
