@@ -1,5 +1,7 @@
 package dev.troupe.bench.cli;
 
+import dev.troupe.bench.result.Transport;
+import dev.troupe.bench.result.Transport.Carrier;
 import dev.troupe.bench.tx.TxBench;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench tx}. */
@@ -54,18 +57,29 @@ final class TxCommand implements Callable<Integer> {
       description = "Warm-up time for the JIT compilers (default: ${DEFAULT-VALUE}).")
   private int warmUp;
 
+  @Option(
+      names = "--transport",
+      paramLabel = "NAME",
+      defaultValue = "artery",
+      description = "What carries the store's Raft: artery or lane (default: ${DEFAULT-VALUE}).")
+  private Carrier carrier;
+
   @Override
   public Integer call() throws Exception {
     reporting.within("--clients", clients, 1, 256);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     reporting.within("--seconds", seconds, 1, 600);
     reporting.within("--warm-up", warmUp, 0, 600);
+    if (carrier == Carrier.TCP) {
+      throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
+    }
     Path launcher = Launcher.path(spec);
     reporting.begin();
     TxBench.Figures all =
         new TxBench(
                 launcher,
                 reporting.data(NAME),
+                new Transport(carrier, false),
                 clients,
                 runs,
                 Duration.ofSeconds(seconds),
@@ -75,7 +89,17 @@ final class TxCommand implements Callable<Integer> {
     reporting.end(
         NAME,
         all.transfers().table(TxBench.TRANSFERS) + "\n" + all.commands().table(TxBench.COMMANDS),
-        Map.of("clients", clients, "runs", runs, "seconds", seconds, "warmUp", warmUp),
+        Map.of(
+            "clients",
+            clients,
+            "runs",
+            runs,
+            "seconds",
+            seconds,
+            "warmUp",
+            warmUp,
+            "transport",
+            carrier.toString()),
         Map.of("transfers", all.transfers().summary(), "commands", all.commands().summary()),
         Stream.concat(all.transfers().samples().stream(), all.commands().samples().stream())
             .toList());

@@ -6,6 +6,7 @@ import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.bench.redis.RedisBenchmark;
 import dev.troupe.bench.redis.RedisLoad;
 import dev.troupe.bench.redis.ToolFigures;
+import dev.troupe.bench.result.Transport;
 import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Stints;
 import dev.troupe.bench.work.StopWatch;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 public record TxBench(
     Path launcher,
     Path folder,
+    Transport transport,
     int clients,
     int runs,
     Duration time,
@@ -48,8 +50,9 @@ public record TxBench(
   public Figures run() throws Exception {
     RedisBenchmark tool = RedisBenchmark.installed();
     PostgresBank postgres = new PostgresBank(folder.resolve("postgresql"));
-    TroupeNodes sharded = new TroupeNodes(launcher, folder.resolve("sharded"), STORE_ALONE);
-    TroupeNodes plain = new TroupeNodes(launcher, folder.resolve("plain"), STORE_ALONE);
+    String settings = STORE_ALONE + transport.laneSetting();
+    TroupeNodes sharded = new TroupeNodes(launcher, folder.resolve("sharded"), settings);
+    TroupeNodes plain = new TroupeNodes(launcher, folder.resolve("plain"), settings);
     AtExit servers =
         AtExit.of(
             () ->
