@@ -35,7 +35,6 @@ import org.apache.pekko.actor.typed.BehaviorInterceptor.SignalTarget;
 import org.apache.pekko.actor.typed.BehaviorSignalInterceptor;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.TypedActorContext;
@@ -48,6 +47,9 @@ import org.slf4j.LoggerFactory;
 final class ChunkServerHost {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServerHost.class);
   private static final String DISK_DISPATCHER = "troupe.gfs.chunkserver.disk-dispatcher";
+
+  private static final String OF_ARTERY = "pekko.remote.artery.advanced.use-dispatcher";
+  private static final String CALLER_RUNS = "troupe.raft.remoting-dispatcher";
 
   /** For writes that are under way when the node is told to stop. */
   private static final Duration GRACE = Duration.ofSeconds(2);
@@ -82,8 +84,18 @@ final class ChunkServerHost {
             Behaviors.supervise(Behaviors.intercept(EndWatch::new, behavior))
                 .onFailure(SupervisorStrategy.resume()),
             GfsActors.CHUNK_SERVER,
-            Props.empty());
+            dispatcher(system));
     node.announce(GfsNode.ROLE);
+  }
+
+  /**
+   * Where Artery's actors run on the threads that have work for them, so does the chunkserver. Its
+   * steps never block, and most are cheaper than waking another thread.
+   */
+  private static DispatcherSelector dispatcher(ActorSystem<?> system) {
+    return system.settings().config().getString(OF_ARTERY).equals(CALLER_RUNS)
+        ? DispatcherSelector.fromConfig(CALLER_RUNS)
+        : DispatcherSelector.defaultDispatcher();
   }
 
   /**
