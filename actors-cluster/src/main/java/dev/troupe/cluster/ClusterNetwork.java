@@ -67,8 +67,22 @@ final class ClusterNetwork implements Network {
 
   @Override
   public void sendFromFile(Address to, Function<byte[], KryoMessage> message, FileBytes bytes) {
+    lane.sendFromFile(onLane(to), message, bytes);
+  }
+
+  @Override
+  public boolean isOnThisMachine(Address process) {
+    return lane.isOnThisMachine(onLane(process));
+  }
+
+  @Override
+  public boolean isCongested(Address process) {
+    return lane.isCongested(onLane(process));
+  }
+
+  private Address onLane(Address to) {
     Directory.Node member = otherMember(to);
-    lane.sendFromFile(member == null ? to : member.address(to.actor()), message, bytes);
+    return member == null ? to : member.address(to.actor());
   }
 
   private Directory.Node otherMember(Address to) {

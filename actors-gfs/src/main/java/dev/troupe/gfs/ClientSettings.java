@@ -19,7 +19,34 @@ public record ClientSettings(
     int cachedPlaces,
     Duration renewDraft,
     long appendQueueBytes,
-    Duration appendIdle) {
+    Duration appendIdle,
+    boolean localReads) {
+
+  /** With local reads. */
+  public ClientSettings(
+      Duration timeLimit,
+      Duration masterWait,
+      Duration serverWait,
+      Duration pause,
+      int readAhead,
+      int writeWindow,
+      int cachedPlaces,
+      Duration renewDraft,
+      long appendQueueBytes,
+      Duration appendIdle) {
+    this(
+        timeLimit,
+        masterWait,
+        serverWait,
+        pause,
+        readAhead,
+        writeWindow,
+        cachedPlaces,
+        renewDraft,
+        appendQueueBytes,
+        appendIdle,
+        true);
+  }
 
   /**
    * Reads an application's configuration.
@@ -38,6 +65,7 @@ public record ClientSettings(
         config.count("client.cached-places", 64, 1 << 20),
         config.timer("client.renew-draft"),
         config.bytes("client.append-queue-bytes", GfsLimits.PIECE, Long.MAX_VALUE),
-        config.timer("client.append-idle"));
+        config.timer("client.append-idle"),
+        application.getBoolean("troupe.gfs.client.local-reads"));
   }
 }

@@ -6,6 +6,7 @@ import dev.troupe.net.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -89,13 +90,17 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   public record Append(String path, ByteString record, ActorRef<StatusReply<Done>> replyTo)
       implements Command {}
 
+  /** The same without an actor for the answer, which would cost more than the record's append. */
+  record AppendForCaller(String path, ByteString record, Consumer<StatusReply<Done>> replyTo)
+      implements Command {}
+
   /** Ends the client. */
   public enum Stop implements Command {
     /** The only one. */
     INSTANCE
   }
 
-  /** Something has come over the network. */
+  /** Something has come over the network, or from a file of this machine. */
   record Heard(GfsMessage.ToClient message) implements Command {}
 
   /** What the client tells itself. */
@@ -111,23 +116,35 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   private final GfsClientMaster master;
   private final ReadPieces reader;
   private final WriteData data;
+  private final Runnable onEnd;
   private final Map<Long, WriteSession> writes = new LinkedHashMap<>();
   private final Map<String, RecordAppender> appenders = new LinkedHashMap<>();
 
   private GfsClient(
-      GfsClientWorld world, ActorContext<Command> context, TimerScheduler<Command> timers) {
+      GfsClientWorld world,
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      Runnable onEnd) {
     super(context);
+    this.onEnd = onEnd;
     this.world = world;
     this.calls = new GfsClientCalls(world, context, timers);
     this.master = new GfsClientMaster(world, calls, context.getSelf());
-    this.reader = new ReadPieces(world, calls, master);
+    this.reader = new ReadPieces(world, calls, master, new LocalReads(world, context));
     this.data = new WriteData(world, calls);
   }
 
   /** A client; any number of them may be on one node. */
   public static Behavior<Command> create(GfsClientWorld world) {
+    return create(world, () -> {});
+  }
+
+  /**
+   * @param onEnd runs when the client has stopped, for whatever reason
+   */
+  static Behavior<Command> create(GfsClientWorld world, Runnable onEnd) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new GfsClient(world, context, timers)));
+        context -> Behaviors.withTimers(timers -> new GfsClient(world, context, timers, onEnd)));
   }
 
   @Override
@@ -137,7 +154,8 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         .onMessage(Own.class, this::onOwn)
         .onMessage(ReadPiece.class, this::onReadPiece)
         .onMessage(WritePiece.class, this::onWritePiece)
-        .onMessage(Append.class, this::onAppend)
+        .onMessage(AppendForCaller.class, it -> onAppend(it.path(), it.record(), it.replyTo()))
+        .onMessage(Append.class, it -> onAppend(it.path(), it.record(), it.replyTo()::tell))
         .onMessage(Ask.class, this::onAsk)
         .onMessage(BeginWrite.class, this::onBeginWrite)
         .onMessage(BeginAppend.class, this::onBeginAppend)
@@ -232,15 +250,15 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onAppend(Append append) {
-    String path = append.path();
+  private Behavior<Command> onAppend(
+      String path, ByteString record, Consumer<StatusReply<Done>> replyTo) {
     appenders
         .computeIfAbsent(
             path,
             ignored ->
                 new RecordAppender(
                     world, calls, master, data, reader, path, () -> appenders.remove(path)))
-        .append(append.record(), append.replyTo());
+        .append(record, replyTo);
     return this;
   }
 
@@ -249,6 +267,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
     writes.values().forEach(WriteSession::close);
     appenders.values().forEach(RecordAppender::close);
     master.sendWaiting(); // Such as the drafts that have just been given up.
+    onEnd.run();
     return this;
   }
 }

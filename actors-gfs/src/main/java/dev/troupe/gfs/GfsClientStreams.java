@@ -226,7 +226,7 @@ final class GfsClientStreams extends GfsClientNames {
 
   @Override
   public CompletionStage<Done> append(String path, ByteString record) {
-    return client.ask(replyTo -> new GfsClient.Append(path, record, replyTo));
+    return client.append(path, record);
   }
 
   @Override

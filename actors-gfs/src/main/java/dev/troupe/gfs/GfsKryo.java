@@ -149,5 +149,6 @@ public final class GfsKryo implements KryoModule {
     table.add(70_092, GfsMessage.Committed.class);
     table.add(70_093, GfsMessage.MeasureReplica.class);
     table.add(70_150, GfsMessage.BytesToVerify.class);
+    table.add(70_151, GfsMessage.ReplicaFile.class);
   }
 }

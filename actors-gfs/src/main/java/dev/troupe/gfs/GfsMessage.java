@@ -380,16 +380,36 @@ public sealed interface GfsMessage extends KryoMessage {
   record Written(long id, long offset) implements Answer {}
 
   /**
-   * Reads of one chunk. Answer: {@link Bytes}, or {@link BytesToVerify}.
+   * Reads of one chunk. Answer: {@link Bytes}, {@link BytesToVerify} or {@link ReplicaFile}.
    *
    * @param version that the master has named; a replica of a lower one refuses
    * @param most bytes at most; no more than {@link GfsLimits#PIECE}. 0 to learn the length alone
    * @param verifies whether the reader takes {@link BytesToVerify}, which fd3f04f6 does not know
+   * @param opensFiles whether it is on the chunkserver's machine, and takes {@link ReplicaFile}
    */
   @Growing
   record Read(
-      Address replyTo, long id, long handle, long version, long offset, int most, boolean verifies)
+      Address replyTo,
+      long id,
+      long handle,
+      long version,
+      long offset,
+      int most,
+      boolean verifies,
+      boolean opensFiles)
       implements ToChunkServer {
+
+    /** One that is answered with bytes. */
+    public Read(
+        Address replyTo,
+        long id,
+        long handle,
+        long version,
+        long offset,
+        int most,
+        boolean verifies) {
+      this(replyTo, id, handle, version, offset, most, verifies, false);
+    }
 
     /** One that the chunkserver verifies. */
     public Read(Address replyTo, long id, long handle, long version, long offset, int most) {
@@ -406,6 +426,16 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   record BytesToVerify(long id, long length, boolean torn, int[] sums, byte[] bytes)
       implements Answer, Bulk {}
+
+  /**
+   * The replica has all that was asked for, and the reader takes it from the file itself.
+   *
+   * @param folder the absolute path of the chunkserver's folder
+   * @param length of the replica
+   * @param sums one for each of its blocks
+   */
+  @InternalApi
+  record ReplicaFile(long id, String folder, long length, int[] sums) implements Answer {}
 
   /**
    * What stands there, its checksums verified.

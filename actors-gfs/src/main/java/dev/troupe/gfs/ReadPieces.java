@@ -4,6 +4,7 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.Bytes;
 import dev.troupe.gfs.GfsMessage.BytesToVerify;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.disk.Unverified;
 import dev.troupe.net.Address;
 import java.util.ArrayDeque;
@@ -29,6 +30,7 @@ final class ReadPieces {
   private final GfsClientWorld world;
   private final GfsClientCalls calls;
   private final GfsClientMaster master;
+  private final LocalReads local;
   private final ReadPlaces places;
   private final ReadWindows windows = new ReadWindows();
   private final Map<ReadPlaces.Chunk, List<Reading>> locating = new LinkedHashMap<>();
@@ -36,7 +38,8 @@ final class ReadPieces {
   /** Nodes that have not answered, and until when others are asked first. */
   private final Map<String, Long> silent = new LinkedHashMap<>();
 
-  ReadPieces(GfsClientWorld world, GfsClientCalls calls, GfsClientMaster master) {
+  ReadPieces(GfsClientWorld world, GfsClientCalls calls, GfsClientMaster master, LocalReads local) {
+    this.local = local;
     this.world = world;
     this.calls = calls;
     this.master = master;
@@ -174,7 +177,38 @@ final class ReadPieces {
         startOver();
         return;
       }
-      ask(server, true);
+      LocalReplica file = local.suits(server, piece) ? local.known(server, place, piece) : null;
+      if (file == null) {
+        ask(server, true);
+      } else {
+        readFile(server, file);
+      }
+    }
+
+    /** A disk that hangs must hold the reader up no longer than a silent chunkserver does. */
+    private void readFile(Address server, LocalReplica file) {
+      long id = calls.nextId();
+      calls.await(
+          id,
+          world.settings().serverWait(),
+          new GfsClientCalls.Call() {
+            @Override
+            public void onAnswer(Answer answer) {
+              if (answer instanceof Bytes) {
+                ended(server, Optional.of(answer));
+              } else {
+                local.pause(server);
+                ask(server, false); // So the chunkserver learns of any damage (§5.2).
+              }
+            }
+
+            @Override
+            public void onWaitOver() {
+              local.pause(server);
+              ended(server, Optional.empty());
+            }
+          });
+      local.read(id, file, piece);
     }
 
     private void ask(Address server, boolean verifies) {
@@ -192,12 +226,15 @@ final class ReadPieces {
                   place.version(),
                   piece.offset(),
                   piece.most(),
-                  verifies),
+                  verifies,
+                  verifies && local.suits(server, piece)),
           1,
           answer -> {
             windows.leave(server.node(), piece.most(), answer.isPresent());
             if (answer.orElse(null) instanceof BytesToVerify got) {
               verify(server, got);
+            } else if (answer.orElse(null) instanceof GfsMessage.ReplicaFile file) {
+              readFile(server, local.learn(server, place, file));
             } else {
               ended(server, answer);
             }

@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.util.ByteString;
 
@@ -22,7 +22,7 @@ import org.apache.pekko.util.ByteString;
 final class RecordAppender {
 
   private record Item(
-      ByteString record, long number, ActorRef<StatusReply<Done>> replyTo, long sinceNanos) {}
+      ByteString record, long number, Consumer<StatusReply<Done>> replyTo, long sinceNanos) {}
 
   /** Bytes that some replicas may hold under a number which no write has named. */
   private record Buffered(long pushId, ByteBuffer bytes) {}
@@ -77,12 +77,12 @@ final class RecordAppender {
     this.onIdle = onIdle;
   }
 
-  void append(ByteString record, ActorRef<StatusReply<Done>> replyTo) {
+  void append(ByteString record, Consumer<StatusReply<Done>> replyTo) {
     if (record.size() > RecordFormat.MOST) {
-      replyTo.tell(StatusReply.error(tooLarge(record, RecordFormat.MOST)));
+      replyTo.accept(StatusReply.error(tooLarge(record, RecordFormat.MOST)));
     } else if (queuedBytes > 0
         && queuedBytes + record.size() > world.settings().appendQueueBytes()) {
-      replyTo.tell(
+      replyTo.accept(
           StatusReply.error(
               new GfsException(Refusal.BUSY, path, "too many records wait to be appended")));
     } else {
@@ -168,7 +168,7 @@ final class RecordAppender {
     int most = RecordFormat.most(file.chunkSize());
     batch.stream()
         .filter(item -> item.record.size() > most)
-        .forEach(item -> item.replyTo.tell(StatusReply.error(tooLarge(item.record, most))));
+        .forEach(item -> item.replyTo.accept(StatusReply.error(tooLarge(item.record, most))));
     batch.removeIf(item -> item.record.size() > most);
     if (batch.isEmpty()) {
       next();
@@ -244,7 +244,7 @@ final class RecordAppender {
     boolean small = size() + queuedBytes <= GfsLimits.BLOCK;
     batch.stream()
         .filter(item -> item.number <= upTo)
-        .forEach(item -> item.replyTo.tell(StatusReply.ack()));
+        .forEach(item -> item.replyTo.accept(StatusReply.ack()));
     batch.removeIf(item -> item.number <= upTo);
     if (batch.isEmpty()) {
       doubtful = false;
@@ -324,7 +324,7 @@ final class RecordAppender {
 
   /** Gives up the batch; what waits behind it is tried. */
   private void fail(GfsException why) {
-    batch.forEach(item -> item.replyTo.tell(StatusReply.error(why)));
+    batch.forEach(item -> item.replyTo.accept(StatusReply.error(why)));
     batch.clear();
     file = null;
     lease = null;
@@ -336,7 +336,7 @@ final class RecordAppender {
   /** Fails all that is under way. */
   void close() {
     GfsException why = new GfsException(Refusal.FAILED, path, "the client was closed");
-    batch.forEach(item -> item.replyTo.tell(StatusReply.error(why)));
-    queue.forEach(item -> item.replyTo.tell(StatusReply.error(why)));
+    batch.forEach(item -> item.replyTo.accept(StatusReply.error(why)));
+    queue.forEach(item -> item.replyTo.accept(StatusReply.error(why)));
   }
 }

@@ -3,6 +3,8 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.GfsMessage.Bytes;
 import dev.troupe.gfs.GfsMessage.BytesToVerify;
 import dev.troupe.gfs.GfsMessage.Read;
+import dev.troupe.gfs.GfsMessage.ReplicaFile;
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.disk.StoredReplica;
 import dev.troupe.gfs.disk.StoredReplica.Found;
 import dev.troupe.gfs.disk.Unverified;
@@ -12,8 +14,8 @@ import java.util.function.Function;
 /** Answers those who read a replica: clients, and chunkservers that copy it. */
 final class ReplicaReads {
 
-  /** What the disk has given; one of the two is null. */
-  private record Result(Unverified unverified, Found verified) {
+  /** What the disk has given; only one of the three is not null. */
+  private record Result(LocalReplica local, Unverified unverified, Found verified) {
     void discard() {
       if (unverified != null && unverified.inFile() != null) {
         unverified.inFile().close();
@@ -56,8 +58,13 @@ final class ReplicaReads {
         read.verifies() && most > 0 && !read.replyTo().node().equals(world.self.node());
     disk.run(
         () -> {
+          LocalReplica local =
+              read.opensFiles() ? stored.forLocalReader(read.offset() + most) : null;
+          if (local != null) {
+            return new Result(local, null, null);
+          }
           Unverified part = byReader ? stored.readUnverified(read.offset(), most) : null;
-          return new Result(part, part == null ? stored.read(read.offset(), most) : null);
+          return new Result(null, part, part == null ? stored.read(read.offset(), most) : null);
         },
         (result, failure) -> {
           world.budget.give(bytes);
@@ -66,12 +73,20 @@ final class ReplicaReads {
           } else if (!world.mayServe()) {
             result.discard();
             refuse(read, Refusal.NOT_YET, "the master has not been heard of");
+          } else if (result.local() != null) {
+            answer(read, result.local());
           } else if (result.verified() != null) {
             answer(read, result.verified(), torn);
           } else {
             answer(read, result.unverified(), torn);
           }
         });
+  }
+
+  private void answer(Read read, LocalReplica local) {
+    count(0);
+    world.send(
+        read.replyTo(), new ReplicaFile(read.id(), local.folder(), local.length(), local.sums()));
   }
 
   private void answer(Read read, Found found, boolean torn) {

@@ -24,6 +24,10 @@ final class ReplicaWrites {
     if (!push.chain().isEmpty()) {
       // Before anything else, so that all disks and links of the chain work at the same time.
       Address next = push.chain().get(0);
+      if (push.replyTo() != null && world.network.isCongested(next)) {
+        refuse(push, Refusal.BUSY, "too much data waits to be sent to " + next.node());
+        return;
+      }
       List<Address> rest = List.copyOf(push.chain().subList(1, push.chain().size()));
       world.send(next, new Push(push.replyTo(), push.data(), push.bytes(), push.sums(), rest));
     }

@@ -91,9 +91,16 @@ final class WriteData {
       return;
     }
     cautiousPushes = Math.max(0, cautiousPushes - 1);
-    List<Address> chain = GfsClientRules.nearestFirst(lease.replicas(), calls.self(), 0);
+    // Each chunk has another order, so that all chunkservers and their links share the load.
+    int turn = Math.floorMod(lease.handle(), lease.replicas().size());
+    List<Address> chain = GfsClientRules.nearestFirst(lease.replicas(), calls.self(), turn);
     pushes.put(id, new Push(name, chain.size(), new HashSet<>(), onPushed));
-    send(chain, calls.self(), name, bytes);
+    if (world.network().isCongested(chain.get(0))) {
+      String text = "too much data waits to be sent to " + chain.get(0).node();
+      world.network().send(calls.self(), new Refused(id, Refusal.BUSY, text));
+    } else {
+      send(chain, calls.self(), name, bytes);
+    }
     calls.await(
         id,
         world.settings().serverWait(),

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** All of GFS in an application's own ActorSystem, as the manual has it, over a real data lane. */
 class EmbeddedGfsTest {
@@ -68,6 +70,18 @@ class EmbeddedGfsTest {
     Address node = serve(system, lane, folder.resolve("chunks"));
     clientLane = DataLane.open(system, LaneSettings.client("a-client"));
     gfs = Gfs.connect(system, clientLane, List.of(node));
+  }
+
+  /** A new client, which has met no bad file yet. Without local reads it uses the socket. */
+  private static Gfs reader(boolean local) {
+    ClientSettings settings =
+        ClientSettings.of(
+            ConfigFactory.parseString("troupe.gfs.client.local-reads = " + local)
+                .withFallback(system.settings().config()));
+    List<Address> nodes = List.of(lane.address(GfsActors.MASTER));
+    return Gfs.connect(
+        system,
+        new GfsClientWorld(clientLane, NodeClock.system(), new SecureRandom(), settings, nodes));
   }
 
   /** A master and a chunkserver. */
@@ -155,10 +169,13 @@ class EmbeddedGfsTest {
     WriteOptions small = ALONE.withChunkSize(2L * GfsLimits.PIECE + 100);
     FileStatus file = await(Source.from(parts).runWith(gfs.write("/at", small), system));
 
+    List<Gfs> readers = List.of(reader(true), reader(false));
     for (int length : new int[] {0, 1, 1000, GfsLimits.PIECE, bytes.length}) {
       for (int from : new int[] {0, 2 * GfsLimits.PIECE - 1, bytes.length - 5, bytes.length + 5}) {
-        assertThat(await(gfs.readAt(file, from, length)).toArray())
-            .isEqualTo(all.drop(from).take(length).toArray());
+        for (Gfs reader : readers) {
+          assertThat(await(reader.readAt(file, from, length)).toArray())
+              .isEqualTo(all.drop(from).take(length).toArray());
+        }
       }
     }
     assertRefused(gfs.readAt(await(gfs.stat("/")), 0, 1), Refusal.IS_A_FOLDER);
@@ -166,18 +183,42 @@ class EmbeddedGfsTest {
   }
 
   @Test
-  void aReaderThatGetsABadBlockHasTheChunkserverFindIt_5_2() throws IOException {
+  void aReaderOnTheChunkserversMachineGetsNoBytesThroughTheSocket() {
+    ByteString bytes = ByteString.fromArray(new byte[2 * GfsLimits.PIECE]);
+    await(Source.single(bytes).runWith(gfs.write("/near", ALONE), system));
+    long before = clientLane.counters().bytesIn();
+
+    assertThat(read(reader(true).read("/near")).size()).isEqualTo(bytes.size());
+    assertThat(clientLane.counters().bytesIn() - before).isLessThan(GfsLimits.BLOCK);
+    assertThat(read(reader(false).read("/near")).size()).isEqualTo(bytes.size());
+    assertThat(clientLane.counters().bytesIn() - before).isGreaterThan(bytes.size());
+  }
+
+  @Test
+  void appendsFailWhenTheirClientIsClosed() {
+    Gfs closed = reader(true);
+    closed.close();
+    assertRefused(
+        closed.append("/closed", ByteString.fromString("in the mailbox")), Refusal.FAILED);
+    assertRefused(closed.append("/closed", ByteString.fromString("afterwards")), Refusal.FAILED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReaderThatGetsABadBlockHasTheChunkserverFindIt_5_2(boolean local) throws IOException {
+    Gfs reader = reader(local);
+    String path = "/rotten-" + local;
     byte[] bytes = new byte[GfsLimits.PIECE];
     var source = Source.single(ByteString.fromArray(bytes));
-    FileStatus file = await(source.runWith(gfs.write("/rotten", ALONE), system));
-    String handle = await(gfs.locations("/rotten")).get(0).handle();
+    FileStatus file = await(source.runWith(gfs.write(path, ALONE), system));
+    String handle = await(gfs.locations(path)).get(0).handle();
     bytes[GfsLimits.PIECE - 1] = 1;
     Files.write(folder.resolve("chunks").resolve(handle + ".chunk"), bytes);
 
-    assertThatThrownBy(() -> await(gfs.readAt(file, 0, GfsLimits.PIECE)))
+    assertThatThrownBy(() -> await(reader.readAt(file, 0, GfsLimits.PIECE)))
         .hasMessageContaining("block 15 is not what was written");
     int good = GfsLimits.PIECE - GfsLimits.BLOCK;
-    assertThat(await(gfs.readAt(file, 0, good)).toArray()).isEqualTo(new byte[good]);
+    assertThat(await(reader.readAt(file, 0, good)).toArray()).isEqualTo(new byte[good]);
   }
 
   /** The master answers with at most 500 at a time. */

@@ -25,4 +25,9 @@ record ChosenLosses(Network network, BiPredicate<Address, KryoMessage> lost) imp
       network.send(to, message);
     }
   }
+
+  @Override
+  public boolean isCongested(Address process) {
+    return network.isCongested(process);
+  }
 }

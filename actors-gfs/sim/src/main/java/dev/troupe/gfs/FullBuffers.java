@@ -11,7 +11,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Has pushed data refused as by a chunkserver without memory for them, which a run's small chunks
- * never cause. The rest of the chain gets them, as it does from a real one.
+ * never cause. The rest of the chain gets them, as it does from a real one. Every other time the
+ * connection is full instead.
  */
 final class FullBuffers {
   private static final int IN_A_ROW = 3;
@@ -34,6 +35,16 @@ final class FullBuffers {
       @Override
       public void unregister(String actor) {
         network.unregister(actor);
+      }
+
+      @Override
+      public boolean isCongested(Address process) {
+        if (left == 0 || refused % 2 == 0) {
+          return false;
+        }
+        left--;
+        refused++;
+        return true;
       }
 
       @Override

@@ -2,6 +2,7 @@ package dev.troupe.gfs.disk;
 
 import dev.troupe.net.FileBytes;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
@@ -55,6 +56,12 @@ public interface ChunkFiles extends AutoCloseable {
    */
   @InternalApi
   default Optional<FileBytes> cache(String name, long offset, int count) {
+    return Optional.empty();
+  }
+
+  /** Where other processes of this machine find the files; empty if they cannot. */
+  @InternalApi
+  default Optional<Path> path() {
     return Optional.empty();
   }
 

@@ -269,6 +269,12 @@ public final class FolderFiles implements ChunkFiles {
   }
 
   @Override
+  @InternalApi
+  public Optional<Path> path() {
+    return Optional.of(folder.toAbsolutePath());
+  }
+
+  @Override
   public void truncate(String name, long length) throws IOException {
     use(name, channel -> channel.truncate(length));
   }

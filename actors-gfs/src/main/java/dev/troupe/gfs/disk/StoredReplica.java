@@ -2,6 +2,7 @@ package dev.troupe.gfs.disk;
 
 import dev.troupe.gfs.GfsLimits;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -119,6 +120,24 @@ public final class StoredReplica {
   @InternalApi
   public Unverified readUnverified(long offset, int most) throws IOException {
     return damage() == null ? noting(() -> files.readUnverified(offset, most)) : null;
+  }
+
+  /**
+   * What another process of this machine needs to read it.
+   *
+   * @param end of the bytes that the reader wants
+   * @return null if {@link #read} must serve it: the replica is damaged, torn or too short
+   */
+  @InternalApi
+  public LocalReplica forLocalReader(long end) throws IOException {
+    Path folder = files.store.files.path().orElse(null);
+    if (folder == null || damage() != null || isTorn() || length() < end) {
+      return null;
+    }
+    Extent now = noting(files::extent);
+    int[] sums = new int[now.blocks()];
+    Arrays.setAll(sums, now::sum);
+    return new LocalReplica(folder.toString(), handle(), now.length(), sums);
   }
 
   /** Whether these bytes stand there. */

@@ -129,10 +129,28 @@ public final class DataLane implements Network, AutoCloseable {
     }
   }
 
+  @Override
+  @InternalApi
+  public boolean isOnThisMachine(Address process) {
+    LaneLink link = links.get(LanePeer.of(process));
+    return link != null && link.endsOnThisMachine();
+  }
+
+  @Override
+  @InternalApi
+  public boolean isCongested(Address process) {
+    LaneLink link = links.get(LanePeer.of(process));
+    return link != null && isFull(link);
+  }
+
+  private boolean isFull(LaneLink link) {
+    return link.isFull() || meter.waitingBytes() >= maxWaitingBytes;
+  }
+
   /** False if the message is dropped before it has a frame. */
   private boolean sendFrame(Address to, Supplier<ReferenceCounted> frame) {
     LaneLink link = link(LanePeer.of(to));
-    if (link == null || link.isFull() || meter.waitingBytes() >= maxWaitingBytes) {
+    if (link == null || isFull(link)) {
       meter.dropped();
       return false;
     }

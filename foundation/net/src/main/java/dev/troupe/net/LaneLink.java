@@ -3,6 +3,7 @@ package dev.troupe.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.util.ReferenceCounted;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -50,6 +51,14 @@ final class LaneLink {
   /** Whether this is who was called. Who does not know the name of a process leaves it empty. */
   boolean expects(LanePeer found) {
     return peer.node().isEmpty() || peer.node().equals(found.node());
+  }
+
+  synchronized boolean endsOnThisMachine() {
+    Channel channel = channels.peekFirst();
+    return channel != null
+        && channel.remoteAddress() instanceof InetSocketAddress other
+        && channel.localAddress() instanceof InetSocketAddress own
+        && (other.getAddress().isLoopbackAddress() || other.getAddress().equals(own.getAddress()));
   }
 
   boolean isFull() {

@@ -45,4 +45,22 @@ public interface Network {
       send(to, message.apply(bytes.read()));
     }
   }
+
+  /**
+   * Whether so much waits to be sent that {@link Bulk} for this process would be dropped now. A
+   * sender that holds back spares its client the wait for an answer that cannot come.
+   */
+  @InternalApi
+  default boolean isCongested(Address process) {
+    return false;
+  }
+
+  /**
+   * Whether this is another process on this machine, as far as a data connection to it shows. A
+   * tunnel or a proxy looks the same, so this is a hint.
+   */
+  @InternalApi
+  default boolean isOnThisMachine(Address process) {
+    return false;
+  }
 }

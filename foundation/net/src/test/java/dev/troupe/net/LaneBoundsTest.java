@@ -154,7 +154,9 @@ class LaneBoundsTest {
       }
       assertThat(lane.counters().waitingBytes()).isBetween(1_000_000L, 1_100_000L);
       assertThat(lane.counters().dropped()).isEqualTo(8);
+      assertThat(lane.isCongested(to)).isTrue();
       lanes.await(() -> assertThat(lane.counters().waitingBytes()).isZero());
+      assertThat(lane.isCongested(to)).isFalse();
       lanes.await(() -> assertThat(lane.counters().dropped()).isEqualTo(20));
     }
   }

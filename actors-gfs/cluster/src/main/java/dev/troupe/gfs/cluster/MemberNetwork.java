@@ -37,4 +37,14 @@ record MemberNetwork(Network requests, Network plain, Supplier<Optional<Address>
       requests.send(to, message);
     }
   }
+
+  @Override
+  public boolean isOnThisMachine(Address process) {
+    return plain.isOnThisMachine(process);
+  }
+
+  @Override
+  public boolean isCongested(Address process) {
+    return plain.isCongested(process);
+  }
 }
