@@ -1,4 +1,5 @@
 import dev.troupe.bench.gfs.BlockingClient;
+import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
+import org.apache.hadoop.hdfs.client.HdfsDataInputStream;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants.DatanodeReportType;
 
 /** Hadoop's own client, as `./troupe bench gfs` uses it. */
@@ -21,13 +23,22 @@ public final class HdfsClient implements BlockingClient {
 
   private final DistributedFileSystem files = new DistributedFileSystem();
 
-  public HdfsClient(String address) throws IOException {
+  private final boolean local;
+
+  public HdfsClient(String address, boolean local) throws IOException {
+    this.local = local;
     Thread.currentThread().setContextClassLoader(HdfsClient.class.getClassLoader());
     Configuration settings = new Configuration();
     settings.setInt("io.file.buffer.size", BUFFER);
     // By default, closing a file sleeps for 400 ms if no data node has reported its block yet.
     settings.setInt("dfs.client.block.write.locateFollowingBlock.initial.delay.ms", 10);
     settings.setInt("dfs.client.block.write.locateFollowingBlock.retries", 12);
+    if (local) {
+      // The newer kind needs the native library, which Maven Central lacks. Both verify checksums.
+      settings.setBoolean("dfs.client.read.shortcircuit", true);
+      settings.setBoolean("dfs.client.use.legacy.blockreader.local", true);
+      settings.set("dfs.client.context", "local"); // Clients of one context share these settings.
+    }
     files.initialize(URI.create(address), settings);
   }
 
@@ -73,7 +84,25 @@ public final class HdfsClient implements BlockingClient {
 
   @Override
   public InputStream read(String path) throws IOException {
-    return files.open(new Path(path));
+    FSDataInputStream file = files.open(new Path(path));
+    return local
+        ? new FilterInputStream(file) {
+          @Override
+          public void close() throws IOException {
+            closeLocal(file);
+          }
+        }
+        : file;
+  }
+
+  /** Hadoop falls back to sockets without a word, and then the row would measure those. */
+  private static void closeLocal(FSDataInputStream file) throws IOException {
+    try (file) {
+      var counts = ((HdfsDataInputStream) file).getReadStatistics();
+      if (counts.getTotalShortCircuitBytesRead() < counts.getTotalBytesRead()) {
+        throw new IOException("HDFS has not read from the files of its data nodes");
+      }
+    }
   }
 
   @Override

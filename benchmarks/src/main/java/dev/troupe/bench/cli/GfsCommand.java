@@ -88,7 +88,9 @@ final class GfsCommand implements Callable<Integer> {
       names = "--works",
       paramLabel = "NAME",
       split = ",",
-      defaultValue = "write,read,random,append,create,fetch,stat,list,rename,delete",
+      defaultValue =
+          "write,first-read,read,random,local-read,local-random,append,"
+              + "create,fetch,stat,list,rename,delete",
       description = "The rows (default: ${DEFAULT-VALUE}).")
   private Set<FileWork> works;
 

@@ -7,10 +7,16 @@ import java.util.Locale;
 public enum FileWork {
   /** Each client writes a large file. */
   WRITE("MB"),
-  /** It reads the file from end to end. */
+  /** It reads the file from end to end for the first time, through sockets. */
+  FIRST_READ("MB"),
+  /** It reads the file again and again. */
   READ("MB"),
   /** It reads parts from anywhere in the file, one at a time. */
   RANDOM("MB"),
+  /** As {@link #READ}, straight from the servers' files. */
+  LOCAL_READ("MB"),
+  /** As {@link #RANDOM}, straight from the servers' files. */
+  LOCAL_RANDOM("MB"),
   /** Records are appended to one file. */
   APPEND("record"),
   /** Each of many small files is created with its content. */
@@ -36,14 +42,18 @@ public enum FileWork {
     return compareTo(CREATE) >= 0;
   }
 
+  boolean isOfLargeFiles() {
+    return compareTo(APPEND) < 0;
+  }
+
   /** Whether it changes nothing. */
   boolean onlyReads() {
-    return this == READ || this == RANDOM || this == FETCH || this == STAT || this == LIST;
+    return (isOfLargeFiles() && this != WRITE) || this == FETCH || this == STAT || this == LIST;
   }
 
   /** Whether it can be done again at once. */
   boolean repeats() {
-    return onlyReads() || this == RENAME;
+    return (onlyReads() && this != FIRST_READ) || this == RENAME;
   }
 
   /** As tables speak of it. */
@@ -59,6 +69,6 @@ public enum FileWork {
   /** As on the command line. */
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,12 +1,18 @@
 package dev.troupe.bench.gfs;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.bench.launch.TroupeClient;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.GfsClientWorld;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.net.NodeClock;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +33,10 @@ final class GfsFiles implements MeasuredFiles {
   private final TroupeNodes nodes;
   private final TroupeClient client;
   private final List<GfsConnection> clients = new ArrayList<>();
+
+  /** A twin of each client that reads through sockets, as on another machine. */
+  private final List<Gfs> remote = new ArrayList<>();
+
   private final Gfs gfs;
   private final ActorSystem<?> system;
 
@@ -44,11 +54,37 @@ final class GfsFiles implements MeasuredFiles {
       while (files.clients.size() < clients) {
         files.clients.add(GfsConnection.open(files.client.cluster()));
       }
+      files.clients.forEach(own -> files.remote.add(remoteTwin(own)));
     } catch (RuntimeException e) {
       files.close();
       throw e;
     }
     return files;
+  }
+
+  private static Gfs remoteTwin(GfsConnection own) {
+    Config config =
+        ConfigFactory.parseString("troupe.gfs.client.local-reads = off")
+            .withFallback(own.system().settings().config());
+    return Gfs.connect(
+        own.system(),
+        new GfsClientWorld(
+            own.network(),
+            NodeClock.system(),
+            new SecureRandom(),
+            ClientSettings.of(config),
+            own.nodes()));
+  }
+
+  @Override
+  public int local(int number) {
+    return clients.size() + number;
+  }
+
+  private Gfs reader(int number) {
+    return number < clients.size()
+        ? remote.get(number)
+        : clients.get(number - clients.size()).gfs();
   }
 
   private static ByteString bytes(Content.Part part) {
@@ -70,20 +106,20 @@ final class GfsFiles implements MeasuredFiles {
 
   @Override
   public long read(int number, String name, int copy) {
-    GfsConnection own = clients.get(number);
+    ActorSystem<?> own = clients.get(number % clients.size()).system();
     return GfsConnection.await(
-            own.gfs().read(name).runWith(Sink.fold(new CRC32C(), GfsFiles::add), own.system()))
+            reader(number).read(name).runWith(Sink.fold(new CRC32C(), GfsFiles::add), own))
         .getValue();
   }
 
   private static CRC32C add(CRC32C sum, ByteString piece) {
-    piece.getByteBuffers().forEach(sum::update);
+    sum.update(piece.toArrayUnsafe()); // A read-only buffer would be copied for the checksum.
     return sum;
   }
 
   @Override
   public OpenFile open(int number, String name) {
-    Gfs own = clients.get(number).gfs();
+    Gfs own = reader(number);
     FileStatus file = GfsConnection.await(own.stat(name));
     return (offset, length) ->
         add(new CRC32C(), GfsConnection.await(own.readAt(file, offset, length))).getValue();

@@ -64,7 +64,8 @@ public final class Hdfs implements FileSystems {
   @Override
   public String setup() {
     return "a name node and three data nodes, without native libraries; SYNC_BLOCK and hsync, so"
-        + " three replicas sync each file or group of records, and one name node its log";
+        + " three replicas sync each file or group of records, and one name node its log;"
+        + " local reads by its short-circuit reader in Java";
   }
 
   @Override
@@ -73,8 +74,8 @@ public final class Hdfs implements FileSystems {
     try {
       servers.start();
       List<BlockingClient> all = new ArrayList<>();
-      while (all.size() < clients) {
-        all.add(connect(servers.address()));
+      while (all.size() < 2 * clients) {
+        all.add(connect(servers.address(), all.size() >= clients));
       }
       await(servers, all.get(0));
       return new HdfsFiles(servers, all);
@@ -84,13 +85,13 @@ public final class Hdfs implements FileSystems {
     }
   }
 
-  private BlockingClient connect(String address) throws IOException {
+  private BlockingClient connect(String address, boolean local) throws IOException {
     try {
       return loader
           .loadClass(CLIENT)
           .asSubclass(BlockingClient.class)
-          .getConstructor(String.class)
-          .newInstance(address);
+          .getConstructor(String.class, boolean.class)
+          .newInstance(address, local);
     } catch (ReflectiveOperationException e) {
       throw new IOException("the client of HDFS does not start", e);
     }

@@ -18,6 +18,9 @@ final class HdfsFiles implements MeasuredFiles {
   private final List<BlockingClient> clients;
   private final BlockingClient first;
 
+  /**
+   * @param clients of which the second half makes short-circuit reads
+   */
   HdfsFiles(HdfsServers servers, List<BlockingClient> clients) {
     this.servers = servers;
     this.clients = clients;
@@ -47,6 +50,11 @@ final class HdfsFiles implements MeasuredFiles {
       }
     }
     return sum.getValue();
+  }
+
+  @Override
+  public int local(int client) {
+    return clients.size() / 2 + client;
   }
 
   @Override

@@ -71,6 +71,7 @@ final class HdfsServers implements AutoCloseable {
               "dfs.datanode.address=" + ANY_PORT,
               "dfs.datanode.ipc.address=" + ANY_PORT,
               "dfs.datanode.http.address=" + ANY_PORT,
+              "dfs.block.local-path-access.user=" + System.getProperty("user.name"),
               "dfs.datanode.hostname=127.0.0.1"));
     }
   }

@@ -34,6 +34,11 @@ interface MeasuredFiles extends AutoCloseable {
    */
   long read(int client, String name, int copy) throws IOException, InterruptedException;
 
+  /** The number of a twin of this client, which reads the servers' files instead of sockets. */
+  default int local(int client) {
+    return client;
+  }
+
   /** Opens it. */
   OpenFile open(int client, String name) throws IOException;
 

@@ -4,11 +4,13 @@ import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.StopWatch;
 import dev.troupe.bench.work.Work;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -30,7 +32,7 @@ record Round(
 
   /** The names of its files begin with the prefix. */
   void run(String prefix) throws IOException, InterruptedException {
-    if (!Collections.disjoint(plan.works(), EnumSet.range(FileWork.WRITE, FileWork.RANDOM))) {
+    if (plan.works().stream().anyMatch(FileWork::isOfLargeFiles)) {
       for (int clients : plan.clients()) {
         large(prefix + "-large-" + clients + "-", clients);
       }
@@ -75,33 +77,59 @@ record Round(
         FileWork.WRITE.work(clients),
         megabytes,
         latencies -> Threads.run(clients, client -> files.write(client, prefix + client, content)));
-    StopWatch.Doing reading =
+    measure(
+        FileWork.FIRST_READ,
+        FileWork.FIRST_READ.work(clients),
+        megabytes,
         latencies ->
             Threads.run(
                 clients,
-                client -> {
-                  for (int copy = 0; copy < MeasuredFiles.COPIES; copy++) {
-                    Answers.checksum(files.read(client, prefix + client, copy), written);
-                  }
-                });
-    measure(FileWork.READ, FileWork.READ.work(clients), megabytes * MeasuredFiles.COPIES, reading);
-    if (!plan.works().contains(FileWork.READ)) {
-      Answers.checksum(files.read(0, prefix + 0, 0), written);
+                client -> Answers.checksum(files.read(client, prefix + client, 0), written)));
+    List<String> names = IntStream.range(0, clients).mapToObj(client -> prefix + client).toList();
+    sequential(FileWork.READ, client -> client, names, content, written);
+    random(FileWork.RANDOM, client -> client, names, content);
+    sequential(FileWork.LOCAL_READ, files::local, names, content, written);
+    random(FileWork.LOCAL_RANDOM, files::local, names, content);
+    for (String name : names) {
+      files.delete(name);
     }
+  }
+
+  /**
+   * @param reader the number of the client that reads each of the files
+   */
+  private void sequential(
+      FileWork work, IntUnaryOperator reader, List<String> names, Content content, long written)
+      throws IOException, InterruptedException {
+    Threads.Task reading =
+        file -> {
+          for (int copy = 0; copy < MeasuredFiles.COPIES; copy++) {
+            Answers.checksum(files.read(reader.applyAsInt(file), names.get(file), copy), written);
+          }
+        };
+    measure(
+        work,
+        work.work(names.size()),
+        names.size() * MeasuredFiles.COPIES * content.length() / MEGABYTE,
+        latencies -> Threads.run(names.size(), reading));
+  }
+
+  private void random(FileWork work, IntUnaryOperator reader, List<String> names, Content content)
+      throws IOException, InterruptedException {
     int length = (int) Math.min(Content.BLOCK, content.length());
     SplittableRandom random = new SplittableRandom(1);
     measure(
-        FileWork.RANDOM,
-        FileWork.RANDOM.work(clients),
-        (double) clients * READS * length / MEGABYTE,
+        work,
+        work.work(names.size()),
+        (double) names.size() * READS * length / MEGABYTE,
         latencies -> {
           long seed = random.nextLong();
           Threads.run(
-              clients, client -> random(client, prefix + client, content, length, seed, latencies));
+              names.size(),
+              file ->
+                  random(
+                      reader.applyAsInt(file), names.get(file), content, length, seed, latencies));
         });
-    for (int client = 0; client < clients; client++) {
-      files.delete(prefix + client);
-    }
   }
 
   private void random(

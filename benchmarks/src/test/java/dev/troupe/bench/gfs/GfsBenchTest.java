@@ -48,11 +48,17 @@ class GfsBenchTest {
     assertThat(works)
         .containsExactly(
             "write x1",
+            "first-read x1",
             "read x1",
             "random x1",
+            "local-read x1",
+            "local-random x1",
             "write x3",
+            "first-read x3",
             "read x3",
             "random x3",
+            "local-read x3",
+            "local-random x3",
             "append x64",
             "create",
             "fetch",

@@ -6,9 +6,11 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsException;
+import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -41,6 +43,11 @@ public final class GfsConnection implements AutoCloseable {
   /** Carries messages to the nodes. */
   public Network network() {
     return lane.network();
+  }
+
+  /** Where a further client on this network finds the master. */
+  public List<Address> nodes() {
+    return lane.nodes();
   }
 
   /** Runs streams. */
