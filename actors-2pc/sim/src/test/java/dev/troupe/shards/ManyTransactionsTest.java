@@ -31,6 +31,12 @@ class ManyTransactionsTest extends StoreScene {
             Stream.of(keys).flatMap(key -> Stream.of(key, value)).toArray(String[]::new)));
   }
 
+  private Asked holdDecisionOf(CompletableFuture<byte[]> call) {
+    Asked decision = hold(Decide.class, () -> {});
+    assertThat(call).isNotDone();
+    return decision;
+  }
+
   private void record() {
     world.onAsked =
         asked -> {
@@ -65,7 +71,7 @@ class ManyTransactionsTest extends StoreScene {
 
   @Test
   void aKeyInDoubtStallsOnlyThoseThatWantIt() {
-    hold(Decide.class, () -> set("n2", "a", FIRST, LAST));
+    holdDecisionOf(set("n2", "a", FIRST, LAST));
     world.down.add("kv3");
     var before = set("n1", "b", FIRST + "0", MIDDLE + "0");
     Asked decision = hold(Decide.class, () -> {}); // the next two gather behind it
