@@ -88,7 +88,7 @@ final class PackedPage {
         return false;
       }
       readKey();
-      int shared = shared(name.bytes, name.length, wantedName);
+      int shared = sharedWith(wantedName);
       int order = number != wanted ? Long.compare(number, wanted) : order(shared, wantedName);
       if (order >= 0) {
         return order == 0;
@@ -96,6 +96,19 @@ final class PackedPage {
       sharedBefore = shared;
       value.read(in);
     }
+  }
+
+  /** What the name has in common with the one before was compared with the wanted one already. */
+  private int sharedWith(byte[] wanted) {
+    if (name.shared > sharedBefore) {
+      return sharedBefore;
+    }
+    int most = Math.min(name.length, wanted.length);
+    int shared = name.shared;
+    while (shared < most && name.bytes[shared] == wanted[shared]) {
+      shared++;
+    }
+    return shared;
   }
 
   private int order(int shared, byte[] other) {

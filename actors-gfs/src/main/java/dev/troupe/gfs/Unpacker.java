@@ -30,7 +30,12 @@ final class Unpacker {
   }
 
   int count() {
-    return (int) number();
+    byte first = bytes[at];
+    if (first < 0) {
+      return (int) number();
+    }
+    at++;
+    return first;
   }
 
   long signed() {

@@ -380,7 +380,12 @@ public final class Raft implements Extension {
     }
     CompletionStage<RaftStatus> answer =
         AskPattern.ask(started.member(), RaftNode.GetStatus::new, timeout, system.scheduler());
-    return answer.exceptionally(late -> silent(group, started)).toCompletableFuture();
+    // Without an executor Pekko's stage takes the default one: with two processors a new thread.
+    return answer
+        .handleAsync(
+            (status, late) -> late == null ? status : silent(group, started),
+            system.executionContext())
+        .toCompletableFuture();
   }
 
   private RaftStatus silent(String group, Started started) {

@@ -42,6 +42,7 @@ final class GfsCommand implements Callable<Integer> {
   private static final int MOST_CLIENTS = 16;
   private static final int MOST_APPENDING = 10_000;
   private static final String SYSTEMS = "troupe,hdfs,plain";
+  private static final String ALL_SYSTEMS = SYSTEMS + "," + TroupeGfs.PINNED;
 
   @Spec private CommandSpec spec;
 
@@ -99,7 +100,10 @@ final class GfsCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       defaultValue = SYSTEMS,
-      description = "The systems; ratios are those of the first (default: ${DEFAULT-VALUE}).")
+      description =
+          "The systems; ratios are those of the first (default: ${DEFAULT-VALUE}). There is also "
+              + TroupeGfs.PINNED
+              + ".")
   private Set<String> systems;
 
   @Option(
@@ -171,9 +175,9 @@ final class GfsCommand implements Callable<Integer> {
     clients.forEach(count -> reporting.within("--clients", count, 1, MOST_CLIENTS));
     appending.forEach(count -> reporting.within("--appending", count, 1, MOST_APPENDING));
     for (String system : systems) {
-      if (!List.of(SYSTEMS.split(",")).contains(system)) {
+      if (!List.of(ALL_SYSTEMS.split(",")).contains(system)) {
         throw new ParameterException(
-            spec.commandLine(), "--systems takes " + SYSTEMS + ", not " + system);
+            spec.commandLine(), "--systems takes " + ALL_SYSTEMS + ", not " + system);
       }
     }
   }
@@ -181,6 +185,7 @@ final class GfsCommand implements Callable<Integer> {
   private FileSystems prepare(String system) throws IOException, InterruptedException {
     return switch (system) {
       case TroupeGfs.NAME -> TroupeGfs.asDelivered(Launcher.path(spec));
+      case TroupeGfs.PINNED -> TroupeGfs.pinned(Launcher.path(spec));
       case Hdfs.NAME -> Hdfs.prepare(reporting.programs(NAME), reporting::progress);
       default -> new PlainDisk();
     };

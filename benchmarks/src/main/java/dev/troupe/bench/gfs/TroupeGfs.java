@@ -10,22 +10,32 @@ public final class TroupeGfs implements FileSystems {
   /** As on the command line. */
   public static final String NAME = "troupe";
 
+  /** The same nodes with the master's log on one of them, as HDFS has it on its one name node. */
+  public static final String PINNED = "troupe-pinned";
+
   private final Path launcher;
   private final String version;
+  private final boolean pinned;
 
-  private TroupeGfs(Path launcher, String version) {
+  private TroupeGfs(Path launcher, String version, boolean pinned) {
+    this.pinned = pinned;
     this.launcher = launcher;
     this.version = version;
   }
 
   /** As it is delivered; built before this returns, if it was not. */
   public static TroupeGfs asDelivered(Path launcher) throws IOException, InterruptedException {
-    return new TroupeGfs(launcher, TroupeNodes.version(launcher));
+    return new TroupeGfs(launcher, TroupeNodes.version(launcher), false);
+  }
+
+  /** The same with a pinned master. */
+  public static TroupeGfs pinned(Path launcher) throws IOException, InterruptedException {
+    return new TroupeGfs(launcher, TroupeNodes.version(launcher), true);
   }
 
   @Override
   public String name() {
-    return NAME;
+    return pinned ? PINNED : NAME;
   }
 
   @Override
@@ -35,8 +45,8 @@ public final class TroupeGfs implements FileSystems {
 
   @Override
   public String setup() {
-    return "three nodes by ./troupe up, settings as they are delivered; troupe.gfs.sync = ack, so"
-        + " three replicas sync each write, and two of three nodes the master's log";
+    return "three nodes by ./troupe up, with troupe.gfs.sync = ack, so three replicas sync each write, and "
+        + (pinned ? "the pinned master its log" : "two of three nodes the master's log");
   }
 
   @Override
@@ -46,6 +56,7 @@ public final class TroupeGfs implements FileSystems {
 
   @Override
   public MeasuredFiles start(Path folder, int clients) throws IOException, InterruptedException {
-    return GfsFiles.start(new TroupeNodes(launcher, folder, ""), clients);
+    String settings = pinned ? "troupe.gfs.master-node = n1" : "";
+    return GfsFiles.start(new TroupeNodes(launcher, folder, settings), clients);
   }
 }
