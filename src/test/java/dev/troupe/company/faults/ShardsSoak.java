@@ -6,6 +6,7 @@ import dev.troupe.testkit.judge.BankJudge;
 import dev.troupe.testkit.judge.History;
 import dev.troupe.testkit.judge.Linearizability;
 import dev.troupe.testkit.judge.Register;
+import dev.troupe.testkit.judge.Serializability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ class ShardsSoak {
       troupe.run("shards", "join", "kv2", "kv3").ok();
       SocketHistory registers = new SocketHistory(trio, 6);
       Tellers tellers = new Tellers(trio, 6);
+      Appenders appenders = new Appenders(trio, 9);
       CompletableFuture<Integer> changes =
           CompletableFuture.supplyAsync(
               () -> joinAndLeave(troupe), task -> new Thread(task).start());
@@ -43,13 +45,16 @@ class ShardsSoak {
         stopping = true;
         History ofRegisters = registers.stop();
         History ofTransfers = tellers.stop();
+        History ofLists = appenders.stop();
         SoakReport.write(
             "shards",
-            "%s%n%s%n%s%n%s joins and leaves"
-                .formatted(run.report(), registers, tellers, changes.join()));
+            "%s%n%s%n%s%n%s%n%s joins and leaves"
+                .formatted(run.report(), registers, tellers, appenders, changes.join()));
         run.assertNothingLost();
         Linearizability.check(ofRegisters, new Register());
         new BankJudge(Tellers.accounts(), 0).check(ofTransfers);
+        Serializability.check(ofLists);
+        assertThat(appenders.answered()).isGreaterThan(50);
         assertThat(tellers.made()).isGreaterThan(50);
         assertThat(changes.join()).isGreaterThanOrEqualTo(2);
       }
