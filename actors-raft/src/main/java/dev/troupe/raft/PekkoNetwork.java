@@ -5,6 +5,7 @@ import dev.troupe.raft.lane.RemotingWatch;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +26,9 @@ final class PekkoNetwork implements RaftNetwork {
   private final String self;
   private final ActorRefResolver resolver;
   private final MemberAddresses whereabouts;
+  private final Set<String> configured;
+  private final boolean movable;
+  private Map<String, String> located = Map.of();
   private final PekkoHub hub;
   private final Optional<Lanes> lanes;
   private final RemotingWatch remoting;
@@ -34,7 +38,8 @@ final class PekkoNetwork implements RaftNetwork {
   private final Map<String, ActorRef<Object>> clients = new ConcurrentHashMap<>();
   private volatile boolean savesRounds;
 
-  PekkoNetwork(ActorSystem<?> system, GroupSpec spec, PekkoHub hub, Optional<Lanes> lanes) {
+  PekkoNetwork(
+      ActorSystem<?> system, GroupSpec spec, PekkoHub hub, Optional<Lanes> lanes, boolean movable) {
     this.group = spec.group();
     this.self = spec.self();
     this.resolver = ActorRefResolver.get(system);
@@ -42,16 +47,40 @@ final class PekkoNetwork implements RaftNetwork {
     this.lanes = lanes;
     this.remoting = RemotingWatch.of(system);
     this.whereabouts = new MemberAddresses(self, spec.members(), spec.joins());
+    this.configured = spec.members().keySet();
+    this.movable = movable;
     use(spec.members());
     hub.starting();
   }
 
   @Override
-  public void know(SortedMap<String, String> addresses) {
-    use(whereabouts.resolve(addresses));
+  public synchronized void know(SortedMap<String, String> addresses) {
+    SortedMap<String, String> found = new TreeMap<>(whereabouts.resolve(addresses));
+    if (movable && whereabouts.hasMoved(addresses)) {
+      // This may be a copy of the node, which must not speak to the members of the original.
+      found.keySet().retainAll(configured);
+    }
+    found.putAll(located);
+    found.keySet().retainAll(addresses.keySet());
+    use(found);
+  }
+
+  /** See {@link MovableMember#locate}. */
+  synchronized void locate(Map<String, String> addresses, Optional<String> leader) {
+    located = Map.copyOf(addresses);
+    resolve(located);
+    Optional<String> other = leader.filter(name -> !name.equals(self)).map(located::get);
+    remoting.watch(clientName(), other.stream().toList());
   }
 
   private void use(SortedMap<String, String> addresses) {
+    resolve(addresses);
+    SortedMap<String, String> others = new TreeMap<>(addresses);
+    others.remove(self);
+    remoting.watch(group, others.values());
+  }
+
+  private void resolve(Map<String, String> addresses) {
     addresses.forEach(
         (node, address) -> {
           if (!node.equals(self) && !address.equals(known.put(node, address))) {
@@ -60,9 +89,6 @@ final class PekkoNetwork implements RaftNetwork {
             clients.put(node, resolver.resolveActorRef(path + clientName()));
           }
         });
-    SortedMap<String, String> others = new TreeMap<>(addresses);
-    others.remove(self);
-    remoting.watch(group, others.values());
   }
 
   /** This node's own actors; until they are known what is sent to them is lost. */

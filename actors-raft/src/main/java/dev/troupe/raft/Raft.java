@@ -73,6 +73,7 @@ public final class Raft implements Extension {
   private final SortedMap<String, Started> groups = new ConcurrentSkipListMap<>();
 
   private final Map<String, RemoteGroup> remote = new ConcurrentHashMap<>();
+  private final Map<String, MovableMember> movable = new ConcurrentHashMap<>();
 
   /** The groups whose member has stopped for good. */
   private final Set<String> stopped = new ConcurrentSkipListSet<>();
@@ -105,6 +106,18 @@ public final class Raft implements Extension {
    *     small for a command or a part of the log
    */
   public GroupClient start(GroupSpec spec) {
+    return start(spec, false).client();
+  }
+
+  /** As {@link #start}, for a group that may come to this node and leave it again. */
+  @InternalApi
+  public MovableMember startMovable(GroupSpec spec) {
+    MovableMember member = start(spec, true);
+    movable.put(spec.group(), member);
+    return member;
+  }
+
+  private MovableMember start(GroupSpec spec, boolean moves) {
     requireRefCompressionOff();
     requireFrames();
     ClientBounds bounds = new ClientBounds(settings.client());
@@ -112,7 +125,7 @@ public final class Raft implements Extension {
         != null) {
       throw new IllegalStateException("group " + spec.group() + " was started on this node before");
     }
-    PekkoNetwork network = new PekkoNetwork(system, spec, hub, lanes);
+    PekkoNetwork network = new PekkoNetwork(system, spec, hub, lanes, moves);
     ClientSetup clientSetup =
         new ClientSetup(
             spec.group(), spec.self(), settings, RaftClock.system(), random(), network, bounds);
@@ -125,7 +138,7 @@ public final class Raft implements Extension {
     network.local(member, client);
     GroupClient calls = spec.checked(new LocalGroupClient(spec.group(), client, bounds));
     groups.put(spec.group(), new Started(spec.self(), network, member, bounds, calls));
-    return calls;
+    return new MovableMember(member, client, calls, network::locate);
   }
 
   /**
@@ -282,7 +295,13 @@ public final class Raft implements Extension {
     List<CompletableFuture<RaftStatus>> asked = new ArrayList<>();
     groups.forEach((group, started) -> asked.add(status(group, started, timeout)));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-        .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
+        .thenApply(
+            done -> asked.stream().map(CompletableFuture::join).filter(this::isHere).toList());
+  }
+
+  private boolean isHere(RaftStatus status) {
+    MovableMember member = movable.get(status.group());
+    return member == null || !member.isAbsent(status);
   }
 
   /**
@@ -389,16 +408,9 @@ public final class Raft implements Extension {
   }
 
   private RaftStatus silent(String group, Started started) {
-    return new RaftStatus(
+    return RaftStatus.empty(
         group,
         started.self(),
-        stopped.contains(group) ? RaftStatus.RoleName.STOPPED : RaftStatus.RoleName.FOLLOWER,
-        0,
-        Optional.empty(),
-        0,
-        0,
-        0,
-        0,
-        Configuration.NONE);
+        stopped.contains(group) ? RaftStatus.RoleName.STOPPED : RaftStatus.RoleName.FOLLOWER);
   }
 }

@@ -36,6 +36,14 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
   /** Calls of this node for which there was no room. */
   record Refuse(List<? extends Call> calls) implements Command {}
 
+  /** Who leads, from now on in place of what this node's member says. */
+  record Follow(Optional<String> leader, long term) implements Command {}
+
+  /** Ends that. */
+  enum FollowMember implements Command {
+    INSTANCE
+  }
+
   private enum Flush implements Command {
     INSTANCE
   }
@@ -60,6 +68,8 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
   private final ReplyAssembly parts;
   private Optional<String> leader = Optional.empty();
   private long leaderTerm;
+  private boolean followsMember = true;
+  private Optional<RaftNode.RoleChanged> ofMember = Optional.empty();
   private boolean flushScheduled;
   private boolean ticking;
   private long tickDue;
@@ -107,6 +117,8 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
         .onMessage(ReadRefused.class, this::onReadRefused)
         .onMessage(QueryFailed.class, this::onQueryFailed)
         .onMessage(RaftNode.RoleChanged.class, this::onRoleChanged)
+        .onMessage(Follow.class, this::onFollow)
+        .onMessage(FollowMember.class, again -> onFollowMember())
         .onMessage(Tick.class, tick -> onTick())
         .onMessage(KeepAlive.class, keepAlive -> onKeepAlive())
         .build();
@@ -160,7 +172,7 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
     leader.ifPresent(
         to -> {
           writes.send(to, leaderTerm);
-          reads.send(setup.settings().reads().atMember() ? setup.node() : to);
+          reads.send(followsMember && setup.settings().reads().atMember() ? setup.node() : to);
         });
     return this;
   }
@@ -259,15 +271,35 @@ final class RaftClient extends AbstractBehavior<RaftClient.Command> {
   }
 
   private Behavior<Command> onRoleChanged(RaftNode.RoleChanged changed) {
-    boolean another = !changed.leader().equals(leader) || changed.term() != leaderTerm;
+    ofMember = Optional.of(changed);
+    if (followsMember) {
+      hear(changed.leader(), changed.term());
+    }
+    return this;
+  }
+
+  private Behavior<Command> onFollow(Follow told) {
+    followsMember = false;
+    // The client may have heard of a later term than its caller, and would take this for old news.
+    hear(told.leader(), told.leader().isPresent() ? told.term() : Long.MAX_VALUE);
+    return this;
+  }
+
+  private Behavior<Command> onFollowMember() {
+    followsMember = true;
+    ofMember.ifPresent(last -> hear(last.leader(), last.term()));
+    return this;
+  }
+
+  private void hear(Optional<String> named, long term) {
+    boolean another = !named.equals(leader) || term != leaderTerm;
     // Of an earlier term: our member has yet to hear of the change, or its term went back as it
     // failed before that was on disk. Then nobody leads there, so the leader of before may be
     // asked.
-    boolean useful = leader.isEmpty() && changed.leader().isPresent();
-    if (another && (changed.term() >= leaderTerm || useful)) {
-      turnTo(changed.leader(), changed.term());
+    boolean useful = leader.isEmpty() && named.isPresent();
+    if (another && (term >= leaderTerm || useful)) {
+      turnTo(named, term);
     }
-    return this;
   }
 
   private Behavior<Command> onTick() {

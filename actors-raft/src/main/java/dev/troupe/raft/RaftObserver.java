@@ -19,6 +19,9 @@ interface RaftObserver {
   /** An event was applied to the member's state, and is on its way to the disk. */
   default void recorded(String member, RaftEvent event, RaftState state) {}
 
+  /** The member has left its group, and begins to erase its state. */
+  default void erases(String member) {}
+
   /** The member stops now, and is not started again. */
   default void stopped(String member, String why) {}
 

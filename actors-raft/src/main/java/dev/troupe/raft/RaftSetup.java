@@ -59,6 +59,24 @@ record RaftSetup(
         new NodeBudget(settings.node()).join());
   }
 
+  /** The same member, which founds nothing. */
+  RaftSetup joining() {
+    return new RaftSetup(
+        group,
+        self,
+        Configuration.NONE,
+        settings,
+        clock,
+        random,
+        network,
+        snapshots,
+        stateMachine,
+        quickMachine,
+        client,
+        observer,
+        share);
+  }
+
   /** Whether its state machine is a {@link DiskStateMachine}. */
   boolean diskMachine() {
     return snapshots instanceof CheckpointFiles;

@@ -178,6 +178,12 @@ final class RaftState {
         storage);
   }
 
+  /** Term and vote alone, on a storage with this id. */
+  Saved erased(long id) {
+    return new Saved(
+        term, votedFor(), SnapshotMeta.NONE, 0, 0, 0, Entries.NONE, Configuration.NONE, id);
+  }
+
   static RaftState restore(Saved saved) {
     RaftState state = new RaftState();
     state.storage = saved.storage();

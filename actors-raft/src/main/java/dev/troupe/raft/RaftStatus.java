@@ -102,6 +102,10 @@ public record RaftStatus(
     return role == RoleName.LEARNER && configuration.isVoter(member);
   }
 
+  static RaftStatus empty(String group, String member, RoleName role) {
+    return new RaftStatus(group, member, role, 0, Optional.empty(), 0, 0, 0, 0, Configuration.NONE);
+  }
+
   /** A member of which no more is known than this. */
   public RaftStatus(
       String group,

@@ -46,6 +46,14 @@ abstract class RaftStorage extends AbstractPersistentActor {
    */
   record Persist(Write write, List<Optional<RaftState.Saved>> cuts) {}
 
+  /** Puts this state in the place of all that is stored; the actor then stops. */
+  record Erase(RaftState.Saved rest) {}
+
+  /** That state is on disk. */
+  enum Erased implements RaftNode.Command {
+    INSTANCE
+  }
+
   /**
    * A saved state of up to so many bytes of entries stands in the journal, right behind the event
    * that made it, and shares the sync of that write. A larger one is a snapshot of Pekko's, which
@@ -150,6 +158,7 @@ abstract class RaftStorage extends AbstractPersistentActor {
   public Receive createReceive() {
     return receiveBuilder()
         .match(Persist.class, this::onPersist)
+        .match(Erase.class, this::onErase)
         .match(SaveSnapshotSuccess.class, this::onSnapshotSaved)
         .match(SaveSnapshotFailure.class, failed -> warn("save a snapshot", failed.cause()))
         .match(DeleteMessagesSuccess.class, this::onMessagesDeleted)
@@ -186,6 +195,34 @@ abstract class RaftStorage extends AbstractPersistentActor {
             member.tell(Persisted.INSTANCE);
           }
         });
+  }
+
+  private void onErase(Erase ask) {
+    persistAsync(
+        ask.rest(),
+        written -> {
+          member.tell(Erased.INSTANCE);
+          long before = lastSequenceNr() - 1;
+          deleteMessages(before);
+          getContext().become(erasing(before));
+        });
+  }
+
+  /** The events go first, as in {@link #onMessagesDeleted}. What a failure leaves does no harm. */
+  private Receive erasing(long upTo) {
+    SnapshotSelectionCriteria all = SnapshotSelectionCriteria.create(upTo, Long.MAX_VALUE);
+    return receiveBuilder()
+        .match(
+            DeleteMessagesSuccess.class,
+            done -> done.toSequenceNr() == upTo,
+            done -> deleteSnapshots(all))
+        .match(
+            DeleteSnapshotsSuccess.class,
+            done -> done.criteria().equals(all),
+            done -> getContext().stop(getSelf()))
+        .match(DeleteMessagesFailure.class, failed -> getContext().stop(getSelf()))
+        .match(DeleteSnapshotsFailure.class, failed -> getContext().stop(getSelf()))
+        .build();
   }
 
   private static boolean isSmall(RaftState.Saved state) {

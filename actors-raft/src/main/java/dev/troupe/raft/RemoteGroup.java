@@ -1,6 +1,5 @@
 package dev.troupe.raft;
 
-import dev.troupe.raft.RaftStatus.RoleName;
 import dev.troupe.raft.lane.RemotingWatch;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +33,13 @@ public final class RemoteGroup implements GroupClient {
    * @param members the addresses of their ActorSystems, by name; the leader's at least
    */
   public void follow(String leader, long term, Map<String, String> members) {
-    links.use(leader, members);
-    actor.tell(new RaftNode.RoleChanged(links.self, RoleName.LEARNER, term, Optional.of(leader)));
+    links.use(members);
+    actor.tell(new RaftClient.Follow(Optional.of(leader), term));
   }
 
   /** Nobody is known to lead: calls wait, and certainly are not executed when their time ends. */
   public void followNobody() {
-    // The client may have heard of a later term than its caller, and would take this for old news.
-    actor.tell(
-        new RaftNode.RoleChanged(links.self, RoleName.LEARNER, Long.MAX_VALUE, Optional.empty()));
+    actor.tell(new RaftClient.Follow(Optional.empty(), 0));
   }
 
   @Override
@@ -67,7 +64,6 @@ public final class RemoteGroup implements GroupClient {
     private final RemotingWatch remoting;
     private Map<String, String> addresses = Map.of();
     private volatile Map<String, ActorRef<Object>> members = Map.of();
-    private volatile String leader = "";
 
     Links(ActorSystem<?> system, String group) {
       this.group = group;
@@ -80,7 +76,7 @@ public final class RemoteGroup implements GroupClient {
       return self;
     }
 
-    private void use(String newLeader, Map<String, String> now) {
+    private void use(Map<String, String> now) {
       if (!now.equals(addresses)) {
         addresses = Map.copyOf(now);
         String path = "/system/" + PekkoNetwork.memberName(group);
@@ -91,13 +87,11 @@ public final class RemoteGroup implements GroupClient {
                         name -> name, name -> resolver.resolveActorRef(now.get(name) + path)));
         remoting.watch(group, addresses.values());
       }
-      leader = newLeader;
     }
 
-    /** What a client would ask its own member goes to the leader. */
     @Override
     public void toMember(String node, Object message) {
-      ActorRef<Object> member = members.get(node.equals(self) ? leader : node);
+      ActorRef<Object> member = members.get(node);
       if (member != null) {
         member.tell(message);
       }

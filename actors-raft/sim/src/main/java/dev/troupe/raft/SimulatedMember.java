@@ -46,6 +46,27 @@ public final class SimulatedMember {
       GroupSpec spec,
       BooleanSupplier connected,
       boolean savesRounds) {
+    return startMovable(system, world, spec, connected, savesRounds, new Watcher() {}).client();
+  }
+
+  /** Is told what a member does, in the step in which it does it. */
+  @InternalApi
+  public interface Watcher {
+    /** It leads this term, and its log has these members now. */
+    default void leads(long term, Configuration members) {}
+
+    default void erased() {}
+  }
+
+  /** As {@link Raft#startMovable}. */
+  @InternalApi
+  public static MovableMember startMovable(
+      ActorSystem<?> system,
+      SimNodeContext world,
+      GroupSpec spec,
+      BooleanSupplier connected,
+      boolean savesRounds,
+      Watcher watcher) {
     RaftSettings settings = RaftSettings.of(system.settings().config());
     String prefix = spec.group().replace('-', '_') + ".";
     RaftNetwork network = new GroupNetwork(world, prefix, connected, savesRounds);
@@ -67,15 +88,13 @@ public final class SimulatedMember {
             new SimSnapshots(world.files(), prefix),
             spec.stateMachine(),
             client,
-            new NoticePublisher(system, spec.group(), () -> {}));
-    world
-        .network()
-        .register(
-            prefix + "member",
-            system.systemActorOf(
-                Raft.supervised(setup, settings), prefix + "member", Props.empty()));
+            new WatchedMember(new NoticePublisher(system, spec.group(), () -> {}), watcher));
+    ActorRef<RaftNode.Command> member =
+        system.systemActorOf(Raft.supervised(setup, settings), prefix + "member", Props.empty());
+    world.network().register(prefix + "member", member);
     world.network().register(prefix + "client", client);
-    return spec.checked(new LocalGroupClient(spec.group(), client, bounds));
+    GroupClient calls = spec.checked(new LocalGroupClient(spec.group(), client, bounds));
+    return new MovableMember(member, client, calls, (addresses, leader) -> {});
   }
 
   private record GroupNetwork(

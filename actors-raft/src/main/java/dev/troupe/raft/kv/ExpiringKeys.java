@@ -1,13 +1,15 @@
 package dev.troupe.raft.kv;
 
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /** How many keys have a deadline, by blocks of slots. One thread counts, and any may read. */
 final class ExpiringKeys {
   /** As many as a shard has. */
-  private static final int BLOCK = 256;
+  static final int BLOCK = 256;
 
   private final AtomicLongArray counts = new AtomicLongArray(Slots.COUNT / BLOCK);
 
@@ -21,9 +23,17 @@ final class ExpiringKeys {
 
   /** Of the blocks whose first slot is wanted. */
   long in(IntPredicate slots) {
-    return IntStream.range(0, counts.length())
+    return sum(slots, counts::get);
+  }
+
+  void addTo(long[] byBlock) {
+    Arrays.setAll(byBlock, block -> byBlock[block] + counts.get(block));
+  }
+
+  static long sum(IntPredicate slots, IntToLongFunction ofBlock) {
+    return IntStream.range(0, Slots.COUNT / BLOCK)
         .filter(block -> slots.test(block * BLOCK))
-        .mapToLong(counts::get)
+        .mapToLong(ofBlock)
         .sum();
   }
 }

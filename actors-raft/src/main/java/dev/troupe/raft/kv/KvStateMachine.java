@@ -37,6 +37,7 @@ public final class KvStateMachine implements StateMachine {
   public KvStateMachine(KvUsage usage) {
     this.usage = usage;
     this.store = new Store();
+    usage.set(store);
   }
 
   KvStateMachine(Store store) {

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How much this node's member of a group holds, for the node's front to see: it refuses commands
@@ -31,17 +32,36 @@ public final class KvUsage {
   private final AtomicLong scripts = new AtomicLong();
   private final List<KvUsage> parts = new CopyOnWriteArrayList<>();
   private volatile Figures mirrored;
+  private volatile long[] expiringOfAll;
 
-  /** As they are now, with this node's limit. */
+  /** Of this node's own members, with its limit. */
   public Figures figures(long maxBytes) {
-    return new Figures(bytes(), peakBytes(), maxBytes, expiring(), expired(), scripts());
+    return new Figures(
+        ownBytes(), ownPeakBytes(), maxBytes, ownExpiring(slot -> true), expired(), scripts());
+  }
+
+  /** Of this node's own members: how many keys of each shard have a deadline. */
+  @InternalApi
+  public long[] expiringByShard() {
+    long[] counts = new long[Slots.COUNT / ExpiringKeys.BLOCK];
+    expiring.get().addTo(counts);
+    parts.forEach(part -> part.expiring.get().addTo(counts));
+    return counts;
+  }
+
+  /**
+   * On a node that holds only some keys: shows the bytes and the limit of the fullest node from now
+   * on, and the deadlines of all.
+   */
+  @InternalApi
+  public void mirror(Figures fullest, long[] expiringByShard) {
+    mirrored = fullest;
+    expiringOfAll = expiringByShard.clone();
   }
 
   /** On a node without a member: shows another node's figures from now on. */
   public void mirror(Figures told) {
     mirrored = told;
-    bytes.set(told.bytes());
-    peakBytes.set(told.peakBytes());
     expired.set(told.expired());
     scripts.set(told.scripts());
   }
@@ -72,11 +92,21 @@ public final class KvUsage {
    * 64 for each deadline. As of the last command that this member has applied.
    */
   public long bytes() {
+    Figures told = mirrored;
+    return told == null ? ownBytes() : told.bytes();
+  }
+
+  private long ownBytes() {
     return bytes.get() + ofParts(KvUsage::bytes);
   }
 
   /** The most that {@link #bytes} has been; with parts, the sum of their peaks. */
   public long peakBytes() {
+    Figures told = mirrored;
+    return told == null ? ownPeakBytes() : told.peakBytes();
+  }
+
+  private long ownPeakBytes() {
     return peakBytes.get() + ofParts(KvUsage::peakBytes);
   }
 
@@ -87,10 +117,16 @@ public final class KvUsage {
 
   /** The same of some shards: of each 256 slots whose first one is wanted. */
   public long expiring(IntPredicate slots) {
+    long[] ofAll = expiringOfAll;
+    if (ofAll != null) {
+      return ExpiringKeys.sum(slots, block -> ofAll[block]);
+    }
     Figures told = mirrored;
-    return told == null
-        ? expiring.get().in(slots) + ofParts(part -> part.expiring(slots))
-        : told.expiring();
+    return told == null ? ownExpiring(slots) : told.expiring();
+  }
+
+  private long ownExpiring(IntPredicate slots) {
+    return expiring.get().in(slots) + ofParts(part -> part.expiring(slots));
   }
 
   /** Keys that reads have found at this member. */

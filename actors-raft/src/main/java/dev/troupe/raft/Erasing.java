@@ -1,0 +1,90 @@
+package dev.troupe.raft;
+
+import dev.troupe.raft.RaftNode.Command;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
+/**
+ * A removed member gives up its log, its snapshots and its state machine, and then waits to be
+ * added. Its storage gets a new id, so to the group this is a replaced disk ({@link StorageIds}):
+ * no configuration that still names the member counts it, and it never founds the group again.
+ */
+final class Erasing extends AbstractBehavior<Command> {
+  private enum SnapshotsDeleted implements Command {
+    INSTANCE
+  }
+
+  private final RaftSetup setup;
+  private final Parent life;
+  private int children = 2;
+  private boolean journalled;
+
+  private Erasing(Member me) {
+    super(me.context());
+    this.setup = me.setup();
+    this.life = me.parent();
+  }
+
+  static Behavior<Command> begin(Member me) {
+    me.context().getLog().info("{} has left group {} and erases it", me.self(), me.setup().group());
+    me.setup().observer().erases(me.self());
+    me.timers().cancelAll();
+    me.receiver().stop();
+    long storage = me.setup().random().nextLong(1, Long.MAX_VALUE);
+    child(me, "storage").tell(new RaftStorage.Erase(me.state().erased(storage)));
+    me.context().stop(child(me, "applier"));
+    return new Erasing(me);
+  }
+
+  private static ActorRef<Object> child(Member me, String name) {
+    return me.context().getChild(name).orElseThrow().unsafeUpcast();
+  }
+
+  @Override
+  public Receive<Command> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Parent.OfLife.class, this::onOfLife)
+        .onMessage(SnapshotsDeleted.class, done -> RaftNode.create(setup.joining()))
+        .onMessage(RaftNode.GetStatus.class, this::onGetStatus)
+        .onAnyMessage(lost -> Behaviors.same())
+        .onSignal(Terminated.class, gone -> onChildStopped())
+        .build();
+  }
+
+  private Behavior<Command> onGetStatus(RaftNode.GetStatus ask) {
+    ask.replyTo().tell(RaftStatus.empty(setup.group(), setup.self(), RaftStatus.RoleName.LEARNER));
+    return this;
+  }
+
+  private Behavior<Command> onOfLife(Parent.OfLife message) {
+    journalled |= life.isFor(message) && message.message() instanceof RaftStorage.Erased;
+    return this;
+  }
+
+  /** The snapshots go last: a journal that names a missing one would stop the member for good. */
+  private Behavior<Command> onChildStopped() {
+    if (--children > 0) {
+      return this;
+    } else if (!journalled) {
+      throw new RaftNode.StorageFailed(setup.self());
+    }
+    var blocking = getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    getContext()
+        .pipeToSelf(
+            CompletableFuture.runAsync(this::deleteSnapshots, blocking),
+            (done, failure) -> SnapshotsDeleted.INSTANCE);
+    return this;
+  }
+
+  private void deleteSnapshots() {
+    if (setup.snapshots().isThere()) {
+      SnapshotWriter.deleteBefore(setup.snapshots(), Long.MAX_VALUE);
+    }
+  }
+}
