@@ -30,9 +30,8 @@ final class BalanceRules {
   }
 
   /** Why these are no names of groups. */
-  static Optional<String> objection(List<String> groups) {
-    List<String> names =
-        IntStream.rangeClosed(1, Shards.MOST_GROUPS).mapToObj(Shards::group).toList();
+  static Optional<String> objection(List<String> groups, int most) {
+    List<String> names = IntStream.rangeClosed(1, most).mapToObj(Shards::group).toList();
     if (groups.isEmpty()) {
       return Optional.of("name at least one group");
     }
@@ -44,6 +43,6 @@ final class BalanceRules {
                 "'"
                     + group
                     + "' is no group: their names are kv, and kv2 to "
-                    + Shards.group(Shards.MOST_GROUPS));
+                    + Shards.group(most));
   }
 }

@@ -12,6 +12,7 @@ import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.TextFile;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
+import dev.troupe.raft.RaftStatus.RoleName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,12 +102,17 @@ final class GroupFounders {
         .anyMatch(name -> !name.equals(node.name()));
   }
 
-  /** Once the log names other members, a start needs the addresses of all configured nodes. */
+  /**
+   * Once the log names other members, a start needs the addresses of all configured nodes. A
+   * founder that the settings do not list is found by the log.
+   */
   void see(RaftStatus own) {
     Set<String> founders = known.get(own.group()).keySet();
-    if (!founders.isEmpty()
-        && own.commit() > 0
-        && !founders.containsAll(own.configuration().voters().keySet())) {
+    boolean same =
+        founders.containsAll(own.configuration().voters().keySet())
+            && addresses.keySet().containsAll(founders);
+    boolean erased = own.role() == RoleName.LEARNER && own.configuration().isEmpty();
+    if (!founders.isEmpty() && ((own.commit() > 0 && !same) || (erased && !joins(own.group())))) {
       remember(own.group(), Map.of());
     }
   }

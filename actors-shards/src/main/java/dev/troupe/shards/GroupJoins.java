@@ -4,22 +4,73 @@ import com.typesafe.config.Config;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftSettings;
 import dev.troupe.raft.kv.KvSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Adds groups on the voters of the first one, after the checks that this needs. */
+/** Adds groups and spreads them, after the checks that this needs. */
 record GroupJoins(Config config, StoreHost host, StorePart part) {
   /** For a page of small keys, or a session. */
   private static final int ENTRY_MARGIN = 320 << 10;
 
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+  private static final int LOOKS = 100;
+
   /**
-   * All nodes found a new group, and one of an earlier version would apply the join differently.
+   * A group needs all its founders, and one of an earlier version would apply the join differently.
    */
   CompletionStage<ShardConfiguration> join(List<String> names) {
     Configuration now = part.members();
+    boolean founds = !part.store().groups().containsAll(names);
+    return require(now, founds ? founders(now) : Map.of(), StoreVersion::sharding, "shards")
+        .thenCompose(able -> part.store().admin().join(names, now.voters()));
+  }
+
+  /** In a spread store, those among which the controller will choose. */
+  private Map<String, String> founders(Configuration now) {
+    Hosting hosting = part.store().hosting();
+    return !hosting.spread()
+        ? now.members()
+        : hosting.nodes().entrySet().stream()
+            .filter(one -> one.getValue().takesMembers())
+            .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().address()));
+  }
+
+  CompletionStage<Void> spread(int copies) {
+    Configuration now = part.members();
+    Map<String, String> asked = part.store().hosting().spread() ? Map.of() : now.members();
+    return require(now, asked, StoreVersion::spreading, "spread groups")
+        .thenCompose(able -> part.store().admin().spread(copies, now.voters()))
+        .thenCompose(spread -> whenHeard(asked.keySet(), LOOKS));
+  }
+
+  /** Nodes without a vote have sent their heartbeats for longer than the voters. */
+  private CompletionStage<Void> whenHeard(Set<String> voters, int looks) {
+    Hosting hosting = part.store().hosting();
+    boolean heard =
+        hosting.spread()
+            && voters.stream()
+                .map(name -> hosting.nodes().get(name))
+                .allMatch(node -> node == null || node.health() == Hosting.Health.UP);
+    if (heard || looks == 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Executor later =
+        CompletableFuture.delayedExecutor(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+    return CompletableFuture.runAsync(() -> {}, later)
+        .thenCompose(due -> whenHeard(voters, looks - 1));
+  }
+
+  private CompletionStage<Void> require(
+      Configuration now, Map<String, String> nodes, Predicate<StoreVersion> has, String feature) {
     if (now.isEmpty() || now.isJoint()) {
       return CompletableFuture.failedFuture(
           new ShardException("the store's members are not settled", false));
@@ -30,16 +81,14 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
               "troupe.raft.max-command-bytes must be 320 KiB above the largest key and value, so that shards can move",
               true));
     }
-    boolean founds = !part.store().groups().containsAll(names);
     CompletionStage<Void> able = CompletableFuture.completedFuture(null);
-    for (Map.Entry<String, String> member :
-        (founds ? now.members() : Map.<String, String>of()).entrySet()) {
+    for (Map.Entry<String, String> node : nodes.entrySet()) {
       able =
           able.thenAcceptBoth(
-              host.askVersion(member.getValue()),
-              (before, version) -> requireAble(member.getKey(), version));
+              host.askVersion(node.getValue()),
+              (before, version) -> requireAble(node.getKey(), version.map(has::test), feature));
     }
-    return able.thenCompose(all -> part.store().admin().join(names, now.voters()));
+    return able;
   }
 
   private boolean anyRowFitsAnEntry() {
@@ -48,11 +97,12 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
         >= (long) limits.maxKeyBytes() + limits.maxValueBytes();
   }
 
-  private static void requireAble(String member, Optional<StoreVersion> version) {
-    if (version.isEmpty()) {
-      throw new ShardException(member + " does not answer; a new group needs all nodes", false);
-    } else if (!version.get().sharding()) {
-      throw new ShardException(member + " runs a version without shards: upgrade it first", true);
+  private static void requireAble(String node, Optional<Boolean> able, String feature) {
+    if (able.isEmpty()) {
+      throw new ShardException(node + " does not answer; a new group needs all nodes", false);
+    } else if (!able.get()) {
+      throw new ShardException(
+          node + " runs a version without " + feature + ": upgrade it first", true);
     }
   }
 }

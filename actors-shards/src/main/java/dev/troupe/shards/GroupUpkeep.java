@@ -7,11 +7,11 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -19,52 +19,47 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives the store's further groups the members of the first, and spreads their leaders. */
+/**
+ * Gives the controller the members of the first group. Until the store is spread it does so for the
+ * further groups too, and spreads their leaders.
+ */
 final class GroupUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(GroupUpkeep.class);
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
-  /** A node that has just come back is slow, and may fail again. */
-  private static final long STEADY_NANOS = Duration.ofSeconds(2).toNanos();
-
-  private static final long MOST_LAG = 1_000;
-
   private final Raft raft;
   private final String self;
   private final MemberAddresses addresses;
-  private final boolean spreads;
+  private final ShardedStore store;
+  private final LeaderSpreading spreading;
   private final Set<String> changing = ConcurrentHashMap.newKeySet();
-  private Optional<Handover> planned = Optional.empty();
-  private long plannedAt;
 
-  private record Handover(String group, String to) {}
-
-  GroupUpkeep(Raft raft, String self, MemberAddresses addresses, boolean spreads) {
+  GroupUpkeep(Raft raft, String self, MemberAddresses addresses, ShardedStore store) {
     this.raft = raft;
     this.self = self;
     this.addresses = addresses;
-    this.spreads = spreads;
+    this.store = store;
+    this.spreading = new LeaderSpreading(self);
   }
 
-  /** {@code joined} are the groups that have shards. */
-  synchronized void step(RaftStatus first, List<RaftStatus> others, List<String> joined) {
+  synchronized void step(RaftStatus first, List<RaftStatus> others) {
     others.forEach(own -> follow(first, own));
-    Optional<Handover> wanted =
-        handover(
-            Stream.concat(Stream.of(first), others.stream())
-                .filter(own -> spreads && joined.contains(own.group()))
-                .toList());
-    if (!wanted.equals(planned)) {
-      planned = wanted;
-      plannedAt = System.nanoTime();
-    } else if (wanted.isPresent() && System.nanoTime() - plannedAt > STEADY_NANOS) {
-      planned = Optional.empty();
-      Handover next = wanted.get();
-      change(
-          next.group(),
-          "the lead to " + next.to(),
-          () -> raft.transferLeadership(next.group(), Optional.of(next.to()), LIMIT));
+    if (store.hosting().spread() || !store.known().setup.settings().spreadLeaders()) {
+      return;
     }
+    List<String> joined = store.placement().latest().groups();
+    List<RaftStatus> own =
+        Stream.concat(Stream.of(first), others.stream())
+            .filter(one -> joined.contains(one.group()))
+            .toList();
+    spreading
+        .next(own, own.stream().map(RaftStatus::leader).toList(), System.nanoTime())
+        .ifPresent(
+            next ->
+                change(
+                    next.group(),
+                    "the lead to " + next.to(),
+                    () -> raft.transferLeadership(next.group(), Optional.of(next.to()), LIMIT)));
   }
 
   /**
@@ -85,29 +80,21 @@ final class GroupUpkeep {
       change(
           own.group(),
           "voters " + wanted.voters(),
-          () -> raft.changeMembers(own.group(), wanted.voters(), Map.of(), LIMIT));
+          () -> unlessSpread(own.group(), wanted.voters()));
     }
   }
 
-  /** The first group stays where it is, as an operator may have put it there. */
-  private Optional<Handover> handover(List<RaftStatus> groups) {
-    List<String> leaders = groups.stream().flatMap(own -> own.leader().stream()).toList();
-    int here = Collections.frequency(leaders, self);
-    return groups.stream()
-        .filter(own -> leaders.size() == groups.size() && !own.group().equals(Shards.FIRST_GROUP))
-        .flatMap(own -> upToDate(own).map(name -> new Handover(own.group(), name)))
-        .filter(one -> Collections.frequency(leaders, one.to()) < here - 1)
-        .findFirst();
-  }
-
-  private static Stream<String> upToDate(RaftStatus own) {
-    return own.leading().stream()
-        .flatMap(leading -> leading.followers().entrySet().stream())
-        .filter(
-            one ->
-                one.getValue().lag() < MOST_LAG && one.getValue().silentNanos() < STEADY_NANOS / 2)
-        .map(Map.Entry::getKey)
-        .filter(own.configuration()::isVoter);
+  /** A node that has just started may not have heard yet that the store is spread. */
+  private CompletionStage<GroupAdmin.Reply> unlessSpread(String group, Map<String, String> voters) {
+    CompletionStage<Boolean> follows =
+        group.equals(Shards.CONTROLLER)
+            ? CompletableFuture.completedFuture(true)
+            : store.admin().hosting().thenApply(hosting -> !hosting.spread());
+    return follows.thenCompose(
+        yes ->
+            yes
+                ? raft.changeMembers(group, voters, Map.of(), LIMIT)
+                : CompletableFuture.completedFuture(new GroupAdmin.Refused("the store is spread")));
   }
 
   private void change(

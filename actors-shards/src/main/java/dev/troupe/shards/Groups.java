@@ -19,9 +19,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +38,11 @@ final class Groups {
   private final AtomicReferenceArray<Place> places =
       new AtomicReferenceArray<>(Placement.FIRST.places().toArray(Place[]::new));
   private final CompletableFuture<Void> sharded = new CompletableFuture<>();
-  private volatile Placement placement = Placement.FIRST;
+  private final AtomicReference<ControllerState> state =
+      new AtomicReference<>(ControllerState.FIRST);
+
+  /** The leaders of the groups that live elsewhere, by hearsay. */
+  private final Map<String, Optional<String>> elsewhere = new ConcurrentHashMap<>();
 
   Groups(ShardSetup setup, Executor starting) {
     this.setup = setup;
@@ -50,7 +56,7 @@ final class Groups {
     }
     clients.put(group, setup.members().start(group, founders, machineOf(group)));
     if (!group.equals(Shards.FIRST_GROUP)) {
-      LOG.info("this node serves the store's group {}", group);
+      LOG.info("this node knows the store's group {}", group);
       noteSharded();
     }
   }
@@ -72,9 +78,16 @@ final class Groups {
     }
   }
 
-  /** Takes what the controller says. */
-  void place(Placement now) {
-    placement = now;
+  /** Takes the controller's state from another node. */
+  void hear(ControllerState told) {
+    startSoon(Shards.CONTROLLER, Map.of());
+    place(told);
+  }
+
+  /** This node's member may be replaying what the leader has told long ago. */
+  private void place(ControllerState told) {
+    Placement now =
+        state.updateAndGet(known -> told.version() < known.version() ? known : told).placement();
     now.founders().forEach(this::startSoon);
     for (int shard = 0; shard < Shards.COUNT; shard++) {
       learn(shard, now.places().get(shard));
@@ -103,9 +116,17 @@ final class Groups {
     return List.copyOf(clients.keySet());
   }
 
-  /** As this node's member of the controller has it. */
+  /** The latest that this node has heard. */
+  ControllerState state() {
+    return state.get();
+  }
+
   Placement placement() {
-    return placement;
+    return state().placement();
+  }
+
+  Hosting hosting() {
+    return state().hosting();
   }
 
   /** Groups know of a transfer before the controller does. */
@@ -152,7 +173,28 @@ final class Groups {
         .map(RaftNotice.RoleTaken::term);
   }
 
+  void follow(String group, Optional<String> leader) {
+    elsewhere.put(group, leader);
+  }
+
+  void followMember(String group) {
+    elsewhere.remove(group);
+  }
+
+  boolean isElsewhere(String group) {
+    return elsewhere.containsKey(group);
+  }
+
+  /** Names a group that this node cannot reach. */
+  Optional<String> problem() {
+    return Stream.concat(placement().allGroups().stream(), started().stream())
+        .filter(group -> leader(group).isEmpty())
+        .findFirst()
+        .map(group -> "no leader known of the group " + group);
+  }
+
   Optional<String> leader(String group) {
-    return Optional.ofNullable(roles.get(group)).flatMap(RaftNotice.RoleTaken::leader);
+    return elsewhere.getOrDefault(
+        group, Optional.ofNullable(roles.get(group)).flatMap(RaftNotice.RoleTaken::leader));
   }
 }

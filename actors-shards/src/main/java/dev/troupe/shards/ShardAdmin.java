@@ -5,7 +5,9 @@ import dev.troupe.shards.ShardMessage.Configured;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Found;
 import dev.troupe.shards.ShardMessage.GetConfiguration;
+import dev.troupe.shards.ShardMessage.GetHosting;
 import dev.troupe.shards.ShardMessage.GetPlacement;
+import dev.troupe.shards.ShardMessage.Hosted;
 import dev.troupe.shards.ShardMessage.Join;
 import dev.troupe.shards.ShardMessage.Leave;
 import dev.troupe.shards.ShardMessage.ListUnfinished;
@@ -14,6 +16,8 @@ import dev.troupe.shards.ShardMessage.Placed;
 import dev.troupe.shards.ShardMessage.Probe;
 import dev.troupe.shards.ShardMessage.Rebalance;
 import dev.troupe.shards.ShardMessage.Rejected;
+import dev.troupe.shards.ShardMessage.Retire;
+import dev.troupe.shards.ShardMessage.Spread;
 import dev.troupe.shards.ShardMessage.Unanswered;
 import dev.troupe.shards.ShardMessage.Unfinished;
 import java.util.List;
@@ -23,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What an operator asks of the store, at any node. A change is answered when the controller has it;
@@ -41,22 +46,74 @@ public final class ShardAdmin {
    * Adds groups, and balances. The first join makes the store sharded for good: every member of the
    * first group must run a {@link ShardedStore} by then.
    *
-   * @param members found the groups that are new: all nodes of the store, with their addresses
+   * @param members found the groups that are new: all voters, with their addresses. In a spread
+   *     store the controller chooses the nodes instead
    */
   public CompletionStage<ShardConfiguration> join(List<String> names, Map<String, String> members) {
     Optional<String> objection =
-        members.isEmpty() ? Optional.of("a group needs members") : BalanceRules.objection(names);
+        members.isEmpty()
+            ? Optional.of("a group needs members")
+            : BalanceRules.objection(names, Shards.MOST_GROUPS).filter(any -> !groups.isSharded());
     if (objection.isPresent()) {
       return CompletableFuture.failedFuture(new ShardException(objection.get(), true));
     }
     Join join = new Join(names, new TreeMap<>(members));
-    if (groups.client(Shards.CONTROLLER) != null
-        || names.stream().allMatch(Shards.FIRST_GROUP::equals)) {
-      return configure(join);
+    return names.stream().allMatch(Shards.FIRST_GROUP::equals)
+        ? configure(join)
+        : foundController(join.members()).thenCompose(started -> configure(join));
+  }
+
+  private CompletionStage<Void> foundController(Map<String, String> voters) {
+    return groups.client(Shards.CONTROLLER) != null
+        ? CompletableFuture.completedFuture(null)
+        : ask(Shards.FIRST_GROUP, new Found(voters), Found.class)
+            .thenAccept(first -> groups.start(Shards.CONTROLLER, first.members()));
+  }
+
+  /** Every node must run a {@link GroupHost} by then. */
+  CompletionStage<Hosting> spread(int copies, Map<String, String> voters) {
+    Optional<String> objection = HostingRules.objection(copies);
+    if (objection.isPresent()) {
+      return CompletableFuture.failedFuture(new ShardException(objection.get(), true));
     }
-    return ask(Shards.FIRST_GROUP, new Found(join.members()), Found.class)
-        .thenAccept(first -> groups.start(Shards.CONTROLLER, first.members()))
-        .thenCompose(started -> configure(join));
+    Spread spread = new Spread(copies, new TreeMap<>(voters));
+    return foundController(spread.voters()).thenCompose(started -> host(spread));
+  }
+
+  /**
+   * Moves the groups of a {@linkplain StoreNode#spread spread} store away from a node, which may be
+   * dead. Ask again until the answer is empty; the node then holds no keys, unless it is a voter.
+   *
+   * @return the groups that still need the node
+   */
+  public CompletionStage<List<String>> retire(String node) {
+    return ifSpread(new Retire(node, true)).thenApply(now -> now.groupsOn(node));
+  }
+
+  /** Lets a node that was retired hold groups again. */
+  public CompletionStage<Void> keep(String node) {
+    return ifSpread(new Retire(node, false)).thenRun(() -> {});
+  }
+
+  /** Where the groups live. */
+  @InternalApi
+  public CompletionStage<Hosting> hosting() {
+    return askController(new GetHosting(), Hosted.class)
+        .thenApply(Hosted::hosting)
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof ShardException older && older.isRefused()
+                    ? CompletableFuture.completedFuture(Hosting.NONE)
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private CompletionStage<Hosting> ifSpread(ShardMessage request) {
+    return hosting()
+        .thenCompose(now -> now.spread() ? host(request) : CompletableFuture.completedFuture(now));
+  }
+
+  private CompletionStage<Hosting> host(ShardMessage request) {
+    return ask(Shards.CONTROLLER, request, Hosted.class).thenApply(Hosted::hosting);
   }
 
   /** Takes all shards from groups, and balances. */
@@ -110,7 +167,7 @@ public final class ShardAdmin {
             probed ->
                 probed instanceof Rejected
                     ? CompletableFuture.completedFuture(
-                        new ShardController(placement -> {}).run(request))
+                        new ShardController(state -> {}).run(request))
                     : send(Shards.CONTROLLER, request))
         .thenApply(answer -> granted(Shards.FIRST_GROUP, answer, type));
   }

@@ -2,15 +2,20 @@ package dev.troupe.shards;
 
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.raft.StateMachine;
+import dev.troupe.shards.Hosting.Members;
 import dev.troupe.shards.Placement.Place;
 import dev.troupe.shards.Placement.Transfer;
+import dev.troupe.shards.ShardMessage.Carried;
 import dev.troupe.shards.ShardMessage.Configured;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.GetConfiguration;
+import dev.troupe.shards.ShardMessage.GetHosting;
 import dev.troupe.shards.ShardMessage.GetPlacement;
+import dev.troupe.shards.ShardMessage.Hosted;
 import dev.troupe.shards.ShardMessage.Join;
 import dev.troupe.shards.ShardMessage.Leave;
 import dev.troupe.shards.ShardMessage.Move;
+import dev.troupe.shards.ShardMessage.OfHosting;
 import dev.troupe.shards.ShardMessage.Placed;
 import dev.troupe.shards.ShardMessage.Rebalance;
 import dev.troupe.shards.ShardMessage.Rejected;
@@ -21,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,29 +34,34 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The shard controller (lab 4A): all configurations, and how far each shard has followed them. A
- * request that changes nothing makes no configuration, so it can be repeated.
+ * The shard controller (lab 4A): all configurations, how far each shard has followed them, and the
+ * nodes of each group. A request that changes nothing makes no configuration, so it can be
+ * repeated.
  */
 final class ShardController implements StateMachine {
 
   record Saved(List<ShardConfiguration> configurations, Placement placement)
       implements KryoMessage {}
 
-  private final Consumer<Placement> listener;
+  /** Only of a spread store, so that earlier releases can read the snapshots of any other. */
+  record SavedSpread(Saved saved, Hosting hosting) implements KryoMessage {}
+
+  private final Consumer<ControllerState> listener;
   private List<ShardConfiguration> configurations =
       new ArrayList<>(List.of(ShardConfiguration.FIRST));
   private List<Place> places = new ArrayList<>(Placement.FIRST.places());
   private SortedMap<String, Map<String, String>> founders = new TreeMap<>();
+  private Hosting hosting = Hosting.NONE;
 
   /** The listener is told of each change, on each member; it must not block. */
-  ShardController(Consumer<Placement> listener) {
+  ShardController(Consumer<ControllerState> listener) {
     this.listener = listener;
   }
 
   @Override
   public byte[] apply(long index, long timeMillis, byte[] command) {
     ShardMessage answer = run(Wire.message(command));
-    listener.accept(placement());
+    listener.accept(new ControllerState(placement(), hosting));
     return Wire.bytes(answer);
   }
 
@@ -60,7 +71,17 @@ final class ShardController implements StateMachine {
   }
 
   ShardMessage run(ShardMessage request) {
-    if (request instanceof Join join) {
+    ShardMessage answer = change(request);
+    if (hosting.spread() && !(request instanceof ShardMessage.Query)) {
+      hosting = new NodeChoice(hosting, latest()).plan(placement().transfers().isEmpty());
+    }
+    return answer instanceof Hosted ? new Hosted(hosting) : answer;
+  }
+
+  private ShardMessage change(ShardMessage request) {
+    if (request instanceof OfHosting ofHosting) {
+      return host(ofHosting);
+    } else if (request instanceof Join join) {
       return ifNamed(join.groups(), () -> join(join));
     } else if (request instanceof Leave leave) {
       return ifNamed(leave.groups(), () -> leave(leave));
@@ -82,22 +103,52 @@ final class ShardController implements StateMachine {
     if (query instanceof GetConfiguration get) {
       boolean known = get.number() >= 0 && get.number() < configurations.size();
       return new Configured(known ? configurations.get(get.number()) : latest());
+    } else if (query instanceof GetHosting) {
+      return new Hosted(hosting);
     }
     return query instanceof GetPlacement
         ? new Placed(placement())
         : new Rejected("the controller knows no such request");
   }
 
-  private static ShardMessage ifNamed(List<String> groups, Supplier<ShardMessage> change) {
-    return BalanceRules.objection(groups).<ShardMessage>map(Rejected::new).orElseGet(change);
+  /** A founded group needs no founders: one with a new disk would found it a second time. */
+  private ShardMessage host(OfHosting request) {
+    hosting = HostingRules.apply(hosting, request, founders.keySet());
+    if (request instanceof Carried done && founders.containsKey(done.group())) {
+      if (hosting.spread() && !hosting.groups().get(done.group()).moves()) {
+        founders.put(done.group(), new TreeMap<>());
+      }
+    }
+    return new Hosted(hosting);
+  }
+
+  private ShardMessage ifNamed(List<String> groups, Supplier<ShardMessage> change) {
+    int most = hosting.spread() ? Shards.MOST_SPREAD_GROUPS : Shards.MOST_GROUPS;
+    return BalanceRules.objection(groups, most).<ShardMessage>map(Rejected::new).orElseGet(change);
   }
 
   private ShardMessage join(Join join) {
-    join.groups().stream()
-        .filter(group -> !group.equals(Shards.FIRST_GROUP))
-        .forEach(group -> founders.putIfAbsent(group, new TreeMap<>(join.members())));
-    return regroup(
-        Stream.concat(latest().groups().stream(), join.groups().stream()).distinct().toList());
+    Set<String> known = placement().allGroups();
+    List<String> fresh =
+        join.groups().stream().distinct().filter(group -> !known.contains(group)).toList();
+    int free = new NodeChoice(hosting, latest()).founders().size();
+    if (!fresh.isEmpty() && free < hosting.copies()) {
+      return new Rejected(
+          "a new group needs %s nodes that are up and hold keys, and the store has %s"
+              .formatted(hosting.copies(), free));
+    }
+    ShardMessage answer =
+        regroup(
+            Stream.concat(latest().groups().stream(), join.groups().stream()).distinct().toList());
+    fresh.forEach(group -> found(group, join.members()));
+    return answer;
+  }
+
+  private void found(String group, Map<String, String> voters) {
+    if (hosting.spread()) {
+      hosting = hosting.with(group, Members.first(new NodeChoice(hosting, latest()).founders()));
+    }
+    founders.put(group, new TreeMap<>(hosting.spread() ? hosting.wanted(group) : voters));
   }
 
   private ShardMessage leave(Leave leave) {
@@ -164,15 +215,20 @@ final class ShardController implements StateMachine {
   @Override
   public Capture capture() {
     Saved saved = new Saved(List.copyOf(configurations), placement());
-    return out -> out.write(Wire.bytes(saved));
+    Object whole = hosting.spread() ? new SavedSpread(saved, hosting) : saved;
+    return out -> out.write(Wire.bytes(whole));
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    Saved saved = Wire.read(Saved.class, in.readAllBytes());
+    Object read = Wire.read(Object.class, in.readAllBytes());
+    SavedSpread whole =
+        read instanceof Saved plain ? new SavedSpread(plain, Hosting.NONE) : (SavedSpread) read;
+    Saved saved = whole.saved();
+    hosting = whole.hosting();
     configurations = new ArrayList<>(saved.configurations());
     places = new ArrayList<>(saved.placement().places());
     founders = new TreeMap<>(saved.placement().founders());
-    listener.accept(placement());
+    listener.accept(new ControllerState(placement(), hosting));
   }
 }

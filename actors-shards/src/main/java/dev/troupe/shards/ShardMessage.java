@@ -47,6 +47,29 @@ sealed interface ShardMessage extends KryoMessage {
 
   record Placed(Placement placement) implements ShardMessage {}
 
+  // ---- the members of groups, at the controller
+
+  /** Answered by {@link Hosted}. None may be sent before all voters know them. */
+  sealed interface OfHosting extends ShardMessage {}
+
+  record Spread(int copies, Map<String, String> voters) implements OfHosting {}
+
+  /** From the controller's leader, whenever it hears the nodes otherwise than they are recorded. */
+  record Observed(Map<String, Hosting.Node> nodes) implements OfHosting {}
+
+  record Retire(String node, boolean leaves) implements OfHosting {}
+
+  /** From a group's leader, before it changes its voters. */
+  record TakeOrder(String group, long term) implements OfHosting {}
+
+  /** That leader has committed the voters of the order, at this index or before. */
+  record Carried(String group, long order, long term, long index) implements OfHosting {}
+
+  /** A controller of an earlier release rejects it. */
+  record GetHosting() implements Query {}
+
+  record Hosted(Hosting hosting) implements ShardMessage {}
+
   // ---- a transfer (lab 4B), in the order of its steps
 
   /** A step of a transfer, for one of its two groups. */

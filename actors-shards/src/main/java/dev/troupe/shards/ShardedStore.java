@@ -19,6 +19,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A node's part of the store, and the way into it: it takes the calls that a group with a {@link
@@ -123,7 +124,7 @@ public final class ShardedStore implements GroupClient {
     return admin;
   }
 
-  /** The groups that this node has started, the controller's too. */
+  /** The groups that this node knows, the controller's too. */
   public List<String> groups() {
     return groups.started();
   }
@@ -131,6 +132,12 @@ public final class ShardedStore implements GroupClient {
   /** As far as this node has heard. */
   public Placement placement() {
     return groups.placement();
+  }
+
+  /** As far as this node has heard. */
+  @InternalApi
+  public Hosting hosting() {
+    return groups.hosting();
   }
 
   /** Where this node sends a shard's calls; during a transfer that is ahead of the placement. */

@@ -13,8 +13,11 @@ public final class Shards {
   /** The group of the shard controller. */
   public static final String CONTROLLER = "shards";
 
-  /** Each costs every node a member, also after it has left. */
+  /** Until the store is spread, each costs every voter a member, also after it has left. */
   public static final int MOST_GROUPS = 16;
+
+  /** In a spread store each shard can have a group of its own. */
+  public static final int MOST_SPREAD_GROUPS = COUNT;
 
   static final long ALL = -1;
 
@@ -39,6 +42,10 @@ public final class Shards {
   /** The groups are kv, kv2, kv3 and so on; the first has the number 1. */
   public static String group(int number) {
     return number == 1 ? FIRST_GROUP : FIRST_GROUP + number;
+  }
+
+  static boolean staysOnVoters(String group) {
+    return group.equals(FIRST_GROUP) || group.equals(CONTROLLER);
   }
 
   static long bit(int shard) {

@@ -5,13 +5,12 @@ import dev.troupe.cluster.Directory;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
-import dev.troupe.raft.RaftNotice;
-import dev.troupe.raft.RaftStatus.RoleName;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvUsage;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,7 +25,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * The store on a node without a vote. It has the router and the Raft clients of a voter, and sends
- * its calls straight to the groups' leaders. It asks the voters what members would know.
+ * its calls straight to the groups' leaders. It asks the voters what members of the first group and
+ * of the controller would know; its {@link GroupHost} follows the other groups.
  */
 final class StoreForwarding implements StorePart {
   private static final String NAME = "store-forwarding";
@@ -41,27 +41,30 @@ final class StoreForwarding implements StorePart {
   private final ShardedStore store;
   private volatile Configuration members = Configuration.NONE;
   private volatile Optional<String> problem = new VoterReports().problem(Stream.of());
+  private volatile Map<String, String> voters = Map.of();
   private volatile int revision = 1;
 
-  private StoreForwarding(ClusterNode node, StoreHost host, KvUsage usage) {
+  private StoreForwarding(ClusterNode node, StoreHost host, KvUsage usage, NodeMembers own) {
     ActorSystem<?> system = node.system();
-    Raft clients = Raft.get(system);
     this.node = node;
     this.host = host;
-    this.raft = clients;
+    this.raft = Raft.get(system);
     this.setup =
         new ShardSetup(
             ShardSettings.of(system.settings().config()),
             RaftClock.system(),
             new SecureRandom(),
             usage,
-            Map.of(Shards.FIRST_GROUP, Map.of()),
-            (group, founders, machine) -> clients.connect(group));
+            own.known(),
+            own);
     this.store = ShardedStore.start(system, setup);
   }
 
-  static StoreForwarding start(ClusterNode node, StoreHost host, KvUsage usage) {
-    StoreForwarding part = new StoreForwarding(node, host, usage);
+  static StoreForwarding start(ClusterNode node, StoreHost host, KvUsage usage, boolean quick) {
+    NodeMembers own = new NodeMembers(node, host, quick);
+    StoreForwarding part = new StoreForwarding(node, host, usage, own);
+    own.startHost(part.store.known(), () -> part.voters);
+    StoreReport.serve(node.system(), part::report);
     Directory directory = node.directory();
     Behavior<Command> follower =
         Behaviors.withTimers(
@@ -71,6 +74,13 @@ final class StoreForwarding implements StorePart {
             });
     node.system().systemActorOf(follower, NAME, Props.empty());
     return part;
+  }
+
+  /** Only its version is asked for. */
+  private StoreReport report() {
+    String address = node.system().address().toString();
+    return new StoreReport(
+        node.name(), address, members, Map.of(), version(), setup.usage().figures(0));
   }
 
   @Override
@@ -85,7 +95,7 @@ final class StoreForwarding implements StorePart {
 
   @Override
   public StoreVersion version() {
-    return new StoreVersion(KvCommand.REVISION, revision, Optional.of(false), true);
+    return new StoreVersion(KvCommand.REVISION, revision, Optional.of(false), true, true);
   }
 
   @Override
@@ -163,29 +173,26 @@ final class StoreForwarding implements StorePart {
     private void conclude() {
       Groups groups = store.known();
       reports.leader(Shards.FIRST_GROUP).ifPresent(leader -> members = leader.members());
-      reports
-          .leader(Shards.CONTROLLER)
-          .flatMap(StoreReport::placement)
-          .ifPresent(bytes -> groups.place(Wire.read(Placement.class, bytes)));
+      Map<String, String> addresses = new HashMap<>(members.members());
+      addresses.putAll(reports.addresses());
+      voters = addresses;
       reports.groups().forEach(group -> groups.start(group, Map.of()));
-      reports.usage().ifPresent(setup.usage()::mirror);
+      reports.usage().filter(any -> !groups.hosting().spread()).ifPresent(setup.usage()::mirror);
       revision = Math.max(revision, Math.min(reports.revision(), KvCommand.REVISION));
-      store.groups().forEach(this::follow);
-      problem = reports.problem(store.groups().stream());
+      List<String> onVoters = store.groups().stream().filter(Shards::staysOnVoters).toList();
+      onVoters.forEach(this::follow);
+      problem = reports.problem(onVoters.stream()).or(groups::problem);
     }
 
     private void follow(String group) {
       Optional<StoreReport> leader = reports.leader(group);
       long term = leader.map(report -> report.leads().get(group)).orElse(0L);
       if (leader.isPresent()) {
-        Map<String, String> addresses = new HashMap<>(members.members());
-        addresses.putAll(reports.addresses());
-        raft.connect(group).follow(leader.get().name(), term, addresses);
+        raft.connect(group).follow(leader.get().name(), term, voters);
       } else {
         raft.connect(group).followNobody();
       }
-      Optional<String> name = leader.map(StoreReport::name);
-      store.known().on(new RaftNotice.RoleTaken(group, node.name(), RoleName.LEARNER, term, name));
+      store.known().follow(group, leader.map(StoreReport::name));
     }
   }
 }

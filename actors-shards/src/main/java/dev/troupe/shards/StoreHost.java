@@ -9,7 +9,9 @@ import org.apache.pekko.annotation.InternalApi;
 /** What a program that manages the voters itself gives to {@link StoreNode#start}. */
 @InternalApi
 public interface StoreHost {
-  /** The addresses of the store's first voters, by name. A node that is not among them forwards. */
+  /**
+   * The addresses of the store's first voters, by name. A node that is not among them has no vote.
+   */
   SortedMap<String, String> firstVoters();
 
   /** Where the settings have these and any further nodes. */

@@ -2,7 +2,6 @@ package dev.troupe.shards;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.raft.Configuration;
-import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.MemberAddresses;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
@@ -13,16 +12,12 @@ import dev.troupe.raft.kv.KvUsage;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A voter's part of the store: a member of each group. */
+/** A voter's part of the store: a member of the first group, of the controller, and of others. */
 final class StoreMembers implements StorePart {
   private static final Duration FIRST_LOOK_LIMIT = Duration.ofSeconds(5);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
@@ -31,7 +26,8 @@ final class StoreMembers implements StorePart {
   private final StoreHost host;
   private final KvUsage usage;
   private final long maxBytes;
-  private final GroupFounders founders;
+  private final NodeMembers own;
+  private final MemberAddresses addresses;
   private final GroupUpkeep upkeep;
   private final StoreRevision revision;
   private final ShardedStore store;
@@ -46,23 +42,15 @@ final class StoreMembers implements StorePart {
     this.host = host;
     this.usage = usage;
     this.maxBytes = KvSettings.of(system.settings().config()).maxBytes();
-    this.founders = new GroupFounders(node.settings(), host.addresses(), raft);
-    var addresses = new MemberAddresses(node.name(), host.addresses(), host.joins());
-    this.upkeep = new GroupUpkeep(raft, node.name(), addresses, settings.spreadLeaders());
+    this.own = new NodeMembers(node, host, quick);
+    this.addresses = new MemberAddresses(node.name(), host.addresses(), host.joins());
     this.revision = new StoreRevision(node.name(), node.settings().data());
-    Map<String, Map<String, String>> known = founders.known();
-    known.put(Shards.FIRST_GROUP, host.firstVoters());
-    ShardSetup.Members own =
-        (group, first, machine) -> {
-          boolean isFirst = group.equals(Shards.FIRST_GROUP);
-          var voters = isFirst ? host.firstVoters() : founders.members(group, first);
-          boolean joins = isFirst ? host.joins() : founders.joins(group);
-          return raft.start(new GroupSpec(group, node.name(), voters, joins, machine, quick));
-        };
     this.store =
         ShardedStore.start(
             system,
-            new ShardSetup(settings, RaftClock.system(), new SecureRandom(), usage, known, own));
+            new ShardSetup(
+                settings, RaftClock.system(), new SecureRandom(), usage, own.known(), own));
+    this.upkeep = new GroupUpkeep(raft, node.name(), addresses, store);
   }
 
   /** Starts the first group, and all that this node has had before. */
@@ -71,13 +59,8 @@ final class StoreMembers implements StorePart {
     ActorSystem<?> system = node.system();
     // At once: a log that is still empty shows that the group may be new.
     Raft.get(system).status(FIRST_LOOK_LIMIT).thenAccept(part::look);
-    Behavior<StoreReport.Ask> reporter =
-        Behaviors.receiveMessage(
-            ask -> {
-              ask.replyTo().tell(part.report());
-              return Behaviors.same();
-            });
-    system.systemActorOf(reporter, StoreReport.REPORTER, Props.empty());
+    StoreReport.serve(system, part::report);
+    part.own.startHost(part.store.known(), () -> part.addresses.resolve(part.members.voters()));
     var polling =
         system
             .scheduler()
@@ -107,21 +90,22 @@ final class StoreMembers implements StorePart {
   @Override
   public void look(List<RaftStatus> all) {
     List<String> groups = store.groups();
-    List<RaftStatus> own = all.stream().filter(it -> groups.contains(it.group())).toList();
-    RaftStatus first = first(own);
+    List<RaftStatus> here = all.stream().filter(it -> groups.contains(it.group())).toList();
+    RaftStatus first = first(here);
     if (!first.configuration().isEmpty()) {
       members = first.configuration();
     }
     revision.update(first.configuration(), first.lastIndex());
-    last = own;
-    own.forEach(host::onStatus);
+    last = here;
+    boolean spread = store.hosting().spread();
+    List<RaftStatus> onVoters =
+        here.stream().filter(it -> !spread || Shards.staysOnVoters(it.group())).toList();
+    onVoters.forEach(host::onStatus);
     if (store.isSharded()) {
-      List<RaftStatus> others = own.stream().filter(it -> !isFirst(it)).toList();
-      others.forEach(founders::see);
-      groups.stream()
-          .filter(group -> !group.equals(Shards.CONTROLLER))
-          .forEach(Raft.get(node.system())::saveRounds);
-      upkeep.step(first, others, store.placement().latest().groups());
+      List<RaftStatus> others = onVoters.stream().filter(it -> !isFirst(it)).toList();
+      others.forEach(own.founders()::see);
+      Raft.get(node.system()).saveRounds(Shards.FIRST_GROUP);
+      upkeep.step(first, others);
     }
   }
 
@@ -130,9 +114,11 @@ final class StoreMembers implements StorePart {
    */
   private StoreReport report() {
     SortedMap<String, Long> leads = new TreeMap<>();
-    for (RaftStatus own : last) {
-      if (own.role() != RoleName.STOPPED && !own.configuration().isEmpty()) {
-        store.known().termOfLead(own.group()).ifPresent(term -> leads.put(own.group(), term));
+    for (RaftStatus one : last) {
+      if (Shards.staysOnVoters(one.group())
+          && one.role() != RoleName.STOPPED
+          && !one.configuration().isEmpty()) {
+        store.known().termOfLead(one.group()).ifPresent(term -> leads.put(one.group(), term));
       }
     }
     return new StoreReport(
@@ -140,9 +126,6 @@ final class StoreMembers implements StorePart {
         node.system().address().toString(),
         members,
         leads,
-        leads.containsKey(Shards.CONTROLLER)
-            ? Optional.of(Wire.bytes(store.placement()))
-            : Optional.empty(),
         version(),
         usage.figures(maxBytes));
   }
@@ -152,19 +135,20 @@ final class StoreMembers implements StorePart {
     if (member().flatMap(RaftStatus::leader).isEmpty()) {
       return Optional.of("no leader known");
     }
-    return revision.problem().or(this::problemOfFurtherGroups);
+    return revision.problem().or(this::problemOfFurtherGroups).or(store.known()::problem);
   }
 
   private Optional<String> problemOfFurtherGroups() {
     return last.stream()
-        .filter(own -> !isFirst(own) && (own.leader().isEmpty() || own.hasUnknownStorage()))
+        .filter(one -> !isFirst(one) && (one.leader().isEmpty() || one.hasUnknownStorage()))
+        .filter(one -> !store.known().isElsewhere(one.group()))
         .findFirst()
         .map(
-            own ->
-                (own.leader().isEmpty()
+            one ->
+                (one.leader().isEmpty()
                         ? "no leader known of the group "
                         : "no vote yet in the group ")
-                    + own.group());
+                    + one.group());
   }
 
   @Override

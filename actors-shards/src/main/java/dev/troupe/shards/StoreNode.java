@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The store on a member of a Pekko cluster, and its Redis port. A voter has a member of each of the
- * store's groups; any other node forwards to the voters, with the same guarantees.
+ * store's groups, until the store is {@linkplain #spread spread}. Any node serves any key, with the
+ * same guarantees.
  */
 public final class StoreNode implements Extension {
   /** Its role in the cluster's directory. */
@@ -65,11 +66,12 @@ public final class StoreNode implements Extension {
     this.host = host;
     this.config = node.system().settings().config();
     check(config);
+    boolean quick = RedisSettings.of(config).onMembersThread();
     if (host.firstVoters().containsKey(node.name())) {
-      part = StoreMembers.start(node, host, usage, RedisSettings.of(config).onMembersThread());
+      part = StoreMembers.start(node, host, usage, quick);
       node.announce(ROLE);
     } else {
-      part = StoreForwarding.start(node, host, usage);
+      part = StoreForwarding.start(node, host, usage, quick);
     }
   }
 
@@ -108,6 +110,7 @@ public final class StoreNode implements Extension {
   public static void check(Config config) {
     RedisSettings.of(config);
     ShardSettings.of(config);
+    HostSetup.Settings.of(config);
     if (KvSettings.of(config).maxCommandBytes() >= RaftSettings.of(config).maxCommandBytes()) {
       throw new ConfigException.Generic(
           "troupe.kv.max-command-bytes: must be below troupe.raft.max-command-bytes");
@@ -184,9 +187,25 @@ public final class StoreNode implements Extension {
     return part.store();
   }
 
-  /** Adds groups on all voters, and balances the shards. The first join cannot be undone. */
+  /**
+   * Adds groups, and balances the shards. They live on all voters, or on the emptiest nodes of a
+   * spread store. The first join cannot be undone.
+   */
   public CompletionStage<ShardConfiguration> join(List<String> groups) {
     return new GroupJoins(config, host, part).join(groups);
+  }
+
+  /**
+   * Lets each group but the first live on so many of the store's nodes, with or without a vote. The
+   * controller chooses them, and moves members when nodes come and {@linkplain ShardAdmin#retire
+   * go}. It cannot be undone, but a later call may name another number.
+   *
+   * @param copies 3 to 9
+   * @return completes when the controller knows the nodes, so that a {@link #join} can follow;
+   *     fails with a {@link ShardException}, as when a voter is down or of an earlier release
+   */
+  public CompletionStage<Void> spread(int copies) {
+    return new GroupJoins(config, host, part).spread(copies);
   }
 
   /** Why this node cannot serve all commands now; empty if it can. Up to a second old. */
@@ -237,7 +256,7 @@ public final class StoreNode implements Extension {
   @InternalApi
   public List<String> actors() {
     List<String> all = new ArrayList<>(Raft.get(node.system()).actorNames(Shards.FIRST_GROUP));
-    all.addAll(List.of(ShardedStore.ROUTER, part.actor()));
+    all.addAll(List.of(ShardedStore.ROUTER, GroupHost.NAME, part.actor()));
     return all;
   }
 }

@@ -5,10 +5,13 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.kv.KvUsage;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * What a voter tells a node that forwards. All of it is a hint: Raft's terms and the groups' own
@@ -16,8 +19,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  *
  * @param address of the voter's ActorSystem
  * @param members of the first group
- * @param leads the terms of the groups that it leads
- * @param placement from the controller's leader alone, as {@link Wire} writes it
+ * @param leads the terms in which it leads the first group and the controller
  */
 @Growing
 record StoreReport(
@@ -25,15 +27,24 @@ record StoreReport(
     String address,
     Configuration members,
     Map<String, Long> leads,
-    Optional<byte[]> placement,
     StoreVersion version,
     KvUsage.Figures usage)
     implements KryoMessage {
 
-  /** The actor below {@code /system} of each voter that answers. */
+  /** The actor below {@code /system} of each node that answers. */
   static final String REPORTER = "store-reporter";
 
   record Ask(ActorRef<StoreReport> replyTo) implements KryoMessage {}
+
+  static void serve(ActorSystem<?> system, Supplier<StoreReport> report) {
+    Behavior<Ask> reporter =
+        Behaviors.receiveMessage(
+            ask -> {
+              ask.replyTo().tell(report.get());
+              return Behaviors.same();
+            });
+    system.systemActorOf(reporter, REPORTER, Props.empty());
+  }
 
   static ActorRef<Ask> reporterAt(ActorSystem<?> system, String address) {
     return ActorRefResolver.get(system).resolveActorRef(address + "/system/" + REPORTER);

@@ -102,7 +102,11 @@ final class StoreRevision {
   /** What the others need to know. */
   synchronized StoreVersion version() {
     return new StoreVersion(
-        KvCommand.REVISION, used, started ? Optional.of(isFounding()) : Optional.empty(), true);
+        KvCommand.REVISION,
+        used,
+        started ? Optional.of(isFounding()) : Optional.empty(),
+        true,
+        true);
   }
 
   private void decide() {

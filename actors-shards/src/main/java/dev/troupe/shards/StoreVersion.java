@@ -12,11 +12,18 @@ import org.apache.pekko.annotation.InternalApi;
  * @param used the revision that it proposes
  * @param founding whether it takes the group for new; empty until it has read its log
  * @param sharding whether it can be a member of a store of several groups
+ * @param spreading whether it can be a node of a store whose groups live on only some nodes
  */
 @Growing
 @InternalApi
-public record StoreVersion(int supported, int used, Optional<Boolean> founding, boolean sharding)
+public record StoreVersion(
+    int supported, int used, Optional<Boolean> founding, boolean sharding, boolean spreading)
     implements KryoMessage {
+  /** Of a node from before spread stores. */
+  public StoreVersion(int supported, int used, Optional<Boolean> founding, boolean sharding) {
+    this(supported, used, founding, sharding, false);
+  }
+
   boolean isFounding() {
     return founding.orElse(false);
   }

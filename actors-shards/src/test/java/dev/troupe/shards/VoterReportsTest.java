@@ -20,7 +20,6 @@ class VoterReportsTest {
         name,
         TWO,
         leads,
-        Optional.empty(),
         new StoreVersion(3, 3, Optional.of(false), true),
         new KvUsage.Figures(10, 10, maxBytes, 0, 0, 0));
   }

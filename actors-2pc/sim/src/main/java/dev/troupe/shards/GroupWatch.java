@@ -9,6 +9,7 @@ import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Executed;
 import dev.troupe.shards.ShardMessage.Forget;
 import dev.troupe.shards.ShardMessage.Freeze;
+import dev.troupe.shards.ShardMessage.Hosted;
 import dev.troupe.shards.ShardMessage.Inquire;
 import dev.troupe.shards.ShardMessage.KeysMissing;
 import dev.troupe.shards.ShardMessage.Write;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 
 /** Judges each entry that a member applies. */
 final class GroupWatch {
+  final HostingWatch hosting;
   private final World world;
   private final Map<String, byte[]> replies = new HashMap<>();
   private final Map<String, StateMachine> machines = new TreeMap<>();
@@ -34,6 +36,7 @@ final class GroupWatch {
 
   GroupWatch(World world) {
     this.world = world;
+    this.hosting = new HostingWatch(world);
     Arrays.fill(serving, Shards.FIRST_GROUP);
   }
 
@@ -65,6 +68,9 @@ final class GroupWatch {
       ShardMessage request = Wire.message(command);
       ShardMessage answer = Wire.message(reply);
       judgeOwners(group, request, answer);
+      if (answer instanceof Hosted hosted) {
+        hosting.recorded(hosted.hosting());
+      }
       judgeCommits(group, request, answer);
     }
   }

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The load as commands of the store, while an operator moves the shards that it uses. */
 public final class StoreDatabase implements Database {
@@ -50,12 +51,20 @@ public final class StoreDatabase implements Database {
 
   private final StoreWorld world;
   private final Sim sim;
+  private final Optional<SpreadOperator> spreading;
   private boolean joined;
   private boolean quiet;
   private int sessions;
 
   public StoreDatabase(long seed, String replay) {
-    world = new StoreWorld(seed, replay);
+    this(seed, replay, false);
+  }
+
+  /** If it {@code spreads}, the store has further nodes, and its groups move among all. */
+  @InternalApi
+  public StoreDatabase(long seed, String replay, boolean spreads) {
+    world = new StoreWorld(seed, replay, spreads ? SpreadOperator.FURTHER_NODES : List.of());
+    spreading = spreads ? Optional.of(new SpreadOperator(world)) : Optional.empty();
     sim = world.sim;
     world.onAsked = this::perhapsLate;
   }
@@ -99,6 +108,7 @@ public final class StoreDatabase implements Database {
 
   @Override
   public void operate() {
+    spreading.ifPresent(SpreadOperator::step);
     int choice = sim.random().nextInt(40);
     int shard = sim.random().nextInt(USED_SHARDS);
     String group = Shards.group(sim.random().nextInt(1, 4));
@@ -230,6 +240,7 @@ public final class StoreDatabase implements Database {
   @Override
   public void settle() {
     quiet = true;
+    spreading.ifPresent(SpreadOperator::settle);
     for (String group : world.awaitTransfers().allGroups()) {
       world.until(
           "nothing stays in doubt at " + group,

@@ -4,8 +4,10 @@ import dev.troupe.raft.Call;
 import dev.troupe.raft.CallFailure;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.MovableMember;
 import dev.troupe.raft.SessionOpened;
 import dev.troupe.raft.SimulatedMember;
+import dev.troupe.raft.StateMachine;
 import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvUsage;
@@ -28,12 +30,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** Three nodes with a store that begins as one group. */
+/** Three voters with a store that begins as one group. */
 final class StoreWorld extends World {
   static final Map<String, String> NODES = Map.of("n1", "n1", "n2", "n2", "n3", "n3");
 
@@ -44,6 +48,7 @@ final class StoreWorld extends World {
                   + """
                   troupe.raft { client.request-timeout = 1s, snapshot.log-bytes = 8 KiB, membership.founding-wait = 2s }
                   troupe.shards { transfer-pause = 5ms, retry-interval = 20ms, check-interval = 150ms, resolve-after = 200ms }
+                  troupe.shards.replace-after = 7s
                   """);
 
   /** A call without a reply. */
@@ -76,9 +81,29 @@ final class StoreWorld extends World {
   private final Map<String, ShardedStore> stores = new HashMap<>();
   private final Map<String, Map<String, Map<String, String>>> remembered = new HashMap<>();
 
+  private final boolean hosts;
+
+  /** Without {@link GroupHost}s, so the store cannot be spread. */
   StoreWorld(long seed, String replay) {
+    this(seed, replay, List.of());
+  }
+
+  /** With further nodes that have no vote, and a {@link GroupHost} on each node. */
+  StoreWorld(long seed, String replay, List<String> others) {
     super(seed, SETTINGS.withReplayHint(replay));
-    SimulatedGroup.MEMBERS.forEach(node -> addNode(node, this::start));
+    hosts = !others.isEmpty();
+    SimulatedGroup.MEMBERS.forEach(this::add);
+    others.forEach(this::add);
+  }
+
+  void add(String node) {
+    addNode(node, this::start);
+  }
+
+  /** Its next life begins with nothing. */
+  void replaceDisk(String node) {
+    remembered.remove(node);
+    sim.node(node).replaceDisk();
   }
 
   private void start(ActorContext<?> root, SimNodeContext node) {
@@ -89,16 +114,15 @@ final class StoreWorld extends World {
     }
     Map<String, Map<String, String>> known =
         remembered.computeIfAbsent(name, any -> new TreeMap<>(Map.of(Shards.FIRST_GROUP, NODES)));
+    Map<String, MovableMember> movable = new TreeMap<>();
     ShardSetup.Members members =
         (group, founders, machine) -> {
           known.put(group, founders);
-          GroupSpec spec =
-              new GroupSpec(group, name, founders, () -> watch.over(name, group, machine.get()));
-          // n3 stands for a node of an earlier release.
-          boolean savesRounds = !group.equals(Shards.CONTROLLER) && !name.equals("n3");
-          return new Tapped(
-              name,
-              SimulatedMember.start(system, node, spec, () -> !down.contains(group), savesRounds));
+          MovableMember member = startMember(system, node, group, founders, machine);
+          if (!NODES.containsKey(name) || !Shards.staysOnVoters(group)) {
+            movable.put(group, member);
+          }
+          return new Tapped(name, member.client());
         };
     usage.put(name, new KvUsage());
     ShardSettings settings = ShardSettings.of(system.settings().config());
@@ -113,6 +137,65 @@ final class StoreWorld extends World {
                 usage.get(name),
                 known,
                 members)));
+    if (hosts) {
+      startHost(system, node, movable);
+    }
+  }
+
+  private MovableMember startMember(
+      ActorSystem<?> system,
+      SimNodeContext node,
+      String group,
+      Map<String, String> founders,
+      Supplier<StateMachine> machine) {
+    String name = node.nodeName();
+    Supplier<StateMachine> watched = () -> watch.over(name, group, machine.get());
+    GroupSpec spec =
+        founders.containsKey(name)
+            ? new GroupSpec(group, name, founders, watched)
+            : GroupSpec.joining(group, name, Map.of(name, name), watched);
+    // n3 stands for a node of an earlier release.
+    boolean savesRounds = !group.equals(Shards.CONTROLLER) && !name.equals("n3");
+    return SimulatedMember.startMovable(
+        system,
+        node,
+        spec,
+        () -> !down.contains(group),
+        savesRounds,
+        watch.hosting.of(name, group));
+  }
+
+  private void startHost(
+      ActorSystem<?> system, SimNodeContext node, Map<String, MovableMember> movable) {
+    String name = node.nodeName();
+    HostSetup setup =
+        new HostSetup(
+            name,
+            name,
+            NODES.containsKey(name),
+            HostSetup.Settings.of(system.settings().config()),
+            movable,
+            () -> NODES,
+            (to, message) -> node.network().send(to, GroupHost.NAME, message),
+            status -> {});
+    var host = GroupHost.create(stores.get(name).known(), setup);
+    node.network()
+        .register(GroupHost.NAME, system.systemActorOf(host, GroupHost.NAME, Props.empty()));
+  }
+
+  /** Whether a node has neither keys nor snapshots. */
+  boolean isEmpty(String node) {
+    return usage.get(node).figures(0).bytes() == 0
+        && sim.node(node).files().list().stream().noneMatch(file -> file.endsWith(".snapshot"));
+  }
+
+  /** Waits until no group has an order left, and no shard has to move. */
+  Hosting awaitMoves() {
+    awaitTransfers();
+    return until(
+        "all members arrive",
+        () -> admin(sim.anyNode().name(), ShardAdmin::hosting),
+        now -> now.moving().isEmpty());
   }
 
   <T> CompletionStage<T> admin(String node, Function<ShardAdmin, CompletionStage<T>> work) {

@@ -32,10 +32,19 @@ abstract class StoreScene {
   static final String MIDDLE = KEYS.get(4);
   static final String LAST = KEYS.get(9);
 
-  final StoreWorld world = new StoreWorld(1, "");
-  final Sim sim = world.sim;
+  final StoreWorld world;
+  final Sim sim;
   final Map<String, String> expected = new TreeMap<>();
   private int appends;
+
+  StoreScene() {
+    this(List.of());
+  }
+
+  StoreScene(List<String> withoutVote) {
+    world = new StoreWorld(1, "", withoutVote);
+    sim = world.sim;
+  }
 
   @AfterEach
   void end() {

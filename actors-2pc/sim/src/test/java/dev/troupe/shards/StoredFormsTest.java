@@ -27,9 +27,13 @@ class StoredFormsTest {
   @Test
   void eachFormBeginsAsItDid() throws IOException {
     List<String> now =
-        KryoCodec.of(new NetKryo(), new TxKryo(), new ShardKryo()).rows().stream()
+        KryoCodec.of(new NetKryo(), new TxKryo(), new ShardKryo(), new HostingKryo())
+            .rows()
+            .stream()
             .filter(
-                row -> row.id() >= new TxKryo().firstId() && row.id() <= new ShardKryo().lastId())
+                row ->
+                    (row.id() >= new TxKryo().firstId() && row.id() <= new ShardKryo().lastId())
+                        || row.id() >= new HostingKryo().firstId())
             .map(row -> StoredForms.of(row.id(), row.type()))
             .toList();
     assertThat(StoredForms.changed(FORMS, now)).isEmpty();

@@ -6,6 +6,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.ShardsClient;
+import dev.troupe.shards.Hosting;
 import dev.troupe.shards.Placement;
 import dev.troupe.shards.ShardConfiguration;
 import dev.troupe.shards.Shards;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,8 +55,9 @@ final class ShardsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Placement now = client().placement();
-    return print(now.latest(), now.transfers());
+    ShardsClient client = client();
+    Placement now = client.placement();
+    return print(now.latest(), now.transfers(), client.hosting());
   }
 
   @Command(
@@ -68,17 +71,37 @@ final class ShardsCommand implements Callable<Integer> {
       @Parameters(
               paramLabel = "GROUP",
               arity = "0..*",
-              description = "kv2 to kv16 (default: the next).")
+              description = "kv2 to kv16, or to kv64 in a spread store (default: the next).")
           List<String> groups) {
-    List<String> names =
-        groups == null
-            ? ShardsClient.freeNames(client().placement().latest(), 1)
-            : lowerCase(groups);
+    return change("join", Map.of("groups", groups == null ? nextName() : lowerCase(groups)));
+  }
+
+  private List<String> nextName() {
+    ShardsClient client = client();
+    int most = client.hosting().isPresent() ? Shards.MOST_SPREAD_GROUPS : Shards.MOST_GROUPS;
+    List<String> names = ShardsClient.freeNames(client.placement().latest(), 1, most);
     if (names.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.FAILED, "the store has all its " + Shards.MOST_GROUPS + " groups");
+      throw new CommandFailure(ExitCode.FAILED, "the store has all its " + most + " groups");
     }
-    return change("join", Map.of("groups", names));
+    return names;
+  }
+
+  @Command(
+      name = "spread",
+      description = {
+        "Lets each group but kv live on a few of all nodes, so that more nodes hold more keys.",
+        "Nodes without a vote then hold keys too. It cannot be undone, and it begins the "
+            + "limits of the first join. Nodes of earlier versions must not run afterwards."
+      })
+  int spread(
+      @Option(
+              names = "--copies",
+              paramLabel = "N",
+              description = "The members of each group, 3 to 9 (default: as before, at first 3).")
+          Integer copies) {
+    ShardsClient client = client();
+    client.spread(copies != null ? copies : client.hosting().map(Hosting::copies).orElse(3));
+    return printWhenDone(client);
   }
 
   @Command(name = "leave", description = "Gives the shards of groups to the others.")
@@ -115,7 +138,7 @@ final class ShardsCommand implements Callable<Integer> {
     if (found.number() != number) {
       throw new CommandFailure(ExitCode.FAILED, "the configurations are 0 to " + found.number());
     }
-    return print(found, List.of());
+    return print(found, List.of(), Optional.empty());
   }
 
   /** Lets groups join until there are so many. */
@@ -149,17 +172,26 @@ final class ShardsCommand implements Callable<Integer> {
   private int change(String what, Map<String, ?> arguments) {
     ShardsClient client = client();
     client.configuration(what, arguments);
-    return print(client.awaitTransfers(screen(spec.commandLine().getErr())).latest(), List.of());
+    return printWhenDone(client);
   }
 
-  private int print(ShardConfiguration configuration, List<Placement.Transfer> transfers) {
+  private int printWhenDone(ShardsClient client) {
+    Screen screen = screen(spec.commandLine().getErr());
+    ShardConfiguration reached = client.awaitTransfers(screen).latest();
+    client.awaitMoves(screen);
+    return print(reached, List.of(), client.hosting());
+  }
+
+  private int print(
+      ShardConfiguration configuration,
+      List<Placement.Transfer> transfers,
+      Optional<Hosting> hosting) {
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
-      out.println(
-          Json.MAPPER
-              .<ObjectNode>valueToTree(configuration)
-              .set("transfers", Json.MAPPER.valueToTree(transfers))
-              .toString());
+      ObjectNode all = Json.MAPPER.valueToTree(configuration);
+      all.set("transfers", Json.MAPPER.valueToTree(transfers));
+      hosting.ifPresent(now -> new NodeShares(configuration, now).addTo(all));
+      out.println(all);
     } else {
       out.println(
           "configuration "
@@ -172,6 +204,7 @@ final class ShardsCommand implements Callable<Integer> {
                   out.printf(
                       "%-5s %2s shards: %s%n",
                       group, configuration.shardsOf(group), ranges(configuration.owners(), group)));
+      hosting.ifPresent(now -> out.print("\n" + new NodeShares(configuration, now).table()));
     }
     out.flush();
     return ExitCode.OK;

@@ -102,6 +102,8 @@ final class MemberRemoval {
 
   /** Whatever data only this node has. */
   CompletionStage<GroupAdmin.Reply> removeVotes(String member, Duration limit) {
+    // Not waited for: without it the node's members move once it has been silent for long.
+    StoreHandover.ifSpread(system).ifPresent(store -> store.admin().retire(member));
     return raft.status(ASK_LIMIT)
         .thenCompose(
             groups -> {
@@ -157,12 +159,13 @@ final class MemberRemoval {
                         (some, one) -> some.thenCombine(one, Boolean::logicalAnd)));
   }
 
-  /** An application's own groups in the same ActorSystem keep their members. */
+  /** An application's own groups keep their members, and the controller moves spread ones. */
   private boolean followsTheStore(String group) {
     return RoleVoters.keep(group)
         || (!group.equals(ClusterView.STORE)
             && StoreNode.ifStarted(system)
                 .filter(own -> own.client().groups().contains(group))
+                .filter(own -> !own.client().hosting().groups().containsKey(group))
                 .isPresent());
   }
 }

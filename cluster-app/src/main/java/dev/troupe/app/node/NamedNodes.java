@@ -81,7 +81,10 @@ final class NamedNodes {
     SortedMap<String, Named> named = new TreeMap<>();
     for (JsonNode status : statuses) {
       for (JsonNode group : status.path("groups")) {
-        ClusterView.KINDS.forEach(kind -> putAll(group.path(kind), true, named));
+        // The members of a spread store's other groups need not be voters.
+        if (group.path("group").asText().equals(ClusterView.STORE)) {
+          ClusterView.KINDS.forEach(kind -> putAll(group.path(kind), true, named));
+        }
       }
       putAll(status.path(ClusterView.NON_VOTERS), false, named);
     }

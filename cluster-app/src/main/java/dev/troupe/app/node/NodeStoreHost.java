@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.shards.Shards;
 import dev.troupe.shards.StoreHost;
@@ -73,13 +74,15 @@ record NodeStoreHost(
                 store.path(SUPPORTED).asInt(),
                 store.path(USED).asInt(),
                 Optional.ofNullable(store.get(FOUNDING)).map(JsonNode::asBoolean),
-                store.path(StoreGroups.SHARDING).asBoolean()))
+                store.path(StoreGroups.SHARDING).asBoolean(),
+                store.path(ShardsClient.SPREADING).asBoolean()))
         .filter(version -> store.has("ready"));
   }
 
   /** Adds what the others need to this node's status. */
   static void tell(StoreVersion version, ObjectNode store) {
     store.put(StoreGroups.SHARDING, version.sharding());
+    store.put(ShardsClient.SPREADING, version.spreading());
     store.put(SUPPORTED, version.supported()).put(USED, version.used());
     version.founding().ifPresent(founding -> store.put(FOUNDING, founding));
   }

@@ -79,9 +79,12 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
 
   static void start(ActorSystem<?> system, NodeSettings settings) {
     SeedLookup lookup = new SeedLookup(system, settings.data());
+    boolean mayHoldKeys =
+        settings.roles().contains(StoreService.NAME)
+            && system.settings().config().getBoolean("troupe.shards.holds-keys");
     Optional<VoterIds> own =
         Optional.of(settings.data())
-            .filter(data -> settings.roles().contains(GfsNode.ROLE))
+            .filter(data -> mayHoldKeys || settings.roles().contains(GfsNode.ROLE))
             .map(VoterIds::new);
     Behavior<Object> behavior =
         Behaviors.setup(

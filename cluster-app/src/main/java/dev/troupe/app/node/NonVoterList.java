@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -35,12 +36,17 @@ final class NonVoterList implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(NonVoterList.class);
   private static final String FILE = "non-voters.json";
 
+  /** Among an entry's roles from when a spread store has first put a group on the node. */
+  private static final String KEYS = "store-keys";
+
   private static final ExtensionId<NonVoterList> ID =
       new ExtensionId<>() {
         @Override
         public NonVoterList createExtension(ActorSystem<?> system) {
           Config config = system.settings().config();
-          return new NonVoterList(Path.of(config.getString(NodeSettings.SECTION + ".data")));
+          return new NonVoterList(
+              Path.of(config.getString(NodeSettings.SECTION + ".data")),
+              name -> StoreHandover.holdsKeys(system, name));
         }
       };
 
@@ -55,9 +61,9 @@ final class NonVoterList implements Extension {
   record Entry(String name, String address, SortedSet<String> roles, boolean removed, long version)
       implements KryoMessage {
 
-    /** Every service with data needs this role. */
+    /** Every other service with data needs the role of GFS. */
     boolean holdsData() {
-      return roles.contains(GfsNode.ROLE);
+      return roles.contains(GfsNode.ROLE) || roles.contains(KEYS);
     }
   }
 
@@ -66,10 +72,16 @@ final class NonVoterList implements Extension {
   record Entries(List<Entry> all) implements KryoMessage {}
 
   private final Path file;
+  private final Predicate<String> holdsKeys;
   private final SortedMap<String, Entry> entries = new TreeMap<>();
   private boolean unsaved;
 
   NonVoterList(Path data) {
+    this(data, name -> false);
+  }
+
+  NonVoterList(Path data, Predicate<String> holdsKeys) {
+    this.holdsKeys = holdsKeys;
     file = data.resolve(FILE);
     try {
       if (Files.exists(file)) {
@@ -118,7 +130,11 @@ final class NonVoterList implements Extension {
   /** A node runs as a member. One that never had data leaves no trace. */
   synchronized void note(String name, String address, SortedSet<String> roles) {
     Entry before = entries.get(name);
-    Entry now = new Entry(name, address, roles, false, before == null ? 0 : before.version());
+    SortedSet<String> all = new TreeSet<>(roles);
+    if (holdsKeys.test(name) || (before != null && before.roles().contains(KEYS))) {
+      all.add(KEYS);
+    }
+    Entry now = new Entry(name, address, all, false, before == null ? 0 : before.version());
     if (before == null ? now.holdsData() : !before.removed() && !now.equals(before)) {
       change(now, false);
     }

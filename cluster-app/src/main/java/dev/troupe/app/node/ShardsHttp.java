@@ -31,6 +31,9 @@ record ShardsHttp(ActorSystem<?> system) {
     return switch (wish.path("ask").asText()) {
       case "placement" -> admin.placement();
       case "query" -> admin.query(wish.path("number").asInt(-1));
+      case "hosting" -> admin.hosting();
+      case "spread" ->
+          store.spread(wish.path("copies").asInt()).thenCompose(done -> admin.hosting());
       case "join" -> store.join(names);
       case "leave" -> admin.leave(names);
       case "move" -> admin.move(wish.path("shard").asInt(-1), wish.path("group").asText());
@@ -43,7 +46,7 @@ record ShardsHttp(ActorSystem<?> system) {
               .thenCompose(all -> abort(admin, all, wish.path("id").asText()));
       default ->
           throw new IllegalArgumentException(
-              "ask must be placement, query, join, leave, move, rebalance, in-doubt or abort");
+              "ask must be placement, query, hosting, spread, join, leave, move, rebalance, in-doubt or abort");
     };
   }
 

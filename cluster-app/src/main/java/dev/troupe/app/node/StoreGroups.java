@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.raft.Call;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.redis.SlotMap;
@@ -78,6 +79,7 @@ final class StoreGroups implements GroupClient, SlotMap.Divided {
   /** Adds what the others need to this node's status. */
   void tell(ObjectNode status) {
     NodeStoreHost.tell(own.version(), status);
+    status.put(ShardsClient.SPREAD, store.hosting().spread());
     slots.tell(status);
   }
 

@@ -46,7 +46,19 @@ final class StoreService implements NodeService {
     StoreNode.check(config);
   }
 
-  /** True if this node's member knows who leads. */
+  @Override
+  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
+    return StoreHandover.of(here.system(), leaving, cluster);
+  }
+
+  @Override
+  public CompletionStage<?> keep(NodeContext here, String staying) {
+    return StoreHandover.ifSpread(here.system())
+        .map(store -> store.admin().keep(staying))
+        .orElseGet(() -> CompletableFuture.completedFuture(null));
+  }
+
+  /** True if this node's member of the first group knows who leads. */
   static boolean hasLeader(List<RaftStatus> members) {
     return members.stream().anyMatch(member -> isStore(member) && member.leader().isPresent());
   }
@@ -153,6 +165,9 @@ final class StoreService implements NodeService {
               this.store,
               of -> of.client().placement().transfers().size())
           .description("Shards that still have to move to another group")
+          .register(registry);
+      Gauge.builder("troupe.shards.moves", this.store, of -> of.client().hosting().moving().size())
+          .description("Groups whose members still have to move to other nodes")
           .register(registry);
       if (host.settings().votes()) {
         RoleChanges.begin(registry, store, host.settings().name());

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
+import dev.troupe.shards.Hosting;
 import dev.troupe.shards.InDoubt;
 import dev.troupe.shards.Placement;
 import dev.troupe.shards.ShardConfiguration;
@@ -12,9 +13,12 @@ import dev.troupe.shards.Shards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks about the store's groups: {@code POST /shards} with an object of {@code ask}, its arguments
@@ -22,23 +26,73 @@ import java.util.stream.IntStream;
  * answers or the time is over.
  */
 public final class ShardsClient {
+  /** In the store's part of a node's status: its version can spread groups. */
+  @InternalApi public static final String SPREADING = "spreading";
+
+  /** Likewise: the store is spread. */
+  @InternalApi public static final String SPREAD = "spread";
+
   private static final Duration ONE_REQUEST = Duration.ofSeconds(15);
   private static final Duration POLL = Duration.ofMillis(200);
 
   private final MembersClient http = new MembersClient();
   private final List<Place> places = new ArrayList<>();
   private final Duration limit;
+  private boolean spread;
 
   /** The limit is for each answer, and for each shard's arrival. */
   public ShardsClient(List<Place> cluster, Duration limit) {
     this.limit = limit;
-    new StatusClient()
-        .ask(cluster).stream()
-            .filter(node -> !node.groups().isEmpty())
-            .forEach(node -> places.add(node.place()));
+    List<NodeView> nodes = new StatusClient().ask(cluster);
+    nodes.stream()
+        .filter(node -> !node.groups().isEmpty())
+        .sorted(Comparator.comparing(node -> !tells(node, SPREADING)))
+        .forEach(node -> places.add(node.place()));
+    spread = nodes.stream().anyMatch(node -> tells(node, SPREAD));
     if (places.isEmpty()) {
       throw new CommandFailure(ExitCode.NOBODY, "no node of the store answers");
     }
+  }
+
+  private static boolean tells(NodeView node, String flag) {
+    return node.services().path("store").path(flag).asBoolean();
+  }
+
+  /** Empty unless the store is spread. */
+  @InternalApi
+  public Optional<Hosting> hosting() {
+    return spread ? Optional.of(ask(Hosting.class, "hosting", Map.of())) : Optional.empty();
+  }
+
+  /** Asks {@code spread} with {@code copies}. */
+  @InternalApi
+  public void spread(int copies) {
+    spread = ask(Hosting.class, "spread", Map.of("copies", copies)).spread();
+  }
+
+  /** Shows the progress until no group has to move. */
+  @InternalApi
+  public void awaitMoves(Screen screen) {
+    long version = -1;
+    long progressed = 0;
+    int most = 0;
+    for (var now = hosting(); now.isPresent() && !now.get().moving().isEmpty(); now = hosting()) {
+      if (now.get().version() != version) {
+        version = now.get().version();
+        progressed = System.nanoTime();
+      }
+      List<String> moving = now.get().moving();
+      most = Math.max(most, moving.size());
+      screen.progress(most - moving.size(), most, "members move in " + String.join(" ", moving));
+      if (System.nanoTime() - progressed > limit.toNanos() || !Waits.pause(POLL)) {
+        throw new CommandFailure(
+            ExitCode.DEGRADED,
+            "no member has arrived for "
+                + limit.toSeconds()
+                + " s; the nodes go on trying (see `troupe shards`)");
+      }
+    }
+    screen.clear();
   }
 
   public Placement placement() {
@@ -64,7 +118,13 @@ public final class ShardsClient {
 
   /** The first so many names of groups that have not joined. */
   public static List<String> freeNames(ShardConfiguration now, int count) {
-    return IntStream.rangeClosed(1, Shards.MOST_GROUPS)
+    return freeNames(now, count, Shards.MOST_GROUPS);
+  }
+
+  /** The same among the first {@code most} names. */
+  @InternalApi
+  public static List<String> freeNames(ShardConfiguration now, int count, int most) {
+    return IntStream.rangeClosed(1, most)
         .mapToObj(Shards::group)
         .filter(name -> !now.groups().contains(name))
         .limit(count)

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 class NodeStoreHostTest {
   @Test
   void aVersionHasTheFieldsThatEarlierReleasesReadAndWrite() {
-    StoreVersion version = new StoreVersion(3, 2, Optional.of(false), true);
+    StoreVersion version = new StoreVersion(3, 2, Optional.of(false), true, true);
     ObjectNode told = ServiceStatus.ready().json();
     NodeStoreHost.tell(version, told);
-    ObjectNode expected = ServiceStatus.ready().json().put("sharding", true);
+    ObjectNode expected = ServiceStatus.ready().json().put("sharding", true).put("spreading", true);
     expected.put("supportedRevision", 3).put("revision", 2).put("founding", false);
     assertThat((Object) told).isEqualTo(expected);
     assertThat(NodeStoreHost.read(told)).contains(version);

@@ -14,8 +14,9 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Plays whole runs, each decided by a seed. An even seed plays the sharded store while shards move.
- * An odd one plays coordinator and participants, on plain journals or on a group.
+ * Plays whole runs, each decided by a seed. An even seed plays the sharded store while shards move,
+ * and a multiple of six also moves its groups among six nodes. An odd one plays coordinator and
+ * participants, on plain journals or on a group.
  *
  * @param replay as {@link dev.troupe.testkit.sim.SimSettings#withReplayHint} takes it
  */
@@ -36,7 +37,10 @@ public record TxSimulation(String replay, Optional<Consumer<String>> trace)
 
   @Override
   public CountedReport run(long seed) {
-    return run(seed % 2 == 0 ? new StoreDatabase(seed, replay) : new TxDatabase(seed, replay));
+    return run(
+        seed % 2 == 0
+            ? new StoreDatabase(seed, replay, seed % 6 == 0)
+            : new TxDatabase(seed, replay));
   }
 
   /** For a test that looks into the database's world afterwards. */
