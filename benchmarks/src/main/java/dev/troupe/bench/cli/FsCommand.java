@@ -1,11 +1,13 @@
 package dev.troupe.bench.cli;
 
 import dev.troupe.bench.fs.FsBench;
+import dev.troupe.bench.fs.FsLoad;
 import dev.troupe.bench.fs.FsPlan;
 import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.bench.work.Stints;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,6 +70,14 @@ final class FsCommand implements Callable<Integer> {
       description = "Runs, all on the same nodes (default: ${DEFAULT-VALUE}).")
   private int runs;
 
+  @Option(
+      names = "--loads",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = "large,small,shared,andrew",
+      description = "The groups of rows (default: ${DEFAULT-VALUE}).")
+  private Set<FsLoad> loads;
+
   @Override
   public Integer call() throws Exception {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
@@ -80,7 +90,8 @@ final class FsCommand implements Callable<Integer> {
     String version = TroupeNodes.version(launcher);
     reporting.begin();
     reporting.progress("starting three nodes of troupe " + version);
-    Stints stints = new FsBench(plan, reporting::progress).run(launcher, reporting.data(NAME));
+    Stints stints =
+        new FsBench(plan, loads, reporting::progress).run(launcher, reporting.data(NAME));
     reporting.end(
         NAME, stints.table(stints.works()), plan.figures(), stints.summary(), stints.samples());
     return 0;

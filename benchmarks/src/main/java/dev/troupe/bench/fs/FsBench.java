@@ -13,9 +13,11 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Three nodes run throughout, and the four systems take turns. */
@@ -25,10 +27,12 @@ public final class FsBench {
   private static final String SFTP = "-sftp";
 
   private final FsPlan plan;
+  private final Set<FsLoad> loads;
   private final Consumer<String> progress;
   private final Stints stints = new Stints(TROUPE, LOCAL).and(TROUPE + SFTP, LOCAL + SFTP);
 
-  public FsBench(FsPlan plan, Consumer<String> progress) {
+  public FsBench(FsPlan plan, Set<FsLoad> loads, Consumer<String> progress) {
+    this.loads = EnumSet.copyOf(loads);
     this.plan = plan;
     this.progress = progress;
   }
@@ -83,10 +87,14 @@ public final class FsBench {
       for (Target target : targets) {
         int number = run;
         Turn turn = new Turn(target, (work, stint) -> report(number, target, work, stint));
-        new LargeFiles(turn).run();
-        new SmallFiles(turn).run();
-        new SharedDirectory(turn).run();
-        andrew.run(turn);
+        for (FsLoad load : loads) {
+          switch (load) {
+            case LARGE -> new LargeFiles(turn).run();
+            case SMALL -> new SmallFiles(turn).run();
+            case SHARED -> new SharedDirectory(turn).run();
+            case ANDREW -> andrew.run(turn);
+          }
+        }
       }
     }
   }
