@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 final class Cache {
   private static final int SLOT_BYTES = 160;
 
-  /** Where blocks come from. It calls back in a later message. */
+  /** Where blocks come from. It calls back later. */
   interface Source {
     void read(long block, Consumer<byte[]> then);
   }
@@ -212,6 +213,46 @@ final class Cache {
   /** Whether the lock has changes that no write-back has taken yet. */
   boolean awaitsWriteBack(long lock) {
     return isDirty(lock) && byLock.get(lock).changedIn == nextWriteBack;
+  }
+
+  /** The cached blocks of a clean lock, as many as fit. The inode is the first. */
+  List<Put> blocksOf(long lock, int mostBytes) {
+    List<Put> blocks = new ArrayList<>();
+    Covered covered = byLock.get(lock);
+    if (mostBytes == 0 || covered == null || !covered.slots.containsKey(lock)) {
+      return blocks;
+    }
+    int room = mostBytes;
+    for (long block : new TreeSet<>(covered.slots.keySet())) {
+      byte[] bytes = bytesOf(covered.slots.get(block), room);
+      if (bytes == null) {
+        break;
+      }
+      blocks.add(new Put(block, bytes));
+      room -= LogRecord.PUT_BYTES + bytes.length;
+    }
+    return blocks;
+  }
+
+  /** Null unless the slot has a sound block that fits. */
+  private static byte[] bytesOf(Slot slot, int room) {
+    if (slot.content instanceof Page page) {
+      return page.length() <= room ? page.share() : null;
+    }
+    byte[] bytes = slot.content instanceof Metadata metadata ? metadata.encode() : null;
+    return bytes != null && bytes.length <= room ? bytes : null;
+  }
+
+  /** Of {@link #blocksOf} at the lock's last holder. */
+  void takeOver(List<Put> blocks) {
+    for (Put put : blocks) {
+      Covered covered = covered(put.block());
+      if (!covered.slots.containsKey(put.block())) {
+        Slot slot = add(covered, put.block());
+        fill(slot, Content.of(put.block(), put.bytes()));
+        clean.add(slot);
+      }
+    }
   }
 
   void invalidate(long lock) {

@@ -78,6 +78,12 @@ public record FrangipaniSettings(
     int partitions = petal.count("partitions", 1, 256);
     petal.require("partitions", Integer.bitCount(partitions) == 1, "a power of two");
     Duration heartbeat = petal.time("heartbeat");
+    Duration scrubPeriod = petal.config().getDuration(petal.path() + "scrub-period");
+    petal.require(
+        "scrub-period",
+        scrubPeriod.isZero()
+            || (scrubPeriod.compareTo(heartbeat) >= 0 && scrubPeriod.toDays() <= 365),
+        "0, or from one heartbeat to 365 days");
     return new PetalSettings(
         copies,
         petal.count("least-copies", 1, copies),
@@ -87,6 +93,7 @@ public record FrangipaniSettings(
         petal.time("replace-after"),
         petal.bytes("kept-free", 0),
         journal,
-        snapshots);
+        snapshots,
+        scrubPeriod);
   }
 }

@@ -4,7 +4,9 @@ import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.ClerkSession;
 import dev.troupe.frangipani.lock.Lease;
 import dev.troupe.frangipani.lock.LockMessage;
+import dev.troupe.frangipani.lock.LockMessage.Grant;
 import dev.troupe.frangipani.lock.LockMessage.Recover;
+import dev.troupe.frangipani.lock.LockMessage.Release;
 import dev.troupe.frangipani.lock.LockMessage.Revoke;
 import dev.troupe.frangipani.lock.LockMessage.Roster;
 import dev.troupe.frangipani.lock.LockMessage.Step;
@@ -12,10 +14,14 @@ import dev.troupe.frangipani.lock.LockServer;
 import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.Leases;
 import dev.troupe.frangipani.petal.PetalMessage.Outcome;
+import dev.troupe.frangipani.petal.Put;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The shared disk under one lease. */
@@ -39,10 +45,8 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   private final Losses losses;
 
-  /**
-   * The write-back that another workstation waits for, and how long this one has held others up.
-   */
-  private long awaitedWriteBack;
+  /** The dirty locks that other workstations wait for. */
+  private final Set<Long> awaitedLocks = new HashSet<>();
 
   private long stuckTicks;
 
@@ -95,7 +99,7 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
    * A workstation that reaches the lock server but not Petal must not hold the others up for ever.
    */
   private void resignIfStuck() {
-    boolean awaited = !writeBack.hasEnded(awaitedWriteBack) || !recovery.isIdle();
+    boolean awaited = !awaitedLocks.isEmpty() || !recovery.isIdle();
     stuckTicks = awaited && session.isValid() && petal.map().servesAll() ? stuckTicks + 1 : 0;
     if (Math.min(stuckTicks, petal.unansweredTicks())
         > settings.workstation().timeLimit().dividedBy(settings.lock().tick())) {
@@ -135,8 +139,10 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
     } else if (step instanceof Roster latest) {
       roster = latest.leases();
     } else {
-      if (step instanceof Revoke revoke && cache.isDirty(revoke.lock())) {
-        awaitedWriteBack = writeBack.count() + (cache.awaitsWriteBack(revoke.lock()) ? 1 : 0);
+      if (step instanceof Revoke revoke && isDirty(revoke.lock())) {
+        awaitedLocks.add(revoke.lock());
+      } else if (step instanceof Grant grant) {
+        cache.takeOver(grant.blocks());
       }
       clerk.onStep(step);
     }
@@ -158,9 +164,17 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   @Override
   public void writeBack(long lock) {
-    if (cache.awaitsWriteBack(lock)) {
-      writeBack.request();
-    }
+    writeBack.place(lock);
+  }
+
+  @Override
+  public boolean isDirty(long lock) {
+    return cache.isDirty(lock) || writeBack.isUnplaced(lock);
+  }
+
+  @Override
+  public List<Put> blocksToHandOver(long lock) {
+    return cache.blocksOf(lock, session.roomForBlocks());
   }
 
   private void writeBackIfDirty() {
@@ -185,26 +199,26 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
       later(losses::onToldOfAny); // all syncs that have waited hear of it
       call.fail(Reason.LEASE_LOST);
     } else {
-      flush(call);
+      writeBack.sync(call, cache.dirtyBytes() > 0);
     }
   }
 
   @Override
   void flush(Call<Void> call) {
-    writeBack.sync(call, cache.dirtyBytes() > 0);
+    writeBack.sync(call, writeBack.placeAll());
   }
 
   @Override
   void unmount() {
     unmounting = true;
     closeAll();
-    writeBackIfDirty();
+    writeBack.placeAll();
     orphans.reapAll();
     when(() -> !orphans.isReaping(), this::leave);
   }
 
   private void leave() {
-    writeBackIfDirty();
+    writeBack.placeAll();
     if (!writeBack.isIdle() || !recovery.isIdle()) {
       when(() -> writeBack.isIdle() && recovery.isIdle(), this::leave);
       return;
@@ -251,11 +265,16 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
 
   @Override
   void read(long block, Consumer<byte[]> then) {
-    petal.read(block, then);
+    writeBack
+        .unplaced(block)
+        .ifPresentOrElse(bytes -> later(() -> then.accept(bytes)), () -> petal.read(block, then));
   }
 
   @Override
   void toLockServer(Step step) {
+    if (step instanceof Release release) {
+      awaitedLocks.remove(release.lock());
+    }
     session.tell(step);
   }
 

@@ -15,11 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The metadata of one write-back: whole operations, committed as a group (§4). A record is in place
- * before the next is written, so the log is a ring of two. Each of a record's blocks begins with
+ * All metadata that are not in place: whole operations, committed as a group (§4). A record makes
+ * the one before it needless, so the log is a ring of two. Each of a record's blocks begins with
  * the same header; a record that was half written is known by a block with another one.
  *
- * @param data the new bytes of the files that have a cut
+ * @param data the new bytes of all files if they are few, and else of those that have a cut
  * @param undo present if other bytes go to Petal before the metadata. The record then counts only
  *     once a block of its metadata is in place; until then these cuts remove what has come of them
  *     beyond the files' old ends
@@ -32,6 +32,9 @@ record LogRecord(
     List<Long> orphans,
     List<Put> data,
     Optional<List<Cut>> undo) {
+  /** What a block takes beside its bytes. */
+  static final int PUT_BYTES = 12;
+
   private static final byte FORMAT = 1;
   private static final int HEADER = 1 + 2 * Long.BYTES + Integer.BYTES;
   private static final int PAYLOAD = Blocks.SIZE - HEADER;
@@ -68,7 +71,7 @@ record LogRecord(
         ByteBuffer.allocate(
             5 * Integer.BYTES
                 + Stream.concat(metadata.stream(), data.stream())
-                    .mapToInt(put -> 12 + put.bytes().length)
+                    .mapToInt(put -> PUT_BYTES + put.bytes().length)
                     .sum()
                 + CUT_BYTES * (cuts.size() + undo.map(List::size).orElse(0))
                 + Long.BYTES * orphans.size());

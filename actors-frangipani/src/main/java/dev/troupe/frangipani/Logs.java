@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -76,7 +78,12 @@ record Logs(PetalClient petal) {
    * Of a record that counts. The inodes come last, since they tell a replay that the rest is done.
    */
   void putInPlace(List<Cut> cuts, List<Put> data, List<Put> metadata, Runnable then) {
-    petal.cut(cuts, () -> petal.write(data, () -> petal.write(metadata, then)));
+    Set<Long> replaced = data.stream().map(Put::block).collect(Collectors.toSet());
+    List<Cut> needed =
+        cuts.stream()
+            .filter(cut -> !LongStream.range(cut.block(), cut.end()).allMatch(replaced::contains))
+            .toList();
+    petal.cut(needed, () -> petal.write(data, () -> petal.write(metadata, then)));
   }
 
   /** Of records with so many blocks at most. */

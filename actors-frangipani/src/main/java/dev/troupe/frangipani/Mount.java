@@ -64,6 +64,7 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
     flush(call);
   }
 
+  /** Puts all changes in place. */
   abstract void flush(Call<Void> call);
 
   /**
@@ -194,7 +195,7 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   }
 
   @Override
-  public final boolean isDirty(long lock) {
+  public boolean isDirty(long lock) {
     return cache.isDirty(lock);
   }
 

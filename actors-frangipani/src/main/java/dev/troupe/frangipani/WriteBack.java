@@ -1,9 +1,11 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.petal.Cut;
 import dev.troupe.frangipani.petal.PetalClient;
 import dev.troupe.frangipani.petal.Put;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,24 +16,36 @@ import java.util.stream.Stream;
 /**
  * Takes all that is dirty to Petal, one write-back at a time: the log record first, then the blocks
  * in place (§4). So a crash loses the last operations of a workstation, never one from the middle.
+ * Metadata stay {@link Unplaced} until their lock is given up, or the record grows too long.
  *
- * <p>Beyond the paper, no metadata counts before the data that it tells of, as in ext4's ordered
- * mode. The data go between the record and the metadata, whose first block commits the record. A
- * file with a cut has its data in the record: its old bytes must stay until the commit.
+ * <p>Beyond the paper, no metadata count before the data that they tell of, as in ext4's ordered
+ * mode. Few data are in the record. Many go between the record and the metadata, whose first block
+ * commits the record. A file with a cut always has its data in the record: its old bytes must stay
+ * until the commit.
  */
 final class WriteBack {
+  /** Up to here, writing data twice is cheaper than putting all metadata in place. */
+  private static final int FEW_BYTES = 40 << 10;
+
   private final LiveMount mount;
   private final Cache cache;
   private final PetalClient petal;
   private final Logs logs;
   private final WorkstationSettings settings;
+  private final Unplaced unplaced = new Unplaced();
+
+  /** The locks whose blocks must go in place. */
+  private final Set<Long> toPlace = new HashSet<>();
+
   private List<Call<Void>> awaitingNext = new ArrayList<>();
   private List<Call<Void>> awaitingThis = new ArrayList<>();
   private final List<Runnable> heldBack = new ArrayList<>();
   private List<Long> orphans = List.of();
   private boolean wanted;
+  private boolean placesAll;
   private boolean running;
   private boolean refused;
+  private long count;
   private long sequence;
   private int mostParts;
   private long runningBytes;
@@ -63,17 +77,41 @@ final class WriteBack {
   /** Asks for a write-back, even of nothing but the list of orphans, and returns its number. */
   long request() {
     wanted = true;
-    return sequence + 1;
+    return count + 1;
+  }
+
+  /** Begins to put in place what the lock covers. */
+  void place(long lock) {
+    toPlace.add(lock);
+    wanted |= cache.awaitsWriteBack(lock);
+  }
+
+  /**
+   * Begins to put in place all that has changed so far; false if that needs no further write-back.
+   */
+  boolean placeAll() {
+    placesAll = cache.dirtyBytes() > 0 || !unplaced.isEmpty();
+    wanted |= cache.dirtyBytes() > 0;
+    return placesAll;
+  }
+
+  boolean isUnplaced(long lock) {
+    return unplaced.anyUnder(lock);
+  }
+
+  /** The block, if it is in the log and Petal has an older version in place. */
+  Optional<byte[]> unplaced(long block) {
+    return unplaced.get(block);
   }
 
   boolean hasEnded(long number) {
-    return number <= (running ? sequence - 1 : sequence);
+    return number <= (running ? count - 1 : count);
   }
 
   /** Ends the call with the next write-back, or else with the one under way. */
   void sync(Call<Void> call, boolean needsNext) {
     if (needsNext) {
-      request();
+      wanted |= cache.dirtyBytes() > 0;
       awaitingNext.add(call);
     } else if (running) {
       awaitingThis.add(call);
@@ -84,62 +122,110 @@ final class WriteBack {
 
   /** After each message of the workstation. */
   void beginIfDue() {
-    if (running || !(wanted || isFull())) {
+    boolean writesRecord = wanted || isFull();
+    if (running || !(writesRecord || placesAll || !toPlace.isEmpty() || !awaitingNext.isEmpty())) {
       return;
     }
+    boolean all = placesAll;
     running = true;
     wanted = false;
-    runningBytes = cache.dirtyBytes();
-    cleanAtNanos = mount.world.clock().monotonicNanos();
+    placesAll = false;
+    count++;
     awaitingThis = awaitingNext;
     awaitingNext = new ArrayList<>();
-    Cache.Dirty dirty = cache.takeDirty();
-    List<Put> log = nextRecord(dirty).blocks(mount.slot());
-    mostParts = Math.max(mostParts, log.size());
-    Runnable commit = () -> commit(dirty);
-    if (dirty.undo().isEmpty()) {
-      petal.write(Stream.concat(log.stream(), dirty.ordered().stream()).toList(), commit);
+    if (writesRecord) {
+      writeDirty(all);
     } else {
-      petal.write(log, () -> petal.write(dirty.ordered(), commit));
+      placeDue(all, this::end);
+    }
+  }
+
+  private void writeDirty(boolean all) {
+    runningBytes = cache.dirtyBytes();
+    cleanAtNanos = mount.world.clock().monotonicNanos();
+    Cache.Dirty dirty = cache.takeDirty();
+    Runnable end =
+        () -> {
+          dirty.onWritten().run();
+          end();
+        };
+    if (Unplaced.bytes(dirty.ordered()) <= FEW_BYTES) {
+      writeFew(dirty, () -> placeDue(all, end));
+    } else {
+      // The record may be undone, so it cannot stand for earlier ones.
+      List<Put> log =
+          nextRecord(dirty.metadata(), dirty, dirty.logged(), Optional.of(dirty.undo()));
+      placeDue(true, () -> writeRecordAndData(log, dirty, () -> commit(dirty, end)));
     }
     releaseWriters();
   }
 
+  /**
+   * The record counts at once. Its cuts and data go in place before a sync ends, since the next
+   * record will not have them, and a recoverer of fd3f04f6 reads no data. That one repeats a cut
+   * until the inode is in place, so an inode with a cut and data must follow.
+   */
+  private void writeFew(Cache.Dirty dirty, Runnable then) {
+    unplaced.add(dirty.metadata());
+    dirty.logged().forEach(put -> toPlace.add(Layout.lockOf(put.block())));
+    List<Put> data = Stream.concat(dirty.logged().stream(), dirty.ordered().stream()).toList();
+    writeRecordAndData(
+        nextRecord(unplaced.all(), dirty, data, Optional.empty()),
+        dirty,
+        () -> logs.putInPlace(dirty.cuts(), dirty.logged(), List.of(), then));
+  }
+
+  /** Bytes beyond a file's end must wait for the record, or nobody would know of them. */
+  private void writeRecordAndData(List<Put> log, Cache.Dirty dirty, Runnable then) {
+    if (dirty.undo().isEmpty()) {
+      petal.write(Stream.concat(log.stream(), dirty.ordered().stream()).toList(), then);
+    } else {
+      petal.write(log, () -> petal.write(dirty.ordered(), then));
+    }
+  }
+
   /** It has the last record's orphans too: if it is undone, those that it frees are still there. */
-  private LogRecord nextRecord(Cache.Dirty dirty) {
+  private List<Put> nextRecord(
+      List<Put> metadata, Cache.Dirty dirty, List<Put> data, Optional<List<Cut>> undo) {
     List<Long> before = orphans;
     orphans = mount.orphans().all();
-    return new LogRecord(
-        mount.lease(),
-        ++sequence,
-        dirty.metadata(),
-        dirty.cuts(),
-        Stream.concat(orphans.stream(), before.stream()).distinct().toList(),
-        dirty.logged(),
-        dirty.ordered().isEmpty() ? Optional.empty() : Optional.of(dirty.undo()));
+    List<Long> both = Stream.concat(orphans.stream(), before.stream()).distinct().toList();
+    List<Put> log =
+        new LogRecord(mount.lease(), ++sequence, metadata, dirty.cuts(), both, data, undo)
+            .blocks(mount.slot());
+    mostParts = Math.max(mostParts, log.size());
+    return log;
+  }
+
+  private void placeDue(boolean all, Runnable then) {
+    List<Put> due = all ? unplaced.all() : unplaced.due(toPlace, petal.map()::partitionOf);
+    petal.write(
+        due,
+        () -> {
+          unplaced.remove(due);
+          then.run();
+        });
   }
 
   /**
    * Nothing undoes a cut, so a record that could be undone is committed by other metadata first.
    */
-  private void commit(Cache.Dirty dirty) {
+  private void commit(Cache.Dirty dirty, Runnable then) {
     Set<Long> cutInodes =
         dirty.cuts().stream().map(cut -> Layout.lockOf(cut.block())).collect(Collectors.toSet());
     Map<Boolean, List<Put>> isEarly =
         dirty.metadata().stream()
-            .collect(
-                Collectors.partitioningBy(
-                    put -> !dirty.ordered().isEmpty() && !cutInodes.contains(put.block())));
+            .collect(Collectors.partitioningBy(put -> !cutInodes.contains(put.block())));
     petal.write(
         isEarly.get(true),
-        () -> logs.putInPlace(dirty.cuts(), dirty.logged(), isEarly.get(false), () -> end(dirty)));
+        () -> logs.putInPlace(dirty.cuts(), dirty.logged(), isEarly.get(false), then));
   }
 
-  private void end(Cache.Dirty dirty) {
+  private void end() {
     running = false;
     refused = false;
     runningBytes = 0;
-    dirty.onWritten().run();
+    toPlace.clear(); // the clerk asks again for those that are still dirty
     mount.clerk.onClean();
     awaitingThis.forEach(call -> call.succeed(null));
     awaitingThis.clear();
@@ -165,10 +251,10 @@ final class WriteBack {
     awaitingNext.removeIf(Call::isOver);
     awaitingThis.removeIf(Call::isOver);
     releaseWriters(); // those that have not timed out come back
-    if (cache.dirtyBytes() == 0) {
+    if (cache.dirtyBytes() == 0 && unplaced.isEmpty()) {
       cleanAtNanos = now;
     } else if (now - cleanAtNanos >= settings.writeBehind().toNanos()) {
-      request();
+      placeAll();
     }
   }
 
@@ -182,7 +268,7 @@ final class WriteBack {
   }
 
   boolean isIdle() {
-    return !running && !wanted;
+    return !running && !wanted && !placesAll;
   }
 
   long unwrittenBytes() {
@@ -190,6 +276,6 @@ final class WriteBack {
   }
 
   long count() {
-    return sequence;
+    return count;
   }
 }

@@ -4,6 +4,7 @@ import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
@@ -41,7 +42,7 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
   public CountedReport run(long seed) {
     try (FrangipaniWorld world =
         new FrangipaniWorld(
-            seed, FrangipaniWorld.SETTINGS.withReplayHint(replay), usual -> tuned(usual, seed))) {
+            seed, settings(seed).withReplayHint(replay), usual -> tuned(usual, seed))) {
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
       Uploaders uploaders = new Uploaders(world);
@@ -62,8 +63,20 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
       load.finish();
       uploaders.finish();
       world.awaitWholeDisk();
+      if (scrubs(seed)) {
+        world.awaitScrub();
+      }
       return load.report();
     }
+  }
+
+  private static SimSettings settings(long seed) {
+    return scrubs(seed) ? FrangipaniWorld.SCRUBBING : FrangipaniWorld.SETTINGS;
+  }
+
+  /** In the other seeds damage stays until a read or a catch-up meets it. */
+  private static boolean scrubs(long seed) {
+    return seed % 4 >= 2;
   }
 
   private static void letThingsGoWrong(FrangipaniWorld world) {

@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.frangipani.lock.LockServer;
 import dev.troupe.frangipani.petal.PetalManager;
 import dev.troupe.frangipani.petal.PetalMap;
@@ -61,6 +62,16 @@ final class FrangipaniWorld implements AutoCloseable {
         workstation { time-limit = 4 s }
       }
       """);
+
+  static final Duration SCRUB_PERIOD = Duration.ofSeconds(3);
+
+  static final SimSettings SCRUBBING =
+      SETTINGS.withNodeConfig(
+          SETTINGS
+              .nodeConfig()
+              .withValue(
+                  "troupe.frangipani.petal.scrub-period",
+                  ConfigValueFactory.fromAnyRef(SCRUB_PERIOD)));
 
   /** Sees a message before it leaves a node. */
   interface Filter {
@@ -221,6 +232,14 @@ final class FrangipaniWorld implements AutoCloseable {
         "the replicas are equal, and other servers have nothing",
         () -> IntStream.range(0, watch.map().partitions().size()).allMatch(this::isEqual),
         LEASE);
+  }
+
+  /** Of a whole disk. A pass that has begun before the damage may miss it, so there are two. */
+  void awaitScrub() {
+    sim.runUntil(
+        "the scrubber replaces each damaged copy",
+        () -> disks.values().stream().noneMatch(SimulatedDisk::hasDamage),
+        SCRUB_PERIOD.multipliedBy(2));
   }
 
   private boolean isEqual(int partition) {

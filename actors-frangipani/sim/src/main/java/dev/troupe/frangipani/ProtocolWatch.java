@@ -177,6 +177,9 @@ final class ProtocolWatch {
   }
 
   private void onStep(long lease, long epoch, Step step) {
+    if (step instanceof Grant grant && !grant.blocks().isEmpty()) {
+      count("grants with blocks");
+    }
     if (step instanceof Grant grant && grant.mode() == Mode.EXCLUSIVE) {
       mayWrite.add(new Claim(lease, grant.lock()));
     } else if (step instanceof Release release && release.from() == Mode.EXCLUSIVE) {

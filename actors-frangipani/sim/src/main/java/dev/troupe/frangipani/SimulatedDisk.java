@@ -123,6 +123,11 @@ final class SimulatedDisk {
     versions.replaceAll((key, version) -> hit.test(version) ? version.with(null) : version);
   }
 
+  boolean hasDamage() {
+    return versions.values().stream()
+        .anyMatch(version -> version.length() > 0 && version.bytes() == null);
+  }
+
   /**
    * The map loses its last commits, as with a cut log.
    *

@@ -2,12 +2,19 @@ package dev.troupe.frangipani;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.lock.LockMessage.Packet;
+import dev.troupe.frangipani.lock.LockMessage.Revoke;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.petal.PetalMessage.Read;
 import dev.troupe.kryo.KryoMessage;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -38,7 +45,45 @@ class CoherenceTest extends Scene {
         messagesOf(() -> on("w2", fs -> fs.setAttributes("/f", false, Attributes.ofMode(0640))));
     assertThat(sent)
         .map(message -> message.getClass().getSimpleName())
-        .containsExactly("Request", "Revoke", "Write", "Write", "Release", "Grant", "Read");
+        .containsExactly("Request", "Revoke", "Write", "Write", "Release", "Grant");
+  }
+
+  @Test
+  void aReaderGetsASmallFileWithTheGrantAndReadsTheRestOfALargeOne() {
+    append("w1", "/small", "few bytes");
+    append("w1", "/large", "x".repeat(100_000));
+    assertThat(messagesOf(() -> assertThat(read("w2", "/small")).isEqualTo("few bytes")))
+        .noneMatch(Read.class::isInstance);
+    assertThat(messagesOf(() -> assertThat(read("w2", "/large")).isEqualTo("x".repeat(100_000))))
+        .anyMatch(Read.class::isInstance);
+  }
+
+  @Test
+  void aBusyHolderWorksOnDuringOneWriteBackAndThenLetsGo() {
+    OpenFile file = open("w1", "/f");
+    AtomicBoolean stop = new AtomicBoolean();
+    AtomicInteger changes = new AtomicInteger();
+    AtomicInteger atRevoke = new AtomicInteger();
+    world.filter =
+        (from, message) -> {
+          if (message instanceof Packet packet
+              && packet.steps().contains(new Revoke(Layout.inode(file.inode), Mode.SHARED))) {
+            atRevoke.set(changes.get());
+          }
+          return true;
+        };
+    world.on("w1", fs -> appendUntil(stop, fs, file, changes));
+    long seen = on("w2", fs -> fs.stat("/f", false)).size();
+    stop.set(true);
+    assertThat(seen).isBetween(atRevoke.get() + 300L, 50_000L);
+  }
+
+  private static CompletionStage<Void> appendUntil(
+      AtomicBoolean stop, FrangipaniClient fs, OpenFile file, AtomicInteger count) {
+    return stop.get() || count.incrementAndGet() > 100_000
+        ? CompletableFuture.completedFuture(null)
+        : fs.append(file, ByteBuffer.allocate(1))
+            .thenCompose(end -> appendUntil(stop, fs, file, count));
   }
 
   @Test

@@ -24,6 +24,7 @@ class FrangipaniSimulationTest {
     assertThat(all.byName())
         .containsKeys(
             "downgrades",
+            "grants with blocks",
             "false hints",
             "writes of replays",
             "maps with a catch-up",

@@ -29,6 +29,15 @@ class OrderedModeTest extends Scene {
   }
 
   @Test
+  void fewBytesThatAreInTheRecord() {
+    crashAtEachWrite(
+        top -> {
+          List.of("/f", "/new").forEach(name -> append("w1", top + name, "few"));
+          rewrite(top + "/g", 5, "few");
+        });
+  }
+
+  @Test
   void aNewFileThatIsRenamedOverAnother() {
     crashAtEachWrite(
         top -> {

@@ -155,7 +155,10 @@ class PetalTest extends Scene {
               && apply.versions().stream().anyMatch(version -> version.key().equals(old.key()))) {
             backups.forEach(backup -> sim.network().cut(primary, backup));
           }
-          return true;
+          // A replay would bring the new bytes.
+          return !(message instanceof PetalMessage.Request request
+              && request.access() instanceof PetalMessage.Write write
+              && to(Layout.Region.LOG).test(write));
         };
     world.on("w1", FrangipaniClient::sync);
     sim.runUntil(

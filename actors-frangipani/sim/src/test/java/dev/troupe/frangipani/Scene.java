@@ -10,6 +10,7 @@ import dev.troupe.frangipani.petal.PetalMessage;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimSettings;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 
 /** A quiet world for each test, which does its own harm. */
@@ -27,8 +29,17 @@ abstract class Scene {
   static final Set<OpenFlag> READ_WRITE =
       EnumSet.of(OpenFlag.CREATE, OpenFlag.READ, OpenFlag.WRITE);
 
-  final FrangipaniWorld world = new FrangipaniWorld(1, FrangipaniWorld.SETTINGS, usual -> usual);
-  final Sim sim = world.sim;
+  final FrangipaniWorld world;
+  final Sim sim;
+
+  Scene() {
+    this(FrangipaniWorld.SETTINGS, usual -> usual);
+  }
+
+  Scene(SimSettings settings, UnaryOperator<WorkstationSettings> tuning) {
+    world = new FrangipaniWorld(1, settings, tuning);
+    sim = world.sim;
+  }
 
   @AfterEach
   void end() {
@@ -89,7 +100,7 @@ abstract class Scene {
     return report;
   }
 
-  /** Lets a workstation begin a write-back, and loses those of its writes that match. */
+  /** Lets a workstation begin to put all in place, and loses those of its writes that match. */
   void stallWriteBack(String workstation, Predicate<Write> lost) {
     AtomicBoolean hit = new AtomicBoolean();
     world.filter =
@@ -102,7 +113,7 @@ abstract class Scene {
           hit.compareAndSet(false, matches);
           return !matches;
         };
-    world.on(workstation, FrangipaniClient::sync);
+    world.on(workstation, fs -> fs.<Void>call("flush", Mount::flush));
     sim.runUntil("the write comes", hit::get, FrangipaniWorld.LEASE);
     sim.runFor(Duration.ofMillis(50));
   }

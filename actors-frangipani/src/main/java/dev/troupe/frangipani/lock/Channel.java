@@ -16,6 +16,9 @@ import java.util.List;
 final class Channel {
   private static final int WINDOW = 8192;
 
+  private static final int BLOCK_BYTES = 16 << 10;
+  private static final int STEPS_WITH_BLOCKS = 16;
+
   private final Network network;
   private final Address self;
   private final Address peer;
@@ -38,6 +41,11 @@ final class Channel {
 
   void add(Step step) {
     unsent.add(step);
+  }
+
+  /** Bytes of blocks that the next step may carry. One packet must hold all that is under way. */
+  int roomForBlocks() {
+    return unsent.size() + unacknowledged.size() < STEPS_WITH_BLOCKS ? BLOCK_BYTES : 0;
   }
 
   /** The steps that are new. */

@@ -6,6 +6,7 @@ import dev.troupe.frangipani.lock.LockMessage.Reported;
 import dev.troupe.frangipani.lock.LockMessage.Request;
 import dev.troupe.frangipani.lock.LockMessage.Revoke;
 import dev.troupe.frangipani.lock.LockMessage.Step;
+import dev.troupe.frangipani.petal.Put;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,11 @@ public final class Clerk {
 
     /** Begins to write what the lock covers, and calls {@link Clerk#onClean} afterwards. */
     void writeBack(long lock);
+
+    /** Of a clean lock, for its next holder. */
+    default List<Put> blocksToHandOver(long lock) {
+      return List.of();
+    }
 
     void invalidate(long lock);
 
@@ -102,7 +108,10 @@ public final class Clerk {
 
   /** As if the server had revoked it. */
   public void giveUp(long name) {
-    onStep(new Revoke(name, Mode.OPEN));
+    ClerkLock lock = locks.get(name);
+    if (lock != null) {
+      lock.state().giveUp(lock);
+    }
   }
 
   /** The file is no longer open here. */
@@ -117,7 +126,7 @@ public final class Clerk {
   public void onClean() {
     List<ClerkLock> waiting = List.copyOf(awaitingWriteBack);
     awaitingWriteBack.clear();
-    waiting.forEach(ClerkLock::proceed);
+    waiting.forEach(lock -> lock.state().onWrittenBack(lock));
   }
 
   public void onStep(Step step) {

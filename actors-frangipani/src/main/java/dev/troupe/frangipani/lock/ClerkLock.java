@@ -2,6 +2,7 @@ package dev.troupe.frangipani.lock;
 
 import dev.troupe.frangipani.lock.LockMessage.Grant;
 import dev.troupe.frangipani.lock.LockMessage.Step;
+import dev.troupe.frangipani.petal.Put;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -118,9 +119,13 @@ final class ClerkLock {
     return clerk.owner.isDirty(name);
   }
 
-  /** Begins a write-back; {@link #proceed} follows when it has ended. */
+  /** Begins a write-back; {@link LockState#onWrittenBack} follows when it has ended. */
   void writeBack() {
     clerk.writeBack(this);
+  }
+
+  List<Put> blocksToHandOver() {
+    return clerk.owner.blocksToHandOver(name);
   }
 
   void invalidate() {

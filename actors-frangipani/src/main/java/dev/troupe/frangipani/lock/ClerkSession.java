@@ -102,6 +102,11 @@ public final class ClerkSession {
     }
   }
 
+  /** Bytes of blocks that the next release may carry. */
+  public int roomForBlocks() {
+    return channel == null ? 0 : channel.roomForBlocks();
+  }
+
   /** Sends what has gathered. */
   public void send() {
     if (channel != null) {

@@ -4,6 +4,7 @@ import dev.troupe.frangipani.lock.LockEvent.Assigned;
 import dev.troupe.frangipani.lock.LockEvent.Closed;
 import dev.troupe.frangipani.lock.LockEvent.Expired;
 import dev.troupe.frangipani.lock.LockEvent.Leased;
+import dev.troupe.frangipani.lock.LockMessage.Grant;
 import dev.troupe.frangipani.lock.LockMessage.Over;
 import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Recover;
@@ -213,7 +214,10 @@ final class Clerks {
   void tell(long lease, Step step) {
     Session session = byLease.get(lease);
     if (session != null) {
-      session.channel.add(step);
+      session.channel.add(
+          step instanceof Grant grant && session.channel.roomForBlocks() == 0
+              ? new Grant(grant.lock(), grant.mode(), grant.alone())
+              : step);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.troupe.frangipani.lock;
 
 import dev.troupe.frangipani.petal.Leases;
+import dev.troupe.frangipani.petal.Put;
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import java.util.List;
@@ -44,14 +46,33 @@ public sealed interface LockMessage extends KryoMessage {
   /** A clerk has one under way for a lock, and for more than it holds. */
   record Request(long lock, Mode mode) implements Step {}
 
-  /** With {@code alone} no other clerk has the lock in any mode. */
-  record Grant(long lock, Mode mode, boolean alone) implements Step {}
+  /**
+   * With {@code alone} no other clerk has the lock in any mode.
+   *
+   * @param blocks of the {@link Release} that has made way for it; fd3f04f6 skips them
+   */
+  @Growing
+  record Grant(long lock, Mode mode, boolean alone, List<Put> blocks) implements Step {
+    public Grant(long lock, Mode mode, boolean alone) {
+      this(lock, mode, alone, List.of());
+    }
+  }
 
   /** Asks to keep no more than that. */
   record Revoke(long lock, Mode keep) implements Step {}
 
-  /** A release or a downgrade. */
-  record Release(long lock, Mode from, Mode to) implements Step {}
+  /**
+   * A release or a downgrade.
+   *
+   * @param blocks some of those that the lock covers, as Petal has them, which spares the next
+   *     holder their reading; fd3f04f6 skips them
+   */
+  @Growing
+  record Release(long lock, Mode from, Mode to, List<Put> blocks) implements Step {
+    public Release(long lock, Mode from, Mode to) {
+      this(lock, from, to, List.of());
+    }
+  }
 
   /** To a new lock server, for each lock. */
   record Holding(long lock, Mode mode) implements Step {}

@@ -3,6 +3,8 @@ package dev.troupe.frangipani.lock;
 import dev.troupe.frangipani.lock.Clerk.State;
 import dev.troupe.frangipani.lock.LockMessage.Release;
 import dev.troupe.frangipani.lock.LockMessage.Request;
+import dev.troupe.frangipani.petal.Put;
+import java.util.List;
 
 /**
  * The state of a lock at a clerk, and its transitions (§5, §6). {@link LockTable} is the server's
@@ -57,7 +59,15 @@ abstract sealed class LockState {
   /** The server asks the clerk to keep no more than this mode. */
   void onRevoke(ClerkLock lock, Mode keep) {
     if (!keep.covers(held)) {
-      lock.become(new Revoking(held, requested, keep));
+      lock.become(new Revoking(held, requested, keep, Revoking.Phase.BEFORE_WRITE_BACK));
+      lock.proceed();
+    }
+  }
+
+  /** The clerk releases the lock of its own accord, and lets no new operation in before that. */
+  final void giveUp(ClerkLock lock) {
+    if (!Mode.OPEN.covers(held)) {
+      lock.become(new Revoking(held, requested, Mode.OPEN, Revoking.Phase.AFTER_WRITE_BACK));
       lock.proceed();
     }
   }
@@ -71,9 +81,14 @@ abstract sealed class LockState {
   /** The workstation has closed the file. */
   final void onClosed(ClerkLock lock) {
     if (held == Mode.OPEN) {
-      release(lock, Mode.NONE);
+      release(lock, Mode.NONE, List.of());
       lock.proceed();
     }
+  }
+
+  /** A write-back has ended that the lock has asked for. */
+  void onWrittenBack(ClerkLock lock) {
+    lock.proceed();
   }
 
   /** Does what the last change has made possible. */
@@ -164,35 +179,53 @@ abstract sealed class LockState {
 
   /** The clerk owes a release. It waits for the lock's users, and then for the write-back. */
   static final class Revoking extends LockState {
-    private final Mode keep;
-
-    Revoking(Mode held, Mode requested, Mode keep) {
-      super(State.REVOKING, held, requested);
-      this.keep = keep;
+    /**
+     * The first write-back takes as long as hundreds of cached operations, so they go on beside it.
+     * Else two busy workstations would pass the lock on after each one.
+     */
+    private enum Phase {
+      BEFORE_WRITE_BACK,
+      FIRST_WRITE_BACK,
+      AFTER_WRITE_BACK
     }
 
-    /** New operations wait, or the other workstation might wait for ever. */
+    private final Mode keep;
+    private final Phase phase;
+
+    private Revoking(Mode held, Mode requested, Mode keep, Phase phase) {
+      super(State.REVOKING, held, requested);
+      this.keep = keep;
+      this.phase = phase;
+    }
+
+    /** At other times new operations wait, or the other workstation might wait for ever. */
     @Override
     boolean admits(Mode mode) {
-      return false;
+      return phase == Phase.FIRST_WRITE_BACK && held.covers(mode);
     }
 
     @Override
     void request(ClerkLock lock, Mode mode) {
-      sendRequest(lock, mode, new Revoking(held, mode, keep));
+      sendRequest(lock, mode, new Revoking(held, mode, keep, phase));
     }
 
     /** The stricter of two revokes counts. */
     @Override
     void onRevoke(ClerkLock lock, Mode less) {
       if (keep.covers(less)) {
-        super.onRevoke(lock, less);
+        lock.become(new Revoking(held, requested, less, phase));
       }
     }
 
     @Override
+    void onWrittenBack(ClerkLock lock) {
+      lock.become(new Revoking(held, requested, keep, Phase.AFTER_WRITE_BACK));
+      lock.proceed();
+    }
+
+    @Override
     void proceed(ClerkLock lock) {
-      if (!lock.isInUse()) {
+      if (phase != Phase.FIRST_WRITE_BACK && !lock.isInUse()) {
         answerRevoke(lock);
       }
     }
@@ -201,13 +234,18 @@ abstract sealed class LockState {
     private void answerRevoke(ClerkLock lock) {
       if (lock.isDirty()) {
         lock.writeBack(); // its end leads here again
+        if (phase == Phase.BEFORE_WRITE_BACK) {
+          lock.become(new Revoking(held, requested, keep, Phase.FIRST_WRITE_BACK));
+          lock.serveWaiters();
+        }
         return;
       }
+      List<Put> blocks = held == Mode.EXCLUSIVE ? lock.blocksToHandOver() : List.of();
       if (keep == Mode.SHARED) {
-        release(lock, Mode.SHARED);
+        release(lock, Mode.SHARED, blocks);
       } else {
         lock.invalidate();
-        release(lock, lock.isOpen() ? Mode.OPEN : Mode.NONE);
+        release(lock, lock.isOpen() ? Mode.OPEN : Mode.NONE, blocks);
       }
       lock.serveWaiters();
     }
@@ -222,8 +260,8 @@ abstract sealed class LockState {
   }
 
   /** Lowers the lock to this mode. A request that is under way stays so. */
-  final void release(ClerkLock lock, Mode to) {
-    lock.send(new Release(lock.name, held, to));
+  final void release(ClerkLock lock, Mode to, List<Put> blocks) {
+    lock.send(new Release(lock.name, held, to, blocks));
     if (to == Mode.SHARED) {
       lock.become(new SharedIdle(requested));
     } else {

@@ -6,6 +6,7 @@ import dev.troupe.frangipani.lock.LockMessage.Release;
 import dev.troupe.frangipani.lock.LockMessage.Request;
 import dev.troupe.frangipani.lock.LockMessage.Revoke;
 import dev.troupe.frangipani.lock.LockMessage.Step;
+import dev.troupe.frangipani.petal.Put;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +92,11 @@ final class LockTable {
 
   /** Grants the requests in their order, up to the first one that needs a revoke. */
   void grantOrRevoke(long lock) {
+    grantOrRevoke(lock, List.of());
+  }
+
+  /** The blocks of a release are current only until the next writer, so the server keeps none. */
+  void grantOrRevoke(long lock, List<Put> blocks) {
     List<Claim> claims = locks.getOrDefault(lock, List.of());
     for (Claim claim : claims) {
       if (claim.wanted != Mode.NONE) {
@@ -105,7 +111,8 @@ final class LockTable {
             new Grant(
                 lock,
                 claim.held,
-                claims.stream().filter(other -> other.held != Mode.NONE).count() == 1));
+                claims.stream().filter(other -> other.held != Mode.NONE).count() == 1,
+                blocks));
       }
     }
   }

@@ -18,7 +18,7 @@ final class Serving extends InEpoch {
       locks.grantOrRevoke(request.lock());
     } else if (step instanceof Release release) {
       locks.onRelease(lease, release);
-      locks.grantOrRevoke(release.lock());
+      locks.grantOrRevoke(release.lock(), release.blocks());
     } else if (step instanceof Holding holding) {
       locks.onHolding(lease, holding);
     }

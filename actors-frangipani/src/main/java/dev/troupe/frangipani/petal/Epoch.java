@@ -3,6 +3,7 @@ package dev.troupe.frangipani.petal;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** A server under one map. When it adopts the next, all that was under way here stops. */
@@ -13,6 +14,7 @@ final class Epoch {
   final NodeWorld world;
   private final DiskQueue disk;
   private final Absences absences;
+  private final Map<Integer, Scrubber> scrubbers;
   private boolean over;
 
   /** Of the requests that wait at all its primaries. */
@@ -24,13 +26,15 @@ final class Epoch {
       PetalSettings settings,
       NodeWorld world,
       DiskQueue disk,
-      Absences absences) {
+      Absences absences,
+      Map<Integer, Scrubber> scrubbers) {
     this.map = map;
     this.self = self;
     this.settings = settings;
     this.world = world;
     this.disk = disk;
     this.absences = absences;
+    this.scrubbers = scrubbers;
   }
 
   <T> void read(DiskQueue.Job<T> job, Consumer<T> then) {
@@ -61,6 +65,10 @@ final class Epoch {
 
   boolean awaitsReplica(int partition) {
     return absences.awaitsReplica(map, partition);
+  }
+
+  Scrubber scrubber(int partition) {
+    return scrubbers.computeIfAbsent(partition, first -> new Scrubber(this, partition));
   }
 
   void end() {

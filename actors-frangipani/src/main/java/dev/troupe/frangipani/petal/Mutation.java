@@ -59,6 +59,8 @@ final class Mutation {
       shorten(shortened.remove());
     } else if (!decommitted.isEmpty()) {
       epoch.read(this::decommit, changes -> members.apply(changes, this::proceed));
+    } else if (write.puts().isEmpty()) {
+      sweep.finish(whenDurable);
     } else {
       members.apply(
           write.puts().stream()

@@ -9,6 +9,8 @@ import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -57,6 +59,7 @@ public final class PetalServer {
   private final Consumer<PetalStatus> watcher;
   private final Address address;
   private final Absences absences;
+  private final Map<Integer, Scrubber> scrubbers = new HashMap<>();
 
   /** Of an epoch whose map is still on its way here. */
   private final Deque<PetalMessage> early = new ArrayDeque<>();
@@ -191,7 +194,7 @@ public final class PetalServer {
   }
 
   private void begin(PetalMap map) {
-    duties = new Duties(new Epoch(map, self, settings, world, disk, absences));
+    duties = new Duties(new Epoch(map, self, settings, world, disk, absences, scrubbers));
     for (int waiting = early.size(); waiting > 0; waiting--) {
       onMessage(early.remove());
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * Serves one partition in one epoch, one thing at a time. It first makes the backups equal to
  * itself, as a write of an earlier epoch may have reached only some of them. Then requests take
- * turns with the catch-up of joining servers and the sweep after a deleted snapshot.
+ * turns with the catch-up of joining servers, the sweep after a deleted snapshot, and the scrubber.
  */
 final class Primary {
   private final Epoch epoch;
@@ -33,6 +33,7 @@ final class Primary {
   private final List<CatchUp> backups = new ArrayList<>();
   private final List<CatchUp> joining = new ArrayList<>();
   private final Sweep sweep;
+  private final Scrubber scrubber;
   private boolean busy = true;
   private boolean settled;
   private boolean servedLast;
@@ -41,6 +42,7 @@ final class Primary {
     this.epoch = epoch;
     this.partition = partition;
     members = new Members(epoch, partition);
+    scrubber = epoch.scrubber(partition);
     serves = epoch.map.serves(epoch.map.partitions().get(partition));
     sweep =
         new Sweep(
@@ -92,6 +94,8 @@ final class Primary {
     busy = true;
     if (!backups.isEmpty()) {
       backups.get(0).step(this::next);
+    } else if (settled && serves && scrubber.isDue()) {
+      scrubber.step(epoch, members, this::next);
     } else if (servedLast) {
       serve(requests.element());
     } else if (mayCopy) {
@@ -177,9 +181,12 @@ final class Primary {
 
   void tick() {
     members.tick();
+    scrubber.tick();
     if (!busy && !settled) {
       busy = true;
       members.confirm(this::next); // a joining server may have room again, or need wait no longer
+    } else if (!busy && scrubber.isDue()) {
+      next();
     }
   }
 
