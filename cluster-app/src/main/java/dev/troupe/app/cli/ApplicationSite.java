@@ -61,6 +61,8 @@ record ApplicationSite(Site site, Optional<LaneSettings.Tls> tls, Duration limit
             Behaviors.empty(),
             "troupe-client",
             ConfigFactory.parseString(own)
+                .withFallback(
+                    ConfigFactory.defaultReference().withOnlyPath("troupe.kryo.modules.tx"))
                 .withFallback(ConfigFactory.parseResources("troupe-client.conf"))
                 .withFallback(ConfigFactory.defaultReference())
                 .resolve());
