@@ -106,6 +106,8 @@
     <jraft.version>1.4.1</jraft.version>             <!-- SOFAJRaft, likewise -->
     <ratis.version>3.3.0</ratis.version>             <!-- Apache Ratis, likewise -->
     <snappy.version>1.1.10.5</snappy.version>        <!-- ZooKeeper's servers do not start without; of its own release -->
+    <narayana.version>7.0.2.Final</narayana.version> <!-- a transaction manager for XA, to compare with -->
+    <jboss-logging.version>3.5.3.Final</jboss-logging.version> <!-- Narayana needs it, and does not bring it -->
     <postgresql.version>42.7.13</postgresql.version> <!-- its PREPARE TRANSACTION, to compare with; in tests a real client of Aurora -->
 
     <!-- tests -->
@@ -518,6 +520,35 @@
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups-raft</artifactId>
         <version>${jgroups-raft.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jboss.narayana.jta</groupId>
+        <artifactId>narayana-jta</artifactId>
+        <version>${narayana.version}</version>
+        <!-- What only an application server uses. -->
+        <exclusions>
+          <exclusion>
+            <groupId>jakarta.enterprise</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>jakarta.el</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.eclipse.microprofile.reactive-streams-operators</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.reactivestreams</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.jboss.logging</groupId>
+        <artifactId>jboss-logging</artifactId>
+        <version>${jboss-logging.version}</version>
       </dependency>
       <dependency>
         <groupId>com.alipay.sofa</groupId>

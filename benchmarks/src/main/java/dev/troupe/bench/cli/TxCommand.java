@@ -2,12 +2,16 @@ package dev.troupe.bench.cli;
 
 import dev.troupe.bench.result.Transport;
 import dev.troupe.bench.result.Transport.Carrier;
+import dev.troupe.bench.tx.LibraryBench;
 import dev.troupe.bench.tx.TxBench;
+import dev.troupe.bench.work.Stints;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,10 +25,18 @@ import picocli.CommandLine.Spec;
     description = {
       "Measures transactions across groups beside PostgreSQL.",
       "PostgreSQL uses PREPARE TRANSACTION. The benchmark also compares SET and GET on "
-          + "three groups and on one."
+          + "three groups and on one.",
+      "The parts tables and xa measure the library actors-2pc: its tables beside PostgreSQL, "
+          + "and two databases beside Narayana."
     })
 final class TxCommand implements Callable<Integer> {
   static final String NAME = "tx";
+
+  enum Part {
+    STORE,
+    TABLES,
+    XA
+  }
 
   @Spec private CommandSpec spec;
   @Mixin private Reporting reporting;
@@ -64,6 +76,14 @@ final class TxCommand implements Callable<Integer> {
       description = "What carries the store's Raft: artery or lane (default: ${DEFAULT-VALUE}).")
   private Carrier carrier;
 
+  @Option(
+      names = "--only",
+      paramLabel = "PART",
+      split = ",",
+      defaultValue = "store,tables,xa",
+      description = "Parts to measure (default: ${DEFAULT-VALUE}).")
+  private List<Part> only;
+
   @Override
   public Integer call() throws Exception {
     reporting.within("--clients", clients, 1, 256);
@@ -73,22 +93,49 @@ final class TxCommand implements Callable<Integer> {
     if (carrier == Carrier.TCP) {
       throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
     }
-    Path launcher = Launcher.path(spec);
+    Map<String, Stints> all = new LinkedHashMap<>();
+    List<String> tables = new ArrayList<>();
+    Duration turn = Duration.ofSeconds(seconds);
+    Path launcher = only.contains(Part.STORE) ? Launcher.path(spec) : null;
     reporting.begin();
-    TxBench.Figures all =
-        new TxBench(
-                launcher,
-                reporting.data(NAME),
-                new Transport(carrier, false),
-                clients,
-                runs,
-                Duration.ofSeconds(seconds),
-                Duration.ofSeconds(warmUp),
-                reporting::progress)
-            .run();
+    if (only.contains(Part.STORE)) {
+      TxBench.Figures store =
+          new TxBench(
+                  launcher,
+                  reporting.data(NAME),
+                  new Transport(carrier, false),
+                  clients,
+                  runs,
+                  turn,
+                  Duration.ofSeconds(warmUp),
+                  reporting::progress)
+              .run();
+      all.put("transfers", store.transfers());
+      all.put("commands", store.commands());
+      tables.add(store.transfers().table(TxBench.TRANSFERS));
+      tables.add(store.commands().table(TxBench.COMMANDS));
+    }
+    LibraryBench library =
+        new LibraryBench(
+            reporting.data(NAME),
+            clients,
+            runs,
+            turn,
+            Duration.ofSeconds(warmUp),
+            reporting::progress);
+    if (only.contains(Part.TABLES)) {
+      all.put("tables", library.tables());
+      tables.add(all.get("tables").table(TxBench.TRANSFERS));
+    }
+    if (only.contains(Part.XA)) {
+      all.put("xa", library.databases());
+      tables.add(all.get("xa").table(TxBench.TRANSFERS));
+    }
+    Map<String, Object> summary = new LinkedHashMap<>();
+    all.forEach((name, stints) -> summary.put(name, stints.summary()));
     reporting.end(
         NAME,
-        all.transfers().table(TxBench.TRANSFERS) + "\n" + all.commands().table(TxBench.COMMANDS),
+        String.join("\n", tables),
         Map.of(
             "clients",
             clients,
@@ -100,9 +147,8 @@ final class TxCommand implements Callable<Integer> {
             warmUp,
             "transport",
             carrier.toString()),
-        Map.of("transfers", all.transfers().summary(), "commands", all.commands().summary()),
-        Stream.concat(all.transfers().samples().stream(), all.commands().samples().stream())
-            .toList());
+        summary,
+        all.values().stream().flatMap(stints -> stints.samples().stream()).toList());
     return 0;
   }
 }

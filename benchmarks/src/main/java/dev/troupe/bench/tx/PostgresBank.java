@@ -26,7 +26,9 @@ final class PostgresBank implements Bank {
   void start(int clients) throws Exception {
     servers.prepare();
     for (int side = 0; side < 2; side++) {
-      String options = "-N %s -c max_prepared_transactions=%s".formatted(2 * clients + 10, clients);
+      // Under XaDatabase a client begins its next transfer before the last one has committed.
+      String options =
+          "-N %s -c max_prepared_transactions=%s".formatted(4 * clients + 10, 3 * clients);
       servers.create("side" + side);
       servers.start("side" + side, ports.get(side), options);
       try (Connection connection = connect(side);
@@ -40,8 +42,12 @@ final class PostgresBank implements Bank {
     }
   }
 
+  String url(int side) {
+    return servers.url(ports.get(side));
+  }
+
   private Connection connect(int side) throws SQLException {
-    return DriverManager.getConnection(servers.url(ports.get(side)) + "&preferQueryMode=simple");
+    return DriverManager.getConnection(url(side) + "&preferQueryMode=simple");
   }
 
   @Override
