@@ -107,6 +107,7 @@
     <ratis.version>3.3.0</ratis.version>             <!-- Apache Ratis, likewise -->
     <snappy.version>1.1.10.5</snappy.version>        <!-- ZooKeeper's servers do not start without; of its own release -->
     <narayana.version>7.0.2.Final</narayana.version> <!-- a transaction manager for XA, to compare with -->
+    <jakarta-transaction.version>2.0.1</jakarta-transaction.version> <!-- Narayana's own; one of its libraries asks for an older one -->
     <jboss-logging.version>3.5.3.Final</jboss-logging.version> <!-- Narayana needs it, and does not bring it -->
     <postgresql.version>42.7.13</postgresql.version> <!-- its PREPARE TRANSACTION, to compare with; in tests a real client of Aurora -->
 
@@ -544,6 +545,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.transaction</groupId>
+        <artifactId>jakarta.transaction-api</artifactId>
+        <version>${jakarta-transaction.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jboss.logging</groupId>

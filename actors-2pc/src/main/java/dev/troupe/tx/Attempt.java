@@ -137,6 +137,10 @@ final class Attempt implements Transaction {
     return ask(resource, caller -> new Lock(caller, id, List.of())).thenRun(() -> {});
   }
 
+  synchronized boolean usesSeveralSites() {
+    return parts.size() > 1;
+  }
+
   /** The entity's state after the change; a change of null only reads. */
   synchronized CompletionStage<Payload> change(Site entity, String entityId, Payload change) {
     Part part = part(entity);

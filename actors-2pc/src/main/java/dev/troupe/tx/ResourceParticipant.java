@@ -194,6 +194,7 @@ public final class ResourceParticipant {
       complain("recover", recovered.failure());
     } else if (recovered.prepared() instanceof XaScan scan) {
       database = Optional.of(scan.database);
+      scan.database.pool.start(XaPool.Settings.of(context.getSystem().settings().config()));
       List<TxId> overdue =
           new ArrayList<>(
               ownership.onScan(scan.branches.stream().filter(xid -> isNew(xid.id())).toList()));
@@ -314,6 +315,7 @@ public final class ResourceParticipant {
   }
 
   private void onStop() {
+    database.ifPresent(xa -> xa.pool.stop());
     all(Working.class).map(state -> state.id).forEach(resource::abort);
     meters.setHeuristics(self, 0);
   }

@@ -103,9 +103,11 @@ public final class Transactions {
 
   /** What a site cannot end by itself; transactions that are just being decided, too. */
   public CompletionStage<List<Unfinished>> inDoubt(Site site) {
-    return calls
-        .ask(site, calls.wholeTime(), Listed.class, ListUnfinished::new)
-        .thenApply(Listed::all);
+    return list(site).thenApply(Listed::all);
+  }
+
+  CompletionStage<Listed> list(Site site) {
+    return calls.ask(site, calls.wholeTime(), Listed.class, ListUnfinished::new);
   }
 
   /** Ends a transaction at one site by hand. It is atomic only if all its sites end it alike. */
@@ -117,9 +119,7 @@ public final class Transactions {
 
   /** Ask the coordinator: a resource keeps an outcome only until the coordinator has it. */
   public CompletionStage<List<HeuristicOutcome>> heuristicOutcomes(Site site) {
-    return calls
-        .ask(site, calls.wholeTime(), Listed.class, ListUnfinished::new)
-        .thenApply(Listed::heuristics);
+    return list(site).thenApply(Listed::heuristics);
   }
 
   /** Drops a site's record of a transaction's heuristic outcomes. It changes no data. */

@@ -6,28 +6,19 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.NodeExtensionId;
-import dev.troupe.cluster.Once;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.XADataSource;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * Two-phase commit on one member of a Pekko cluster. The coordinator and the tables run on the
@@ -39,25 +30,19 @@ public final class TxNode implements Extension {
 
   private static final NodeExtensionId<TxNode> ID = new NodeExtensionId<>(TxNode::new);
   private static final String TABLES = "troupe.tx.tables";
-  private static final Duration STOP = Duration.ofSeconds(2);
 
-  /** Both fit a site's name, with a '_' between them that neither has. */
-  private static final Pattern RESOURCE_NAME = Pattern.compile("[A-Za-z0-9-]{1,24}");
-
+  /** It fits a site's name, with that of a resource. */
   private static final Pattern SHORT_NODE_NAME = Pattern.compile("[A-Za-z0-9.-]{1,23}");
 
-  private final ActorSystem<?> system;
   private final ClusterNode node;
   private final Map<String, Site> tables;
   private final MemberRoutes routes;
   private final TxSetup setup;
-  private final Supplier<Transactions> client = new Once<>(this::connect);
-  private final Set<Site> resources = ConcurrentHashMap.newKeySet();
+  private final LocalSites sites;
 
   private TxNode(ActorSystem<?> system) {
     Config config = system.settings().config();
     TxSettings settings = TxSettings.of(config).on(MastersJournal.of(system));
-    this.system = system;
     this.tables = tables(config);
     this.node = ClusterNode.get(system);
     MemberHints hints = new MemberHints();
@@ -66,6 +51,7 @@ public final class TxNode implements Extension {
     SiteNetwork network = new SiteNetwork(node.network(), routes::send, hints);
     this.setup =
         new TxSetup(settings, network, NodeClock.system(), new SecureRandom(), COORDINATOR);
+    this.sites = new LocalSites(system, setup, stop -> node.atStop(() -> stop.get().join()));
     host(COORDINATOR, Coordinator::create);
     tables.values().forEach(table -> host(table, own -> Participant.create(own, table)));
     node.announce(ROLE);
@@ -82,7 +68,7 @@ public final class TxNode implements Extension {
 
   /** Runs transactions from this node. */
   public Transactions transactions() {
-    return client.get();
+    return sites.transactions();
   }
 
   /** For {@link Transactions#inDoubt} and {@link Transactions#heuristicOutcomes}. */
@@ -112,13 +98,8 @@ public final class TxNode implements Extension {
    * @return what a transaction enlists
    */
   public Site resource(String name, Resource resource) {
-    Site site = resourceOn(node.name(), name);
-    if (tables.containsKey(site.name()) || !resources.add(site)) {
-      throw new IllegalStateException(site.name() + " was started on this node before");
-    }
-    var unused = client.get(); // by which the stop asks the participant
-    system.systemActorOf(
-        ResourceParticipant.create(setup, site, resource), Site.actor(site.name()), Props.empty());
+    Site site = ownSite(name);
+    sites.start(site, resource);
     return site;
   }
 
@@ -127,12 +108,15 @@ public final class TxNode implements Extension {
    * do so for one database.
    */
   public XaDatabase database(String name, XADataSource source) {
-    ExecutorService threads =
-        DatabaseThreads.create("tx-" + name, setup.settings().maxTransactions());
-    system.classicSystem().registerOnTermination(threads::shutdown);
-    XaDatabase database = new XaDatabase(resourceOn(node.name(), name), source, threads);
-    resource(name, database);
-    return database;
+    return sites.startDatabase(name, ownSite(name), source);
+  }
+
+  private Site ownSite(String name) {
+    Site site = resourceOn(node.name(), name);
+    if (tables.containsKey(site.name())) {
+      throw LocalSites.startedBefore(site);
+    }
+    return site;
   }
 
   /**
@@ -140,15 +124,11 @@ public final class TxNode implements Extension {
    * participants of one name would answer for each other.
    */
   public Site resourceOn(String member, String name) {
-    if (!RESOURCE_NAME.matcher(name).matches()) {
-      throw new IllegalArgumentException(
-          "a resource has a name of 1 to 24 letters, digits and '-', unlike '" + name + "'");
-    }
     String ofNode =
         SHORT_NODE_NAME.matcher(member).matches()
             ? member.replace('.', '_')
             : UUID.nameUUIDFromBytes(member.getBytes(UTF_8)).toString().substring(0, 23);
-    return MemberRoutes.onMember(name + "_" + ofNode, member);
+    return MemberRoutes.onMember(LocalSites.siteName(name, ofNode), member);
   }
 
   TxSetup setup() {
@@ -176,35 +156,5 @@ public final class TxNode implements Extension {
 
   private void host(Site site, Function<TxSetup, Behavior<SiteCommand>> behavior) {
     node.masters().host(ROLE, Site.actor(site.name()), ReplicatedSite.confirmed(setup, behavior));
-  }
-
-  private Transactions connect() {
-    Transactions connected = Transactions.connect(system, setup);
-    node.atStop(() -> stop(connected));
-    return connected;
-  }
-
-  /** What is prepared here when the node stops would keep its locks until the node is back. */
-  private void stop(Transactions connected) {
-    CompletableFuture<?> ended = connected.stop();
-    for (Site site : resources) {
-      ended = ended.thenCompose(before -> nothingInDoubt(connected, site));
-    }
-    ended
-        .handle((any, failure) -> true)
-        .completeOnTimeout(false, STOP.toMillis(), TimeUnit.MILLISECONDS)
-        .join();
-  }
-
-  private static CompletableFuture<Void> nothingInDoubt(Transactions connected, Site site) {
-    return connected
-        .inDoubt(site)
-        .toCompletableFuture()
-        .thenComposeAsync(
-            left ->
-                left.isEmpty()
-                    ? CompletableFuture.completedFuture(null)
-                    : nothingInDoubt(connected, site),
-            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS));
   }
 }

@@ -2,13 +2,11 @@ package dev.troupe.tx;
 
 import java.sql.SQLException;
 import java.util.Optional;
-import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 
-/** One transaction in a database, on a connection of its own. Its methods block. */
+/** One transaction in a database, which has a connection until it ends. Its methods block. */
 final class XaBranch {
-  private static final int PROBE_SECONDS = 10;
 
   enum State {
     ACTIVE,
@@ -26,7 +24,7 @@ final class XaBranch {
     PRESUMED_COMMITTED
   }
 
-  private final XADataSource source;
+  private final XaPool pool;
   private BranchXid xid;
   private State state;
   private volatile long receipt;
@@ -36,14 +34,26 @@ final class XaBranch {
   private Exception failure;
   private HeuristicException heuristic;
 
+  /** Null unless the session is the one in which the statements have run. */
+  private LentConnection lent;
+
+  /** Frees its place in the pool. */
+  private Runnable leave = () -> {};
+
+  /** Whether the session has been idle in the pool. */
+  private boolean reused;
+
+  /** Whether the branch has ended in its session without an error. */
+  private boolean clean;
+
   /** Whether a commit or rollback of ours may have taken effect without an answer. */
   private boolean unanswered;
 
   /** Whether the database keeps a heuristic decision until it is told to forget. */
   private boolean remembered;
 
-  XaBranch(XADataSource source, BranchXid xid, State state, long receipt) {
-    this.source = source;
+  XaBranch(XaPool pool, BranchXid xid, State state, long receipt) {
+    this.pool = pool;
     this.xid = xid;
     this.state = state;
     this.receipt = receipt;
@@ -54,7 +64,8 @@ final class XaBranch {
     return receipt;
   }
 
-  synchronized <T> T run(XaDatabase.Statements<T> work) throws SQLException, XAException {
+  synchronized <T> T run(boolean isFirst, XaDatabase.Statements<T> work)
+      throws SQLException, XAException {
     if (!usable) {
       throw new TxException(
           TxException.Reason.REFUSED, xid.id() + " has failed or ended at " + xid.site());
@@ -62,20 +73,44 @@ final class XaBranch {
     usable = false;
     try {
       if (session == null) {
-        session = XaSession.open(source);
-        session.xa().start(xid, XAResource.TMNOFLAGS);
+        start(isFirst);
       }
-      T result = work.run(session.statements());
+      T result = work.run(lent.connection());
       usable = true;
       return result;
     } catch (SQLException | XAException | RuntimeException e) {
       failure = e;
+      failIfBroken(e);
       throw e;
     }
   }
 
+  private void start(boolean isFirst) throws SQLException, XAException {
+    leave = pool.admit(isFirst);
+    Optional<XaSession> idle = pool.takeIdle();
+    reused = idle.isPresent();
+    session = reused ? idle.get() : pool.open();
+    lent = new LentConnection(session.statements());
+    session.xa().start(xid, XAResource.TMNOFLAGS);
+  }
+
+  /** A restart of the database breaks all idle connections. The next attempt gets a new one. */
+  private void failIfBroken(Exception cause) {
+    if (reused && !session.isAlive()) {
+      pool.closeIdle();
+      TxException broken =
+          new TxException(
+              TxException.Reason.UNAVAILABLE,
+              xid.site() + " has lost its connection: " + TxException.describe(cause));
+      failure = broken;
+      throw broken;
+    }
+  }
+
   synchronized boolean prepare() throws SQLException, XAException {
-    if (failure != null) {
+    if (failure instanceof TxException own && own.reason().passes()) {
+      throw own;
+    } else if (failure != null) {
       throw new SQLException("a statement has failed", failure);
     } else if (!usable) {
       return false;
@@ -85,29 +120,47 @@ final class XaBranch {
       state = State.READ_ONLY;
       return true;
     }
+    try {
+      prepareInSession();
+    } catch (SQLException | XAException e) {
+      failIfBroken(e);
+      throw e;
+    }
+    return true;
+  }
+
+  private void prepareInSession() throws SQLException, XAException {
     receipt = session.receipt();
     session.xa().end(xid, XAResource.TMSUCCESS);
     state = State.UNKNOWN;
     int vote = session.xa().prepare(xid);
     // The list counts, not the vote. PostgreSQL's driver says XA_RDONLY of a branch that it has
-    // prepared, and H2 says XA_OK of one without changes, which it does not keep.
-    if (session.find(xid).isPresent()) {
+    // prepared, and H2 says XA_OK of one without changes, which it does not keep. PostgreSQL keeps
+    // every branch with a receipt, so there one look for each connection is enough.
+    if ((hasReceipt() && session.lists) || session.find(xid).isPresent()) {
       state = State.PREPARED;
       preparedInSession = true;
+      session.lists = true;
     } else if (vote == XAResource.XA_RDONLY || session.isH2()) {
       session.requireRightToRecover();
       state = State.READ_ONLY;
     } else {
       throw XaSession.unrecoverable("it does not list a branch that it has prepared");
     }
-    return true;
+  }
+
+  private boolean hasReceipt() {
+    return receipt != XaSession.NO_RECEIPT;
   }
 
   /** Throws a {@link HeuristicException} if somebody else has ended the branch. */
   synchronized Ending end(boolean commit) throws SQLException, XAException {
+    boolean isInStep = usable || failure instanceof SQLException;
     usable = false;
     if (heuristic != null) {
       throw heuristic;
+    } else if (state == State.ACTIVE && !commit && session != null && isInStep) {
+      clean = session.rollBack(xid);
     }
     boolean nothingPrepared = state == State.READ_ONLY || (state == State.ACTIVE && !commit);
     try {
@@ -116,15 +169,19 @@ final class XaBranch {
       return ending;
     } catch (HeuristicException e) {
       heuristic = e;
-      disconnect();
+      release();
       throw e;
     }
   }
 
   private Ending endPrepared(boolean commit) throws SQLException, XAException {
-    connect();
+    // With a receipt an error can be judged afterwards, so the first try needs no look before it.
+    boolean atOnce = preparedInSession && hasReceipt() && !unanswered;
+    if (!atOnce) {
+      connect();
+    }
     // H2 also needs this scan: without it a new session's rollback succeeds and does nothing.
-    Optional<BranchXid> listed = session.find(xid);
+    Optional<BranchXid> listed = atOnce ? Optional.of(xid) : session.find(xid);
     // A branch that was never listed may be prepared all the same, so it gets its rollback.
     if (listed.isEmpty() && !commit && state == State.PREPARED) {
       return gone(false);
@@ -142,6 +199,7 @@ final class XaBranch {
     } catch (XAException e) {
       return onError(e, commit, unansweredBefore);
     }
+    clean = listed.isPresent();
     // The session that has prepared in H2 commits without an error what another has rolled back.
     return listed.isEmpty() && state == State.PREPARED ? gone(true) : Ending.AS_TOLD;
   }
@@ -206,22 +264,35 @@ final class XaBranch {
         }
       }
     }
-    disconnect();
+    release();
+  }
+
+  private void release() {
+    try {
+      disconnect();
+    } finally {
+      leave.run();
+      leave = () -> {};
+    }
   }
 
   /** The session that has prepared stays while it works, as closing it rolls back in H2. */
   private void connect() throws SQLException {
-    if (!(preparedInSession && session.statements().isValid(PROBE_SECONDS))) {
+    if (!(preparedInSession && session.isAlive())) {
       disconnect();
-      session = XaSession.open(source);
+      session = pool.open();
     }
   }
 
   private void disconnect() {
     preparedInSession = false;
-    if (session != null) {
+    boolean asNew = lent != null && lent.takeBack();
+    if (clean && asNew) {
+      pool.giveBack(session);
+    } else if (session != null) {
       session.close();
-      session = null;
     }
+    session = null;
+    lent = null;
   }
 }

@@ -25,13 +25,17 @@ public final class XaDatabase implements Resource {
   /** The class of SQL states for a deadlock, and for a failure to serialize. */
   private static final String ROLLED_BACK = "40";
 
-  /** Statements of a transaction. They neither commit nor close the connection. */
+  /**
+   * Statements of a transaction. They neither commit nor close the connection, which serves other
+   * transactions afterwards.
+   */
   public interface Statements<T> {
     T run(Connection connection) throws SQLException;
   }
 
+  final XaPool pool;
+
   private final Site site;
-  private final XADataSource source;
   private final Executor blocking;
   private final Map<TxId, XaBranch> branches = new ConcurrentHashMap<>();
   private final Map<TxId, Integer> executing = new ConcurrentHashMap<>();
@@ -41,7 +45,7 @@ public final class XaDatabase implements Resource {
   /** {@code blocking} needs a thread for each transaction, as one may wait for another's commit. */
   public XaDatabase(Site site, XADataSource source, Executor blocking) {
     this.site = site;
-    this.source = source;
+    this.pool = new XaPool(source, site.name());
     this.blocking = blocking;
   }
 
@@ -49,9 +53,10 @@ public final class XaDatabase implements Resource {
   public <T> CompletionStage<T> execute(Transaction transaction, Statements<T> statements) {
     TxId id = transaction.id();
     CompletionStage<Void> enlisted = transaction.enlist(site);
+    boolean isFirst = !(transaction instanceof Attempt attempt && attempt.usesSeveralSites());
     executing.merge(id, 1, Integer::sum);
     return enlisted
-        .thenCompose(done -> runInOrder(id, statements))
+        .thenCompose(done -> runInOrder(id, isFirst, statements))
         .whenComplete(
             (result, failure) ->
                 executing.compute(id, (same, count) -> count == 1 ? null : count - 1));
@@ -61,11 +66,11 @@ public final class XaDatabase implements Resource {
    * A transaction has one connection. Statements that wait for it take no thread, or they could use
    * up those that another transaction needs for its commit.
    */
-  private <T> CompletionStage<T> runInOrder(TxId id, Statements<T> statements) {
+  private <T> CompletionStage<T> runInOrder(TxId id, boolean isFirst, Statements<T> statements) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     CompletableFuture<Void> earlier = lastStatements.put(id, ended);
     return (earlier != null ? earlier : CompletableFuture.<Void>completedFuture(null))
-        .thenCompose(free -> call(() -> branch(id).run(statements)))
+        .thenCompose(free -> call(() -> branch(id).run(isFirst, statements)))
         .whenComplete(
             (result, failure) -> {
               lastStatements.remove(id, ended);
@@ -100,7 +105,8 @@ public final class XaDatabase implements Resource {
   public CompletionStage<List<TxId>> recover() {
     return call(
         () -> {
-          try (XaSession session = XaSession.open(source)) {
+          pool.closeUnused();
+          try (XaSession session = pool.open()) {
             session.requireRightToRecover();
             return new XaScan(this, session.prepared(site.name()), mark);
           }
@@ -141,11 +147,12 @@ public final class XaDatabase implements Resource {
   }
 
   private XaBranch branch(TxId id) {
-    return branches.getOrDefault(id, newBranch(id, State.UNKNOWN, XaSession.NO_RECEIPT));
+    XaBranch known = branches.get(id);
+    return known != null ? known : newBranch(id, State.UNKNOWN, XaSession.NO_RECEIPT);
   }
 
   private XaBranch newBranch(TxId id, State state, long receipt) {
-    return new XaBranch(source, new BranchXid(mark, id, site.name()), state, receipt);
+    return new XaBranch(pool, new BranchXid(mark, id, site.name()), state, receipt);
   }
 
   private <T> CompletionStage<T> call(Callable<T> work) {

@@ -1,6 +1,7 @@
 package dev.troupe.tx;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,8 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One connection to a database, and what H2 and PostgreSQL do beside XA. */
-record XaSession(XAConnection connection, Connection statements, XAResource xa)
-    implements AutoCloseable {
+final class XaSession implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(XaSession.class);
 
   static final long NO_RECEIPT = 0;
@@ -27,14 +27,55 @@ record XaSession(XAConnection connection, Connection statements, XAResource xa)
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
   private static final String INVALID_PARAMETER = "22023";
   private static final int FIRST_POSTGRESQL_WITH_STATUS = 10;
+  private static final int PROBE_SECONDS = 10;
+
+  private final XAConnection connection;
+  private final Connection statements;
+  private final XAResource xa;
+
+  /** Whether it has seen the database list a branch that it had prepared. */
+  boolean lists;
+
+  private XaSession(XAConnection connection) throws SQLException {
+    this.connection = connection;
+    this.statements = connection.getConnection();
+    this.xa = connection.getXAResource();
+  }
 
   static XaSession open(XADataSource source) throws SQLException {
     XAConnection connection = source.getXAConnection();
     try {
-      return new XaSession(connection, connection.getConnection(), connection.getXAResource());
+      return new XaSession(connection);
     } catch (SQLException | RuntimeException e) {
       close(connection);
       throw e;
+    }
+  }
+
+  Connection statements() {
+    return statements;
+  }
+
+  XAResource xa() {
+    return xa;
+  }
+
+  boolean isAlive() {
+    try {
+      return statements.isValid(PROBE_SECONDS);
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  /** Ends a branch that was never prepared. False if only closing the connection can do that. */
+  boolean rollBack(Xid active) {
+    try {
+      xa.end(active, XAResource.TMSUCCESS);
+      xa.rollback(active);
+      return true;
+    } catch (XAException e) {
+      return false;
     }
   }
 
@@ -89,7 +130,10 @@ record XaSession(XAConnection connection, Connection statements, XAResource xa)
     var product = statements.getMetaData();
     if ("PostgreSQL".equals(product.getDatabaseProductName())
         && product.getDatabaseMajorVersion() >= FIRST_POSTGRESQL_WITH_STATUS) {
-      return Long.parseLong(query("select txid_current()"));
+      try (PreparedStatement ask = statements.prepareStatement("select txid_current()");
+          ResultSet row = ask.executeQuery()) {
+        return row.next() ? Long.parseLong(row.getString(1)) : NO_RECEIPT;
+      }
     }
     statements.getSchema();
     return NO_RECEIPT;

@@ -18,6 +18,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -269,6 +270,113 @@ abstract class XaContract {
     Shop upgraded = startImpatient("journal");
     until(() -> upgraded.database.recover().toCompletableFuture().join().isEmpty());
     assertQuietWithSales(upgraded, 1);
+  }
+
+  @Test
+  void oneConnectionServesCommitsAbortsAndFailedStatements() throws Exception {
+    XaPool pool = pool(1);
+    XaBranch first = sale(pool, 1, true);
+    Connection real = first.run(true, connection -> connection.unwrap(Connection.class));
+    first.prepare();
+    first.end(true);
+    sale(pool, 2, true).end(false);
+    XaBranch prepared = sale(pool, 3, true);
+    prepared.prepare();
+    prepared.end(false);
+    XaBranch failed = sale(pool, 4, true);
+    assertThatThrownBy(() -> failed.run(true, it -> it.createStatement().execute("no statement")))
+        .isInstanceOf(SQLException.class);
+    failed.end(false);
+
+    XaBranch last = sale(pool, 5, true);
+    assertThat(last.<Connection>run(true, it -> it.unwrap(Connection.class))).isSameAs(real);
+    last.prepare();
+    last.end(true);
+    assertThat(sql("select count(*) from sales")).isEqualTo(2);
+    pool.closeUnused();
+    assertThat(real.isClosed()).isFalse();
+    pool.closeUnused();
+    assertThat(real.isClosed()).isTrue();
+  }
+
+  @Test
+  void aTransactionReachesNoLaterOneByItsConnectionOrItsSettings() throws Exception {
+    XaPool pool = pool(1);
+    XaBranch first = sale(pool, 1, true);
+    Connection kept = first.run(true, connection -> connection);
+    first.end(false);
+    assertThatThrownBy(kept::createStatement).hasMessageContaining("has ended");
+
+    XaBranch changing = branch(pool, 2);
+    int usual = changing.run(true, Connection::getHoldability);
+    changing.run(
+        true,
+        connection -> {
+          connection.setHoldability(
+              usual == ResultSet.HOLD_CURSORS_OVER_COMMIT
+                  ? ResultSet.CLOSE_CURSORS_AT_COMMIT
+                  : ResultSet.HOLD_CURSORS_OVER_COMMIT);
+          return true;
+        });
+    changing.end(false);
+    XaBranch next = branch(pool, 3);
+    assertThat(next.run(true, Connection::getHoldability)).isEqualTo(usual);
+    next.end(false);
+    pool.stop();
+  }
+
+  @Test
+  void aFullPoolKeepsAQuarterForTransactionsThatHoldSomethingElsewhere() throws Exception {
+    XaPool pool = pool(4);
+    List<XaBranch> open =
+        new ArrayList<>(List.of(sale(pool, 1, true), sale(pool, 2, true), sale(pool, 3, true)));
+    assertBusy(pool, true);
+    open.add(sale(pool, 4, false));
+    assertBusy(pool, false);
+
+    open.remove(0).end(false);
+    open.add(sale(pool, 5, true));
+    pool.stop();
+    for (XaBranch branch : open) {
+      branch.end(false);
+    }
+    assertThat(pool.takeIdle()).isEmpty();
+  }
+
+  @Test
+  void connectionsThatBrokeWhileIdleCostNoTransaction() throws SQLException {
+    Shop shop = start(source());
+    shop.run(SALE).join();
+    awaitSettled(shop);
+    dropSessions();
+    shop.run(SALE).join();
+    assertQuietWithSales(shop, 2);
+  }
+
+  private XaPool pool(int connections) {
+    XaPool pool = new XaPool(source(), "ledger");
+    pool.start(new XaPool.Settings(connections, Duration.ZERO, true));
+    return pool;
+  }
+
+  private static XaBranch branch(XaPool pool, int number) {
+    BranchXid xid = new BranchXid(1, new TxId(1, number, 1), "ledger");
+    return new XaBranch(pool, xid, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
+  }
+
+  private static XaBranch sale(XaPool pool, int number, boolean isFirst)
+      throws SQLException, XAException {
+    XaBranch branch = branch(pool, number);
+    branch.run(isFirst, connection -> connection.createStatement().execute(SALE));
+    return branch;
+  }
+
+  private static void assertBusy(XaPool pool, boolean isFirst) {
+    assertThatThrownBy(() -> sale(pool, 0, isFirst))
+        .hasMessageContaining("troupe.tx.pool.max-connections")
+        .isInstanceOfSatisfying(
+            TxException.class,
+            busy -> assertThat(busy.reason()).isEqualTo(TxException.Reason.BUSY));
   }
 
   /** Its ledger scans every 50 ms, and waits no longer than that for a branch's owner. */

@@ -105,8 +105,10 @@ class XaPostgresTest extends XaContract {
             (method, arguments, real, asUsual) ->
                 method.equals("recover") ? new Xid[0] : asUsual.call());
     BranchXid xid = new BranchXid(1, new TxId(1, 1, 1), "ledger");
-    XaBranch branch = new XaBranch(hiding, xid, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
-    branch.run(connection -> connection.createStatement().execute(SALE));
+    XaBranch branch =
+        new XaBranch(
+            new XaPool(hiding, "ledger"), xid, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
+    branch.run(true, connection -> connection.createStatement().execute(SALE));
     assertThatThrownBy(branch::prepare).hasMessageContaining("does not list a branch");
 
     branch.end(false);
@@ -116,8 +118,10 @@ class XaPostgresTest extends XaContract {
   @Test
   void theLongestXidFits() throws Exception {
     BranchXid longest = new BranchXid(-1, new TxId(-1, -1, Integer.MAX_VALUE), "s".repeat(48));
-    XaBranch branch = new XaBranch(source(), longest, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
-    branch.run(connection -> connection.createStatement().execute(SALE));
+    XaBranch branch =
+        new XaBranch(
+            new XaPool(source(), "ledger"), longest, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
+    branch.run(true, connection -> connection.createStatement().execute(SALE));
     assertThat(branch.prepare()).isTrue();
     branch.end(true);
     assertThat(sql("select count(*) from sales")).isOne();

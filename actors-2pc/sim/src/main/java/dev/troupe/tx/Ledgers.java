@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -82,16 +83,28 @@ final class Ledgers {
   void load(Duration within) {
     for (String node : applications.keySet()) {
       Duration delay = Duration.ofMillis(world.sim.random().nextLong(within.toMillis()));
-      world.sim.schedule(delay, () -> run(node));
+      boolean givesUp = world.sim.random().nextInt(5) == 0;
+      world.sim.schedule(delay, () -> run(node, givesUp));
     }
   }
 
-  private CompletionStage<?> run(String node) {
+  private CompletionStage<Boolean> run(String node, boolean givesUp) {
     return world.on(
         node,
         () -> {
           Application there = applications.get(node);
-          return there.client().run(tx -> there.database().execute(tx, connection -> true));
+          return there
+              .client()
+              .run(
+                  tx ->
+                      there
+                          .database()
+                          .execute(tx, connection -> true)
+                          .thenCompose(
+                              done ->
+                                  givesUp
+                                      ? CompletableFuture.failedFuture(new CancellationException())
+                                      : CompletableFuture.completedFuture(done)));
         });
   }
 
@@ -127,6 +140,9 @@ final class Ledgers {
   }
 
   void settle() {
+    for (String node : applications.keySet()) {
+      world.until("a pool has a connection again", () -> run(node, false), done -> true);
+    }
     BooleanSupplier ended = () -> database.branches.values().stream().noneMatch(one -> one.listed);
     world.sim.runUntil("no branch stays prepared", ended, World.LIMIT);
     for (Branch branch : database.branches.values()) {

@@ -4,10 +4,12 @@ import dev.troupe.tx.sim.World;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,6 +58,9 @@ final class SimXaDatabase {
     Object call(String method, Object[] arguments) throws XAException;
   }
 
+  /** Of one pool; so few that transactions are refused. */
+  static final int MOST_CONNECTIONS = 2;
+
   private static final double FAILING = 0.04;
   private static final double BY_HAND = 0.2;
 
@@ -64,6 +69,7 @@ final class SimXaDatabase {
   Consumer<Branch> onForget = branch -> {};
 
   private final World world;
+  private final Map<Manager, Integer> inUse = new HashMap<>();
 
   /** A receipt is a place in this list, from 1. */
   private final List<TxId> receipts = new ArrayList<>();
@@ -100,7 +106,15 @@ final class SimXaDatabase {
 
   private final class Session {
     private final Manager manager;
+
+    /** From its start until it has ended in this session. */
     private TxId started;
+
+    private boolean prepared;
+    private boolean closed;
+
+    /** The database has dropped it. */
+    private boolean broken;
 
     Session(Manager manager) {
       this.manager = manager;
@@ -113,8 +127,33 @@ final class SimXaDatabase {
               switch (method) {
                 case "getConnection" -> stub(Connection.class, this::jdbc);
                 case "getXAResource" -> stub(XAResource.class, this::unreliably);
+                case "close" -> close();
                 default -> null;
               });
+    }
+
+    private Object close() {
+      leave();
+      closed = true;
+      return null;
+    }
+
+    private void start(TxId id) {
+      world.require(started == null, "a connection has one branch at a time", id);
+      int working = inUse.merge(manager, 1, Integer::sum);
+      world.require(working <= MOST_CONNECTIONS, "a pool keeps its limit", id);
+      if (prepared) {
+        world.count("connections used again");
+      }
+      started = id;
+      prepared = false;
+    }
+
+    private void leave() {
+      if (started != null) {
+        inUse.merge(manager, -1, Integer::sum);
+      }
+      started = null;
     }
 
     /** Of the connection, its description and its statements. */
@@ -122,9 +161,11 @@ final class SimXaDatabase {
       return switch (method) {
         case "getMetaData" -> stub(DatabaseMetaData.class, this::jdbc);
         case "createStatement" -> stub(Statement.class, this::jdbc);
+        case "prepareStatement" ->
+            stub(PreparedStatement.class, (call, any) -> jdbc(call, arguments));
         case "getDatabaseProductName" -> memory == Memory.BY_RECEIPT ? "PostgreSQL" : "other";
         case "getDatabaseMajorVersion" -> 15;
-        case "isValid" -> true;
+        case "isValid" -> !broken;
         case "executeQuery" -> {
           String value = query((String) arguments[0]);
           yield stub(ResultSet.class, (call, any) -> call.equals("next") ? true : value);
@@ -143,23 +184,26 @@ final class SimXaDatabase {
     }
 
     private Object unreliably(String method, Object[] arguments) throws XAException {
-      if (world.sim.random().nextDouble() >= FAILING) {
+      world.require(!closed, "nobody uses a connection that is closed", method);
+      if (!broken && world.sim.random().nextDouble() >= FAILING) {
         return xa(method, arguments);
       }
       if (method.equals("commit")) {
         branches.get(idOf(arguments[0])).commitUnanswered = true;
       }
-      if (!method.equals("recover") && world.sim.random().nextBoolean()) {
+      if (!broken && !method.equals("recover") && world.sim.random().nextBoolean()) {
         xa(method, arguments);
       }
+      broken |= world.sim.random().nextBoolean();
       throw new XAException(XAException.XAER_RMFAIL);
     }
 
     private Object xa(String method, Object[] arguments) throws XAException {
       switch (method) {
-        case "start" -> started = idOf(arguments[0]);
+        case "start" -> start(idOf(arguments[0]));
         case "prepare" -> {
           prepare((Xid) arguments[0]);
+          prepared = true;
           return XAResource.XA_OK;
         }
         case "recover" -> {
@@ -167,7 +211,15 @@ final class SimXaDatabase {
           listed.stream().filter(this::owns).forEach(own -> own.seenBy = manager);
           return listed.stream().map(branch -> branch.xid).toArray(Xid[]::new);
         }
-        case "commit", "rollback" -> end(find(arguments[0]), method.equals("commit"));
+        case "commit", "rollback" -> {
+          boolean isOwn = idOf(arguments[0]).equals(started);
+          if (!isOwn || prepared) {
+            end(find(arguments[0]), method.equals("commit"));
+          }
+          if (isOwn) {
+            leave();
+          }
+        }
         case "forget" -> {
           Branch branch = find(arguments[0]);
           onForget.accept(branch);

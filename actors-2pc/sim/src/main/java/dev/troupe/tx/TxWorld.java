@@ -42,7 +42,9 @@ final class TxWorld extends World {
       troupe.kryo.modules.tx-sim = "dev.troupe.tx.SimShardingKryo"
       troupe.replicated.part-bytes = 64 KiB
       troupe.tx { time-limit = 2s, vote-timeout = 1s, resend-interval = 60ms, snapshot-events = 25 }
-      """;
+      troupe.tx.pool { max-connections = %s, max-wait = 0 } # a simulation has one thread
+      """
+          .formatted(SimXaDatabase.MOST_CONNECTIONS);
 
   final boolean onGroup;
   final Site coordinator;

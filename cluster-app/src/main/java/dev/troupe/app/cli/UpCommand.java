@@ -85,7 +85,8 @@ final class UpCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       split = ",",
       description =
-          "Add a system that is off by default: craq (memcached), aurora (SQL) or vm (guests). "
+          "Add a system that is off by default: craq (memcached), aurora (SQL), vm (guests) "
+              + "or tx (a coordinator for applications). "
               + "It is remembered. Running nodes are restarted to add it.")
   private List<String> with = new ArrayList<>();
 

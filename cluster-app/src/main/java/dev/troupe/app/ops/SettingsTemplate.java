@@ -29,7 +29,8 @@ public final class SettingsTemplate {
           "zookeeper",
           "craq",
           "aurora",
-          "vmft");
+          "vmft",
+          "tx");
 
   /** Files of further keys, which the {@code reference.conf} of a section's module includes. */
   private static final Map<String, List<String>> INCLUDED =

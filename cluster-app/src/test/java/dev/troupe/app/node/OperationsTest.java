@@ -15,12 +15,14 @@ import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.tx.TxGauges;
 import dev.troupe.app.vm.VmMeters;
 import dev.troupe.aurora.session.SqlCounters;
 import dev.troupe.aurora.volume.VolumeCounters;
 import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.raft.RaftStatus.RoleName;
+import dev.troupe.tx.HostedCoordinator;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.GuestStatus;
 import java.io.PrintWriter;
@@ -233,7 +235,15 @@ class OperationsTest {
     page.add(certificateMeters());
     page.add(craqMeters());
     page.add(auroraAndVmMeters());
+    page.add(txMeters());
     page.check();
+  }
+
+  private static String txMeters() {
+    try (NodeMetrics metrics = new NodeMetrics()) {
+      TxGauges.bind(metrics.registry(), () -> new HostedCoordinator.Backlog(List.of(), List.of()));
+      return metrics.text(List.of());
+    }
   }
 
   /** The nodes of this test have the usual roles. */

@@ -70,7 +70,8 @@ class TemplateTest {
         "zookeeper",
         "craq",
         "aurora",
-        "vm"
+        "vm",
+        "tx"
       })
   void hasEveryKeyWithItsDefault(String section) throws IOException {
     TreeMap<String, Object> defaults = leaves(ConfigFactory.defaultReference(), section);
@@ -111,7 +112,7 @@ class TemplateTest {
     assertThat(troupe.toConfig().entrySet()).isEmpty();
     assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
         .isEqualTo(
-            "aurora craq frangipani gfs journal kv mapreduce net node raft redis shards vm webhdfs zookeeper");
+            "aurora craq frangipani gfs journal kv mapreduce net node raft redis shards tx vm webhdfs zookeeper");
   }
 
   @Test

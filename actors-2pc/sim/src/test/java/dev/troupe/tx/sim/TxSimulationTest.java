@@ -35,6 +35,7 @@ class TxSimulationTest {
             "commits at entities",
             "entities passivated",
             "branches ended by hand",
+            "connections used again",
             "heuristic outcomes",
             "unknown outcomes");
   }
