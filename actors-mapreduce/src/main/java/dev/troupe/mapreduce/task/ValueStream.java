@@ -11,12 +11,17 @@ final class ValueStream implements Iterable<Object> {
 
   private final Codec<Object> codec;
   private final Values values;
+
+  /** The values again if they are all equal; else null. */
+  private final Values.Repeated same;
+
   private boolean taken;
   private long count;
 
   ValueStream(Codec<Object> codec, Values values) {
     this.codec = codec;
     this.values = values;
+    same = values instanceof Values.Repeated equal ? equal : null;
   }
 
   @Override
@@ -38,21 +43,43 @@ final class ValueStream implements Iterable<Object> {
     private final ByteSource source = new ByteSource();
     private boolean ahead;
 
+    /** A number that comes so many more times. It cannot change, so it is made only once. */
+    private Object repeated;
+
+    private int repeats;
+
     @Override
     public boolean hasNext() {
+      if (repeats > 0) {
+        return true;
+      }
       ahead = ahead || values.next();
       return ahead;
     }
 
     @Override
     public Object next() {
+      if (repeats == 0) {
+        return read();
+      }
+      repeats--;
+      count++;
+      return repeated;
+    }
+
+    private Object read() {
       if (!hasNext()) {
         throw new NoSuchElementException("the key has no more values");
       }
       ahead = false;
       count++;
       source.set(values.array(), values.offset(), values.length());
-      return codec.read(source);
+      Object value = codec.read(source);
+      if (same != null && (value instanceof Long || value instanceof Integer)) {
+        repeated = value;
+        repeats = same.skipRest();
+      }
+      return value;
     }
   }
 }

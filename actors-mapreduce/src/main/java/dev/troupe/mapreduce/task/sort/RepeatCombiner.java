@@ -4,7 +4,7 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import java.util.function.BiConsumer;
 
 /** Shows a combiner one value as often as it was counted, and passes on the pairs that it makes. */
-final class RepeatCombiner implements RepeatCounts.Repeats, Values {
+final class RepeatCombiner implements RepeatCounts.Repeats, Values.Repeated {
 
   private final Combiner combiner;
   private final BiConsumer<ByteSink, ByteSink> pairs;
@@ -50,6 +50,13 @@ final class RepeatCombiner implements RepeatCounts.Repeats, Values {
     }
     left--;
     return true;
+  }
+
+  @Override
+  public int skipRest() {
+    int rest = left;
+    left = 0;
+    return rest;
   }
 
   @Override

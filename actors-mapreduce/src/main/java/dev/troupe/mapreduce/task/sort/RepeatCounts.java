@@ -35,7 +35,7 @@ final class RepeatCounts {
   private static final int FIRST_ENTRIES = 16;
 
   /** So many keys wait, so that the processor fetches their entries side by side. */
-  private static final int BATCH = 64;
+  private static final int BATCH = 256;
 
   /** At index n, the lowest n bytes. A table spares a branch that depends on the key. */
   private static final long[] LOW_BYTES = new long[2 * Long.BYTES];
@@ -47,6 +47,7 @@ final class RepeatCounts {
   private final Repeats repeats;
   private final int mostEntries;
   private final long[] waiting = new long[2 * BATCH];
+  private final int[] homes = new int[BATCH];
   private final ByteSink key = new ByteSink(ENTRY_BYTES);
   private final ByteSink value = new ByteSink(Long.BYTES);
   private long valueBits;
@@ -56,7 +57,7 @@ final class RepeatCounts {
   private boolean begun;
   private boolean ended;
 
-  @SuppressWarnings("UnusedVariable") // Keeps the compiler from dropping the reads of countWaiting.
+  @SuppressWarnings("UnusedVariable") // Keeps the compiler from dropping the reads of fetchHomes.
   private long touched;
 
   /** The limit in bytes includes the copy that is made while the table grows. */
@@ -136,12 +137,9 @@ final class RepeatCounts {
   }
 
   private void countWaiting() {
-    long sum = 0;
-    for (int i = 0; i < waitingLongs; i += 2) {
-      sum += table[home(waiting[i], waiting[i + 1])];
-    }
-    touched = sum;
-    for (int i = 0; i < waitingLongs; i += 2) {
+    fetchHomes();
+    int left = countAtHome();
+    for (int i = 0; i < left; i += 2) {
       int at = find(waiting[i], waiting[i + 1]);
       long entry = table[at + 1];
       if (entry != 0 && (entry & MOST_TIMES) != MOST_TIMES) {
@@ -151,6 +149,38 @@ final class RepeatCounts {
       }
     }
     waitingLongs = 0;
+  }
+
+  private void fetchHomes() {
+    long sum = 0;
+    for (int i = 0; i < waitingLongs; i += 2) {
+      int at = home(waiting[i], waiting[i + 1]);
+      homes[i >> 1] = at;
+      sum += table[at + 1];
+    }
+    touched = sum;
+  }
+
+  /**
+   * Counts the keys that are in the first entry that they may take, without a branch that could be
+   * mispredicted. Moves the others to the front, and returns where they end.
+   */
+  private int countAtHome() {
+    int left = 0;
+    for (int i = 0; i < waitingLongs; i += 2) {
+      long first = waiting[i];
+      long second = waiting[i + 1];
+      int at = homes[i >> 1];
+      long entry = table[at + 1];
+      long full = ((entry & MOST_TIMES) + 1) >>> LENGTH_SHIFT;
+      long differs = (table[at] ^ first) | ((entry ^ second) >>> LENGTH_SHIFT) | full;
+      int missed = (int) ((differs | -differs) >>> 63);
+      table[at + 1] = entry + 1 - missed;
+      waiting[left] = first;
+      waiting[left + 1] = second;
+      left += 2 * missed;
+    }
+    return left;
   }
 
   /** The index of the key's entry, or of the free one that it would take. */

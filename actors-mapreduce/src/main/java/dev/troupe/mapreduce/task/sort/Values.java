@@ -13,4 +13,10 @@ public interface Values {
   int offset();
 
   int length();
+
+  /** Values that are all equal. */
+  interface Repeated extends Values {
+    /** Goes past the values behind the current one, and returns how many they are. */
+    int skipRest();
+  }
 }
