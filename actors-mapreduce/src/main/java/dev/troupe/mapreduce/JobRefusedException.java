@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** A job was not taken, is not known, or nobody has answered; the message says why. */
 public final class JobRefusedException extends RuntimeException {
 
@@ -7,7 +9,8 @@ public final class JobRefusedException extends RuntimeException {
 
   private final boolean again;
 
-  JobRefusedException(boolean again, String message) {
+  @InternalApi
+  public JobRefusedException(boolean again, String message) {
     super(message);
     this.again = again;
   }

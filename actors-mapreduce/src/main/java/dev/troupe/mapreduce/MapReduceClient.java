@@ -36,7 +36,8 @@ public final class MapReduceClient {
   }
 
   /**
-   * Begins a job, which then runs by itself.
+   * Begins a job, which then runs by itself. Cancelling the stage ends the repeating of the
+   * request, but not a job that it has begun already.
    *
    * @param job its id: 1 to 80 letters, digits, '-', '_' and '.', as no other job ever has it. The
    *     same id again means the same job
@@ -82,7 +83,16 @@ public final class MapReduceClient {
   }
 
   private CompletionStage<JobStatus> one(RequestRepeater.Question question) {
-    return ask(question).thenApply(answer -> ((Job) answer).status());
+    CompletableFuture<ToClient> answer = ask(question).toCompletableFuture();
+    CompletableFuture<JobStatus> status = answer.thenApply(job -> ((Job) job).status());
+    var unused =
+        status.whenComplete(
+            (job, failure) -> {
+              if (status.isCancelled()) {
+                answer.cancel(false);
+              }
+            });
+    return status;
   }
 
   private CompletionStage<ToClient> ask(RequestRepeater.Question question) {

@@ -202,7 +202,9 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     long now = clock.monotonicNanos();
     for (Iterator<Open> all = open.values().iterator(); all.hasNext(); ) {
       Open asked = all.next();
-      if (now - asked.sinceNanos < asked.timeout.toNanos()) {
+      if (asked.answer.isCancelled()) {
+        all.remove();
+      } else if (now - asked.sinceNanos < asked.timeout.toNanos()) {
         send(asked);
       } else {
         all.remove();

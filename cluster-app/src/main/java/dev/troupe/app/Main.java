@@ -1,11 +1,14 @@
 package dev.troupe.app;
 
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.ops.CommandLane;
 import java.util.List;
 
 /** Where the JVM starts: {@code ./troupe ARGS} and every node's process come through here. */
 public final class Main {
+
+  private static final List<String> ASKING = List.of("list", "status", "logs", "kill");
 
   private Main() {}
 
@@ -17,6 +20,11 @@ public final class Main {
       System.setProperty("logback.configurationFile", "troupe-logback-silent.xml");
       if (args.length > 0 && List.of("gfs", "mr").contains(args[0])) {
         CommandLane.prepare();
+        if (args[0].equals("mr") && args.length > 1 && !ASKING.contains(args[1])) {
+          JobClient.prepare(); // a command that runs a job mostly opens no lane
+        } else {
+          CommandLane.readDefaults();
+        }
       }
     }
     int status = TroupeCommand.commandLineFor(args).execute(args);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,31 @@ class JobEndsTest {
       jobs.putText("/text", 100);
       jobs.world.trouble.begin(Duration.ofSeconds(2), 1);
       refused(jobs, "job", SPEC, "the simulated file system does not answer");
+    }
+  }
+
+  @Test
+  void aRequestThatIsCancelledIsNotRepeated() {
+    try (OneOwner jobs = world()) {
+      jobs.putText("/text", 100);
+      jobs.world.trouble.begin(Duration.ofMillis(10), 1);
+      JobSpec other = OneOwner.spec("/text", "/other");
+      BooleanSupplier cancel =
+          jobs.ask(
+              client -> {
+                client.submit("repeated", other);
+                var stage = client.submit("cancelled", SPEC).toCompletableFuture();
+                return CompletableFuture.<BooleanSupplier>completedFuture(
+                    () -> stage.cancel(false));
+              });
+      jobs.world.sim.runFor(Duration.ofSeconds(1));
+      assertThat(cancel.getAsBoolean()).isTrue();
+      jobs.world.sim.runFor(Duration.ofMillis(500));
+      jobs.world.trouble.heal();
+      jobs.world.sim.runFor(Duration.ofSeconds(10));
+      assertThat(jobs.ask(MapReduceClient::list))
+          .extracting(JobStatus::job)
+          .containsOnly("repeated");
     }
   }
 

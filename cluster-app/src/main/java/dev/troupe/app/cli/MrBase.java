@@ -23,7 +23,7 @@ abstract class MrBase implements Callable<Integer> {
 
   @Spec CommandSpec spec;
 
-  @ParentCommand private MrCommand mr;
+  @ParentCommand MrCommand mr;
 
   @Option(names = "--json", description = "Print one JSON object and nothing else.")
   boolean json;

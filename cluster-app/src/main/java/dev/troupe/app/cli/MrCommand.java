@@ -1,6 +1,8 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.MapReduceConnection;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,22 +19,27 @@ import picocli.CommandLine.Spec;
       "Inputs are files, folders, or quoted patterns with *, ?, [abc], {a,b} and **.",
       "The output folder must not exist. It appears at the end, with files part-*.",
       "Ctrl-C ends the job, unless it was started with --background."
-    },
-    subcommands = {
-      MrJobCommands.Run.class,
-      MrStreamingCommand.class,
-      MrJobCommands.Words.class,
-      MrJobCommands.Index.class,
-      MrJobCommands.Find.class,
-      MrJobCommands.Sorted.class,
-      MrJobCommands.Urls.class,
-      MrJobCommands.Ranks.class,
-      MrStatusCommands.Jobs.class,
-      MrStatusCommands.Status.class,
-      MrLogsCommand.class,
-      MrStatusCommands.Kill.class,
     })
-final class MrCommand implements Runnable {
+class MrCommand implements Runnable {
+
+  /** With all its commands. */
+  @Command(
+      name = "mr",
+      subcommands = {
+        MrJobCommands.Run.class,
+        MrStreamingCommand.class,
+        MrJobCommands.Words.class,
+        MrJobCommands.Index.class,
+        MrJobCommands.Find.class,
+        MrJobCommands.Sorted.class,
+        MrJobCommands.Urls.class,
+        MrJobCommands.Ranks.class,
+        MrStatusCommands.Jobs.class,
+        MrStatusCommands.Status.class,
+        MrLogsCommand.class,
+        MrStatusCommands.Kill.class,
+      })
+  static final class All extends MrCommand {}
 
   @Spec private CommandSpec spec;
 
@@ -40,6 +47,10 @@ final class MrCommand implements Runnable {
 
   MapReduceConnection connect() {
     return MapReduceConnection.open(cluster.require());
+  }
+
+  Optional<JobClient> throughNode() {
+    return JobClient.throughNode(cluster.require());
   }
 
   @Override

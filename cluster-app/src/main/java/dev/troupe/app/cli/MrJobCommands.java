@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobRequest;
 import dev.troupe.app.mapreduce.JobStart;
@@ -34,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +92,9 @@ final class MrJobCommands {
     @Override
     final int execute() throws IOException, InterruptedException {
       if (!local) {
-        return super.execute();
+        try (JobClient client = mr.throughNode().orElse(null)) {
+          return client == null ? super.execute() : start(client);
+        }
       } else if (background) {
         throw new ParameterException(
             spec.commandLine(), "--background needs a cluster, not --local");
@@ -139,34 +143,36 @@ final class MrJobCommands {
 
     @Override
     final int speak(MapReduceConnection connection) throws IOException, InterruptedException {
+      return start(JobClient.of(connection));
+    }
+
+    private int start(JobClient client) throws IOException, InterruptedException {
       JobRequest request = checkedRequest();
       try (JobLoader loader = loaderOf(request)) {
         Optional<Chain> chain = loader.chain(request.job());
         return chain.isPresent()
-            ? run(connection, chain.get(), request, loader)
+            ? run(client, chain.get(), request, loader)
             : watch(
-                connection,
-                noted(new JobStart(connection).submit(request, loader, sideFiles(), parameters)));
+                client,
+                noted(new JobStart(client).submit(request, loader, sideFiles(), parameters)));
       }
     }
 
-    private int run(
-        MapReduceConnection connection, Chain chain, JobRequest request, JobLoader loader)
+    private int run(JobClient client, Chain chain, JobRequest request, JobLoader loader)
         throws IOException, InterruptedException {
       if (background) {
         throw new ParameterException(
             spec.commandLine(), "this command drives the chain's jobs, so it has no --background");
       }
-      sayPage(connection.page().map(JobsPanel::address));
+      sayPage(client.page().map(JobsPanel::address));
       Thread command = Thread.currentThread();
       CountDownLatch cleanedUp = new CountDownLatch(1);
       Thread stop = new Thread(() -> stop(command, cleanedUp), "troupe-chain-stop");
       Runtime.getRuntime().addShutdownHook(stop);
       try {
-        JobSubmission.Watch watch =
-            step -> new JobWatch(connection.jobs(), err()).untilEnd(noted(step));
+        JobSubmission.Watch watch = step -> new JobWatch(client, err()).untilEnd(noted(step));
         return told(
-            new JobStart(connection).run(chain, request, loader, sideFiles(), parameters, watch));
+            new JobStart(client).run(chain, request, loader, sideFiles(), parameters, watch));
       } catch (InterruptedException e) {
         err().println("\ntroupe: the chain was ended");
         err().flush();
@@ -196,16 +202,15 @@ final class MrJobCommands {
       }
     }
 
-    private int watch(MapReduceConnection connection, JobStatus begun)
-        throws IOException, InterruptedException {
-      sayPage(connection.page().map(node -> JobsPanel.address(node, begun.job())));
+    private int watch(JobClient client, JobStatus begun) throws IOException, InterruptedException {
+      sayPage(client.page().map(node -> JobsPanel.address(node, begun.job())));
       if (background) {
         return told(begun);
       }
-      Thread kill = new Thread(() -> kill(connection, begun.job()), "troupe-job-kill");
+      Thread kill = new Thread(() -> kill(client, begun.job()), "troupe-job-kill");
       Runtime.getRuntime().addShutdownHook(kill);
       try {
-        return told(new JobWatch(connection.jobs(), err()).untilEnd(begun));
+        return told(new JobWatch(client, err()).untilEnd(begun));
       } finally {
         callOff(kill);
       }
@@ -222,12 +227,9 @@ final class MrJobCommands {
     }
 
     /** Ctrl-C has come. */
-    private static void kill(MapReduceConnection connection, String job) {
+    private static void kill(JobClient client, String job) {
       try {
-        connection
-            .jobs()
-            .kill(job)
-            .toCompletableFuture()
+        CompletableFuture.supplyAsync(() -> client.kill(job))
             .get(KILL_LIMIT_MILLIS, TimeUnit.MILLISECONDS);
         System.err.println("\ntroupe: the job " + job + " was ended");
       } catch (ExecutionException | TimeoutException | InterruptedException e) {

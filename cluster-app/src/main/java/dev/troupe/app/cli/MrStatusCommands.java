@@ -3,6 +3,7 @@ package dev.troupe.app.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.mapreduce.JobJson;
 import dev.troupe.app.mapreduce.JobWatch;
 import dev.troupe.app.mapreduce.MapReduceConnection;
@@ -114,7 +115,7 @@ final class MrStatusCommands {
     @Override
     JobStatus ask(MapReduceConnection connection) throws InterruptedException {
       JobStatus dying = GfsConnection.await(connection.jobs().kill(job));
-      return new JobWatch(connection.jobs(), err()).untilEnd(dying);
+      return new JobWatch(JobClient.of(connection), err()).untilEnd(dying);
     }
   }
 }

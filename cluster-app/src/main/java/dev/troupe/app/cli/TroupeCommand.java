@@ -8,6 +8,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Spec;
       BackupCommands.Save.class,
       BackupCommands.Load.class,
       GfsCommand.class,
-      MrCommand.class,
+      MrCommand.All.class,
       FsCommand.class,
       ZkCommand.class,
       SqlCommand.class,
@@ -55,14 +57,24 @@ public final class TroupeCommand extends RootCommand implements Runnable {
    */
   @InternalApi
   public static CommandLine commandLineFor(String... args) {
-    for (Class<?> command : TroupeCommand.class.getAnnotation(Command.class).subcommands()) {
-      if (args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0])) {
-        // Picocli applies a command's model transformer only if we make the CommandLine.
-        CommandLine named = new CommandLine(command);
-        return configured(new CommandLine(new RootCommand()).addSubcommand(named));
-      }
+    Optional<Class<?>> command = below(TroupeCommand.class, args, 0);
+    if (command.isEmpty()) {
+      return commandLine();
     }
-    return commandLine();
+    // Picocli applies a command's model transformer only if we make the CommandLine.
+    CommandLine named =
+        command
+            .filter(MrCommand.All.class::equals)
+            .flatMap(mr -> below(mr, args, 1))
+            .map(one -> new CommandLine(new MrCommand()).addSubcommand(new CommandLine(one)))
+            .orElseGet(() -> new CommandLine(command.get()));
+    return configured(new CommandLine(new RootCommand()).addSubcommand(named));
+  }
+
+  private static Optional<Class<?>> below(Class<?> parent, String[] args, int at) {
+    return Arrays.stream(parent.getAnnotation(Command.class).subcommands())
+        .filter(one -> at < args.length && one.getAnnotation(Command.class).name().equals(args[at]))
+        .findFirst();
   }
 
   private static CommandLine configured(CommandLine root) {

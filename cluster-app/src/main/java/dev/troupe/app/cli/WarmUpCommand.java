@@ -86,6 +86,7 @@ final class WarmUpCommand implements Callable<Integer> {
         throw new CommandFailure(ExitCode.FAILED, "the node was not ready within " + LIMIT);
       }
       useOnce(file, status);
+      TroupeCommand.commandLineFor("mr", "sort").parseArgs("mr", "sort", "-Da=b", "/a", "/b");
       JobStartWarmUp.run(KnownCluster.of(file), "/a");
       useFrangipani(file);
       useZooKeeper(file);

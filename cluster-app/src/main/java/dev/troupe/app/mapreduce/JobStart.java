@@ -4,7 +4,6 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
-import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -13,6 +12,7 @@ import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.files.PathPattern;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,13 +24,16 @@ import java.util.stream.Stream;
 /** Describes a job, brings its jars and side files into GFS, and has it run. */
 public final class JobStart {
 
-  private final MapReduceConnection connection;
-  private final GfsJobFiles files;
+  private final JobClient client;
 
   /** Starts jobs of this cluster. */
   public JobStart(MapReduceConnection connection) {
-    this.connection = connection;
-    this.files = new GfsJobFiles(connection.files().gfs(), connection.files().system());
+    this(JobClient.of(connection));
+  }
+
+  /** The same. */
+  public JobStart(JobClient client) {
+    this.client = client;
   }
 
   /**
@@ -67,15 +70,15 @@ public final class JobStart {
       Map<String, Path> sideFiles,
       Map<String, String> parameters) {
     try {
-      return submission(request, loader, sideFiles)
-          .begin(
-              loader.job(request.job()),
-              request.inputs(),
-              request.output(),
-              parameters,
-              this::expanded)
-          .toCompletableFuture()
-          .join();
+      JobSubmission.Prepared job =
+          submission(request, loader, sideFiles)
+              .prepare(
+                  loader.job(request.job()),
+                  request.inputs(),
+                  request.output(),
+                  parameters,
+                  this::expanded);
+      return client.submit(job.id(), job.spec());
     } catch (CompletionException e) {
       throw unwrapped(e);
     }
@@ -83,10 +86,11 @@ public final class JobStart {
 
   /** The position of an input tells its mapper, so such a job keeps its patterns. */
   private JobSpec expanded(JobSpec spec) {
-    if (spec.mapper().equals(MapperInputs.SEVERAL)) {
+    if (spec.mapper().equals(MapperInputs.SEVERAL)
+        || spec.inputs().stream().noneMatch(PathPattern::isPattern)) {
       return spec;
     }
-    GfsGlob glob = new GfsGlob(connection.files().gfs());
+    GfsGlob glob = new GfsGlob(client.connection().files().gfs());
     return spec.withInputs(
         spec.inputs().stream().flatMap(path -> glob.forJob(path).stream()).toList());
   }
@@ -111,7 +115,10 @@ public final class JobStart {
   private JobSubmission submission(
       JobRequest request, JobLoader loader, Map<String, Path> sideFiles) {
     return new JobSubmission(
-        files, connection.jobs(), loader, new JobAttachments(request.jars(), sideFiles));
+        new JobClientFiles(client),
+        () -> client.connection().jobs(),
+        loader,
+        new JobAttachments(request.jars(), sideFiles));
   }
 
   private static RuntimeException unwrapped(CompletionException failure) {

@@ -2,12 +2,13 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.Place;
 import dev.troupe.mapreduce.GfsJobFiles;
-import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.cluster.JobAttachments;
 import dev.troupe.mapreduce.cluster.JobPreparation;
+import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.task.JobLoader;
-import dev.troupe.mapreduce.task.TaskFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +22,24 @@ public final class JobStartWarmUp {
   private JobStartWarmUp() {}
 
   /** Takes the sample for a sort of this file in GFS. The cluster needs no worker. */
-  public static void run(KnownCluster cluster, String input) throws IOException, TaskFailure {
+  public static void run(KnownCluster cluster, String input) throws IOException {
     String sort = Sort.class.getName();
     try (MapReduceConnection connection =
             new MapReduceConnection(GfsConnection.open(cluster), List.of(), List.of());
         JobLoader loader = new JobLoader(Optional.empty())) {
       connection.jobs().status(JobPreparation.newId(sort));
       GfsConnection files = connection.files();
-      JobSpec spec = loader.describe(sort, List.of(input), "/sorted", Map.of(), Optional.empty());
-      JobPreparation.withBounds(
-          spec, loader.classes(spec), new GfsJobFiles(files.gfs(), files.system()));
+      GfsJobFiles gfs = new GfsJobFiles(files.gfs(), files.system());
+      Place node = cluster.places().get(0);
+      JobSocket socket =
+          JobSocket.open(
+              node.data(), node.name(), node.http(), gfs, JobSocket.Registry.of(connection::jobs));
+      try (socket;
+          JobClient client = JobClient.throughNode(cluster).orElse(JobClient.of(connection))) {
+        JobClient.prepare();
+        new JobSubmission(new JobClientFiles(client), connection::jobs, loader, JobAttachments.NONE)
+            .prepare(new Sort(), List.of(input), "/sorted", Map.of(), spec -> spec);
+      }
     }
   }
 }

@@ -1,12 +1,11 @@
 package dev.troupe.app.mapreduce;
 
+import dev.troupe.app.CommandFailure;
 import dev.troupe.app.Screen;
-import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
-import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.TaskCount;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -29,11 +28,11 @@ public final class JobWatch {
   private static final int PERCENT = 100;
   private static final int BAR = 10;
 
-  private final MapReduceClient jobs;
+  private final JobClient jobs;
   private final Screen screen;
 
   /** Shows jobs of this cluster. */
-  public JobWatch(MapReduceClient jobs, PrintWriter err) {
+  public JobWatch(JobClient jobs, PrintWriter err) {
     this.jobs = jobs;
     this.screen = new Screen(err, Progress.isTerminal(), PLAIN_INTERVAL);
   }
@@ -65,9 +64,12 @@ public final class JobWatch {
     long began = System.nanoTime();
     while (true) {
       try {
-        return GfsConnection.await(jobs.status(last.job()));
-      } catch (JobRefusedException e) {
-        if (!e.mayAskAgain() || System.nanoTime() - began > SILENCE.toNanos()) {
+        return jobs.status(last.job());
+      } catch (JobRefusedException | CommandFailure e) {
+        boolean lasting = e instanceof JobRefusedException refused && !refused.mayAskAgain();
+        if (lasting
+            || Thread.currentThread().isInterrupted()
+            || System.nanoTime() - began > SILENCE.toNanos()) {
           throw e;
         }
         screen.line("  " + e.getMessage() + "; the job goes on when it is back");

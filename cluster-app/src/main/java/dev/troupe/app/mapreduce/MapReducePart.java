@@ -15,7 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows MapReduce in the status and the metrics of the node with this name. */
-record MapReducePart(String name, MapReduceNode node) implements NodeService.Running {
+record MapReducePart(String name, MapReduceNode node, JobSocket socket)
+    implements NodeService.Running {
 
   @Override
   public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
@@ -49,6 +50,7 @@ record MapReducePart(String name, MapReduceNode node) implements NodeService.Run
 
   @Override
   public void close() {
+    socket.close();
     node.stop();
   }
 }

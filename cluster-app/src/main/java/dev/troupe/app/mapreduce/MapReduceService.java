@@ -5,6 +5,8 @@ import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.MapReduceSettings;
 import dev.troupe.mapreduce.TaskLogFolder;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
@@ -70,8 +72,17 @@ public final class MapReduceService implements NodeService {
     int slots = slots(MapReduceSettings.of(node.system().settings().config()), node.settings());
     // Users' classes come in a jar, and never run in the node's JVM or see its class path.
     WorkerSettings worker = new WorkerSettings(slots, ClassPathJobs.BUILT_IN, true);
+    MapReduceNode started = MapReduceNode.start(node.system(), Optional.of(worker));
+    GfsJobFiles files = new GfsJobFiles(GfsNode.get(node.system()).client(), node.system());
     return new MapReducePart(
-        node.settings().name(), MapReduceNode.start(node.system(), Optional.of(worker)));
+        node.settings().name(),
+        started,
+        JobSocket.open(
+            node.settings().data(),
+            node.settings().name(),
+            node.settings().httpPort(),
+            files,
+            JobSocket.Registry.of(started::client)));
   }
 
   @Override

@@ -45,6 +45,11 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
     LoggerFactory.getILoggerFactory();
     // A job that runs in this process may bring an SLF4J of its own.
     System.clearProperty("slf4j.provider");
+  }
+
+  /** Begins to read the settings that {@link #open} needs. */
+  @InternalApi
+  public static void readDefaults() {
     // The library keeps the result. A failure comes again when it is asked.
     var unused = CompletableFuture.runAsync(() -> ConfigFactory.defaultReference(LOADER));
   }

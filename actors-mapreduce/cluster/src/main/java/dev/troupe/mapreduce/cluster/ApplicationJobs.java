@@ -26,15 +26,15 @@ record ApplicationJobs(ActorSystem<?> system, Gfs gfs, MapReduceClient client) {
   CompletionStage<JobStatus> submit(
       Job job, List<String> inputs, String outputFolder, Map<String, String> parameters) {
     return CompletableFuture.supplyAsync(
-            () -> submission().begin(job, inputs, outputFolder, parameters, spec -> spec),
+            () -> submission().prepare(job, inputs, outputFolder, parameters, spec -> spec),
             system.dispatchers().lookup(DispatcherSelector.blocking()))
-        .thenCompose(accepted -> accepted);
+        .thenCompose(ready -> client.submit(ready.id(), ready.spec()));
   }
 
   JobSubmission submission() {
     return new JobSubmission(
         new GfsJobFiles(gfs, system),
-        client,
+        () -> client,
         JobLoader.of(system.dynamicAccess().classLoader()),
         JobAttachments.NONE);
   }

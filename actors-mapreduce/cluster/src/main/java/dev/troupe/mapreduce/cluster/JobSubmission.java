@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
@@ -28,7 +29,10 @@ import org.slf4j.LoggerFactory;
  */
 @InternalApi
 public record JobSubmission(
-    JobFiles files, MapReduceClient client, JobLoader loader, JobAttachments attachments) {
+    JobFiles files,
+    Supplier<MapReduceClient> client,
+    JobLoader loader,
+    JobAttachments attachments) {
 
   private static final long CLEAN_UP_SECONDS = 10;
 
@@ -37,12 +41,15 @@ public record JobSubmission(
     JobStatus untilEnd(JobStatus begun) throws InterruptedException;
   }
 
+  /** A job that can be submitted under this id. */
+  public record Prepared(String id, JobSpec spec) {}
+
   /**
-   * Begins a job. The stage completes when the registry has accepted it.
+   * Describes a job, and brings its attachments into GFS.
    *
    * @param adjust may change the job once it is described
    */
-  public CompletionStage<JobStatus> begin(
+  public Prepared prepare(
       Job job,
       List<String> inputs,
       String output,
@@ -61,7 +68,7 @@ public record JobSubmission(
       }
       throw e;
     }
-    return client.submit(id, spec);
+    return new Prepared(id, spec);
   }
 
   private JobSpec describe(
@@ -126,12 +133,14 @@ public record JobSubmission(
         throws InterruptedException {
       JobSpec spec = withBounds(describe(job, inputs, output, parameters, folder));
       String id = JobPreparation.newId(job.getClass().getName());
-      JobStatus begun = await(client.submit(id, spec));
+      JobStatus begun = await(client.get().submit(id, spec));
       try {
         return watch.untilEnd(begun);
       } catch (InterruptedException | RuntimeException e) {
         // Until it has ended, it may still put its output into the folder that is deleted next.
-        cleanUp(client.kill(id).thenCompose(dying -> client.whenEnded(id)), "end the job " + id);
+        cleanUp(
+            client.get().kill(id).thenCompose(dying -> client.get().whenEnded(id)),
+            "end the job " + id);
         throw e;
       }
     }

@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Messages over a socket: a mark, the length, and the bytes of a record. */
-final class Frames {
+@InternalApi
+public final class Frames {
 
   /** So that anything else that gets into it is known for what it is. */
   private static final int MARK = 0x74726f75;
@@ -23,17 +25,17 @@ final class Frames {
   private Frames() {}
 
   /** Writes records of one type. Safe for several threads. */
-  static final class Writer<T> {
+  public static final class Writer<T> {
     private final WritableByteChannel out;
     private final Codec<T> codec;
     private final ByteSink bytes = new ByteSink(MOST);
 
-    Writer(WritableByteChannel out, Class<T> type) {
+    public Writer(WritableByteChannel out, Class<T> type) {
       this.out = out;
       codec = Codecs.of(type);
     }
 
-    synchronized void write(T message) throws IOException {
+    public synchronized void write(T message) throws IOException {
       bytes.clear();
       codec.write(message, bytes);
       ByteBuffer frame = ByteBuffer.allocate(HEAD + bytes.length());
@@ -45,11 +47,11 @@ final class Frames {
   }
 
   /** Reads records of one type. */
-  static final class Reader<T> {
+  public static final class Reader<T> {
     private final ReadableByteChannel in;
     private final Codec<T> codec;
 
-    Reader(ReadableByteChannel in, Class<T> type) {
+    public Reader(ReadableByteChannel in, Class<T> type) {
       this.in = in;
       codec = Codecs.of(type);
     }
@@ -60,7 +62,7 @@ final class Frames {
      * @throws EOFException if the other side has closed the socket
      * @throws BreachException if what comes is no message
      */
-    T read() throws IOException {
+    public T read() throws IOException {
       ByteBuffer head = next(HEAD);
       int mark = head.getInt(0);
       int length = mark == MARK ? head.getInt(Integer.BYTES) : -1;

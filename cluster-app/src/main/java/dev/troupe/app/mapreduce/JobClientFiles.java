@@ -1,0 +1,113 @@
+package dev.troupe.app.mapreduce;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.mapreduce.JobCall.Answer;
+import dev.troupe.app.mapreduce.JobCall.Kind;
+import dev.troupe.gfs.FileChunk;
+import dev.troupe.mapreduce.GfsJobFiles;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import org.apache.pekko.Done;
+
+/**
+ * GFS for a command that starts a job. What a usual job needs goes through the client's socket, and
+ * blocks; the rest takes the data lane.
+ */
+record JobClientFiles(JobClient client) implements JobFiles {
+
+  private JobFiles lane() {
+    GfsConnection files = client.connection().files();
+    return new GfsJobFiles(files.gfs(), files.system());
+  }
+
+  @Override
+  public CompletionStage<List<InputFile>> inputs(List<String> paths) {
+    Optional<Answer> answer = client.call(JobCall.of(Kind.INPUTS, paths, JobCall.NO_BYTES));
+    return answer.isPresent() ? completedFuture(answer.get().files()) : lane().inputs(paths);
+  }
+
+  @Override
+  public CompletionStage<byte[]> head(JobSpec job, Split split) {
+    Optional<Answer> answer = client.call(JobCall.of(Kind.HEAD, job, split, JobCall.NO_BYTES));
+    return answer.isPresent() ? completedFuture(answer.get().bytes()) : lane().head(job, split);
+  }
+
+  @Override
+  public CompletionStage<byte[]> head(String path, int bytes) {
+    return lane().head(path, bytes);
+  }
+
+  @Override
+  public CompletionStage<Done> fetch(
+      JobSpec job, Split split, byte[] head, Path to, LongConsumer progress) {
+    Optional<Answer> answer = client.call(JobCall.of(Kind.FETCH, job, split, head));
+    if (answer.isEmpty()) {
+      return lane().fetch(job, split, head, to, progress);
+    }
+    try {
+      Files.write(to, answer.get().bytes());
+      return completedFuture(Done.getInstance());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public CompletionStage<Done> fetch(String path, Path to) {
+    return lane().fetch(path, to);
+  }
+
+  @Override
+  public CompletionStage<Done> save(Path from, String path, LongConsumer progress) {
+    try {
+      if (Files.isRegularFile(from)
+          && Files.size(from) <= JobCall.MOST_BYTES
+          && client
+              .call(JobCall.of(Kind.WRITE, List.of(path), Files.readAllBytes(from)))
+              .isPresent()) {
+        return completedFuture(Done.getInstance());
+      }
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    return lane().save(from, path, progress);
+  }
+
+  @Override
+  public CompletionStage<Map<String, List<FileChunk>>> chunks(Collection<String> paths) {
+    return lane().chunks(paths);
+  }
+
+  @Override
+  public CompletionStage<Boolean> exists(String path) {
+    return lane().exists(path);
+  }
+
+  @Override
+  public CompletionStage<Done> move(String from, String to, boolean overwrite) {
+    return lane().move(from, to, overwrite);
+  }
+
+  @Override
+  public CompletionStage<Done> delete(String path) {
+    return lane().delete(path);
+  }
+
+  @Override
+  public CompletionStage<List<String>> names(String folder) {
+    return lane().names(folder);
+  }
+}

@@ -1,0 +1,299 @@
+package dev.troupe.app.mapreduce;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.app.mapreduce.JobCall.Kind;
+import dev.troupe.app.ops.Place;
+import dev.troupe.mapreduce.JobFiles;
+import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobRefusedException;
+import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.TaskCount;
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.jobs.Sort;
+import dev.troupe.mapreduce.task.Split;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.pekko.Done;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A command and the socket of a node whose registry and file system are made up. */
+@Timeout(120)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "temporary folders elsewhere have long paths")
+class JobSocketTest {
+
+  private static final Duration LONG = Duration.ofMinutes(2);
+  private static final Duration SHORT = Duration.ofMillis(200);
+  private static final JobLink.Limits PATIENT = new JobLink.Limits(LONG, LONG);
+  private static final String LANE = "the data lane was asked";
+  private static final JobSpec SPEC =
+      JobBuilder.describe(new Sort(), List.of("/in"), "/out", Map.of("é", "\0"), Optional.empty());
+  private static final JobStatus STATUS =
+      new JobStatus(
+          "job",
+          "Sort",
+          "/out",
+          JobPhase.MAPPING,
+          new TaskCount(4, 2, 1, 0.4),
+          new TaskCount(2, 0, 0, 0),
+          3,
+          1,
+          new TreeMap<>(Map.of("words", -1L)),
+          "none",
+          5,
+          6);
+
+  @TempDir Path folder;
+  private Place node;
+  private final List<AutoCloseable> opened = new ArrayList<>();
+  private final BlockingQueue<JobCall> asked = new LinkedBlockingQueue<>();
+  private final Map<String, byte[]> gfs = new ConcurrentHashMap<>();
+  private volatile CompletableFuture<JobStatus> answer = completedFuture(STATUS);
+
+  @BeforeEach
+  void place() throws IOException {
+    node = placeIn("n1");
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable one : opened) {
+      one.close();
+    }
+  }
+
+  private Place placeIn(String name) throws IOException {
+    return new Place("n1", Files.createDirectory(folder.resolve(name)), 1, 2, 3);
+  }
+
+  private Path path() {
+    return JobSocket.path(node.data(), node.name(), node.http());
+  }
+
+  private JobSocket open() {
+    Class<?>[] types = {JobFiles.class};
+    JobFiles files =
+        (JobFiles) Proxy.newProxyInstance(getClass().getClassLoader(), types, this::inGfs);
+    JobSocket.Registry registry =
+        call -> {
+          asked.add(call);
+          return answer;
+        };
+    JobSocket socket = JobSocket.open(node.data(), node.name(), node.http(), files, registry);
+    opened.add(socket);
+    return socket;
+  }
+
+  private Object inGfs(Object proxy, Method method, Object[] arguments) throws IOException {
+    switch (method.getName()) {
+      case "write" -> gfs.put((String) arguments[0], (byte[]) arguments[1]);
+      case "fetch" -> Files.write((Path) arguments[3], gfs.get(((Split) arguments[1]).path()));
+      default -> {
+        return failedFuture(new IOException("no such file"));
+      }
+    }
+    return completedFuture(Done.getInstance());
+  }
+
+  private Optional<JobClient> command(Place place, JobLink.Limits limits) {
+    Optional<JobClient> client =
+        JobClient.through(
+            place,
+            limits,
+            () -> {
+              throw new IllegalStateException(LANE);
+            });
+    client.ifPresent(opened::add);
+    return client;
+  }
+
+  private JobClient command() {
+    return command(node, PATIENT).orElseThrow();
+  }
+
+  /** A socket at which nobody accepts. Its file stays when it is closed, as after kill -9. */
+  private ServerSocketChannel bound() throws IOException {
+    Files.createDirectories(path().getParent());
+    ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    opened.add(server);
+    return server.bind(UnixDomainSocketAddress.of(path()));
+  }
+
+  private static <T> FutureTask<T> begun(FutureTask<T> task) {
+    new Thread(task).start();
+    return task;
+  }
+
+  @Test
+  void aJobAndItsStatusArriveUnchanged() {
+    open();
+    JobClient client = command();
+    assertThat(List.of(client.submit("job", SPEC), client.status("job"), client.kill("job")))
+        .containsOnly(STATUS);
+    assertThat(asked)
+        .extracting(JobCall::kind)
+        .containsExactly(Kind.SUBMIT, Kind.STATUS, Kind.KILL);
+    assertThat(asked).extracting(JobCall::names).containsOnly(List.of("job"));
+    assertThat(asked.remove().spec()).contains(SPEC);
+  }
+
+  @Test
+  void soDoFilesUpToTheLimit() throws IOException {
+    open();
+    JobFiles files = new JobClientFiles(command());
+    byte[] bytes = new byte[JobCall.MOST_BYTES];
+    new Random(1).nextBytes(bytes);
+    Path jar = Files.write(folder.resolve("jar"), bytes);
+    Path copy = folder.resolve("copy");
+    Split split = new Split("/jar", 0, 1, 1);
+
+    files.save(jar, "/jar", done -> {});
+    files.fetch(SPEC, split, JobCall.NO_BYTES, copy, done -> {});
+    assertThat(Files.mismatch(jar, copy)).isEqualTo(-1);
+    assertThat(path().getParent().toFile().list()).as("only the socket").hasSize(1);
+
+    gfs.put("/jar", new byte[JobCall.MOST_BYTES + 1]);
+    Files.write(jar, gfs.get("/jar"));
+    assertThatThrownBy(() -> files.save(jar, "/large", done -> {})).hasMessage(LANE);
+    assertThatThrownBy(() -> files.fetch(SPEC, split, JobCall.NO_BYTES, copy, done -> {}))
+        .hasMessage(LANE);
+  }
+
+  @Test
+  void onlyAFinalRefusalIsNotAskedAgain() {
+    open();
+    JobClient client = command();
+    answer = failedFuture(new JobRefusedException(false, "/out exists"));
+    assertThatThrownBy(() -> client.submit("job", SPEC))
+        .isInstanceOf(JobRefusedException.class)
+        .hasMessage("/out exists");
+    answer = failedFuture(new JobRefusedException(true, "the client was closed"));
+    assertThatThrownBy(() -> client.submit("job", SPEC)).hasMessage(LANE);
+  }
+
+  @Test
+  void afterAFailureAllCallsTakeTheDataLane() {
+    open();
+    JobClient client = command();
+    assertThatThrownBy(() -> new JobClientFiles(client).inputs(List.of("/in"))).hasMessage(LANE);
+    assertThatThrownBy(() -> client.status("job")).hasMessage(LANE);
+    assertThat(asked).isEmpty();
+  }
+
+  @Test
+  void soDoTheyWhenTheNodeStops() throws Exception {
+    JobSocket socket = open();
+    JobClient client = command();
+    answer = new CompletableFuture<>();
+    FutureTask<JobStatus> waiting = begun(new FutureTask<>(() -> client.status("job")));
+    asked.take();
+    socket.close();
+    assertThatThrownBy(waiting::get).cause().hasMessage(LANE);
+    assertThat(node.data()).isEmptyDirectory();
+  }
+
+  @Test
+  void aNodeStopsSubmittingWhenItsCommandHasEnded() throws Exception {
+    open();
+    JobClient client = command();
+    answer = new CompletableFuture<>();
+    begun(new FutureTask<>(() -> client.submit("job", SPEC)));
+    asked.take();
+    client.close();
+    assertThatThrownBy(answer::get).isInstanceOf(CancellationException.class);
+  }
+
+  @Test
+  void aFrozenNodeIsPassedOver() throws IOException {
+    bound();
+    assertThat(command(node, new JobLink.Limits(SHORT, LONG))).isEmpty();
+  }
+
+  @Test
+  void aNodeThatWakesUpDropsTheCallThatWasGivenUp() throws Exception {
+    JobSocket socket = open();
+    Files.delete(path());
+    ServerSocketChannel server = bound();
+    JobLink.Limits limits = new JobLink.Limits(LONG, SHORT);
+    FutureTask<Optional<JobClient>> client = begun(new FutureTask<>(() -> command(node, limits)));
+    try (JobLink frozen = new JobLink(server.accept())) {
+      frozen.heartbeat();
+      assertThatThrownBy(() -> client.get().orElseThrow().submit("job", SPEC)).hasMessage(LANE);
+      assertThatThrownBy(() -> socket.serve(frozen)).isInstanceOf(IOException.class);
+    }
+    assertThat(asked).isEmpty();
+  }
+
+  @Test
+  void aCommandBeyondTheLimitIsTurnedAway() {
+    open();
+    for (int i = 0; i < JobSocket.MOST_COMMANDS; i++) {
+      assertThat(command().status("job")).isEqualTo(STATUS);
+    }
+    assertThat(command(node, PATIENT)).isEmpty();
+  }
+
+  @Test
+  void theNextStartReplacesWhatAKilledNodeHasLeftByAFolderOfItsUserAlone() throws IOException {
+    bound().close();
+    Files.setPosixFilePermissions(path().getParent(), PosixFilePermissions.fromString("rwxrwxrwx"));
+    assertThat(command(node, PATIENT)).isEmpty();
+    open();
+    assertThat(command().status("job")).isEqualTo(STATUS);
+    assertThat(Files.getPosixFilePermissions(path().getParent()))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
+  void closingItAgainLeavesTheSocketOfTheNextStart() {
+    JobSocket first = open();
+    first.close();
+    open();
+    first.close();
+    assertThat(command().status("job")).isEqualTo(STATUS);
+  }
+
+  @Test
+  void anotherNodeWithAFolderOfTheSamePathIsNotFound() {
+    open();
+    assertThat(command(new Place("n1", node.data(), 1, 12, 3), PATIENT)).isEmpty();
+    assertThat(command(new Place("n2", node.data(), 1, 2, 3), PATIENT)).isEmpty();
+  }
+
+  @Test
+  void aNodeInAFolderWithALongPathDoesWithout() throws IOException {
+    node = placeIn("long".repeat(30));
+    open();
+    assertThat(command(node, PATIENT)).isEmpty();
+  }
+}
