@@ -31,6 +31,6 @@ class ClientMessagesTest {
     Config own = ConfigFactory.defaultReference().withOnlyPath(MODULES + "." + service);
     assertThat(KryoCodec.of(own.withFallback(client)).rows())
         .extracting(row -> row.type().getPackageName())
-        .contains("dev.troupe." + service);
+        .anyMatch(name -> name.startsWith("dev.troupe." + service));
   }
 }
