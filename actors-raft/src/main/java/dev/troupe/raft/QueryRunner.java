@@ -12,7 +12,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
  * The part of {@link RaftApplier} that answers confirmed queries: at once, on another thread if
- * they are slow, or after the removal of what has expired. The member bounds how many wait.
+ * they are slow, or after later entries, such as the removal of what has expired. The member bounds
+ * how many wait.
  */
 final class QueryRunner {
 
@@ -26,7 +27,7 @@ final class QueryRunner {
   private final Prefetch prefetch;
   private final Executor blocking;
   private final Queue<Asked> slow = new ArrayDeque<>();
-  private final Queue<Asked> awaitingExpiry = new ArrayDeque<>();
+  private final Queue<Asked> awaitingEntries = new ArrayDeque<>();
   private boolean slowUnderWay;
   private long appliedIndex;
   private long appliedTime;
@@ -66,8 +67,8 @@ final class QueryRunner {
     appliedTime = timeMillis;
     nextDeadline = deadline;
     int answered = 0;
-    for (int left = awaitingExpiry.size(); left > 0; left--) {
-      Asked next = awaitingExpiry.remove();
+    for (int left = awaitingEntries.size(); left > 0; left--) {
+      Asked next = awaitingEntries.remove();
       ReplySender replies = replies(next.read());
       answered += answer(next.read(), next.place(), next.timeMillis(), replies) ? 1 : 0;
       replies.flush();
@@ -84,16 +85,25 @@ final class QueryRunner {
     try {
       boolean due = nextDeadline <= time && machine.awaitsExpiry(query, time);
       if (due || machine.isSlow(query)) {
-        (due ? awaitingExpiry : slow).add(new Asked(read, place, time));
-        replies.flush(); // answers that travel together have places without a gap
-        return false;
+        return waitIn(due ? awaitingEntries : slow, new Asked(read, place, time), replies);
       }
-      replies.add(read.batch(), place, machine.query(query, Math.max(time, appliedTime)));
+      long now = Math.max(time, appliedTime);
+      byte[] answer = machine.query(query, now);
+      if (machine.holdsBack(query, answer, now)) {
+        return waitIn(awaitingEntries, new Asked(read, place, time), replies);
+      }
+      replies.add(read.batch(), place, answer);
     } catch (Throwable e) {
       replies.flush();
       failed(read, place, e);
     }
     return true;
+  }
+
+  private static boolean waitIn(Queue<Asked> queue, Asked query, ReplySender replies) {
+    queue.add(query);
+    replies.flush(); // answers that travel together have places without a gap
+    return false;
   }
 
   private ReplySender replies(ClientMessage.Read read) {

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a group replicates. Every member has one and gives it the same committed commands in the
@@ -60,6 +61,16 @@ public interface StateMachine {
    * for a later one. Not asked while no deadline of the group is due; must change nothing.
    */
   default boolean awaitsExpiry(byte[] query, long timeMillis) {
+    return false;
+  }
+
+  /**
+   * True if this answer would only make the client ask again. The query then waits, and is run
+   * again whenever entries have been applied. It must not stay true for ever, and must change
+   * nothing.
+   */
+  @InternalApi
+  default boolean holdsBack(byte[] query, byte[] answer, long timeMillis) {
     return false;
   }
 

@@ -122,7 +122,7 @@ final class CommitRules {
     List<InDoubt> all = new ArrayList<>();
     for (Lock lock : state.locks.all()) {
       Prepare request = lock.request();
-      if (lock.sinceMillis() + request.patienceMillis() <= dueBy) {
+      if (lock.isOverdue(dueBy)) {
         all.add(
             new InDoubt(
                 request.id(),

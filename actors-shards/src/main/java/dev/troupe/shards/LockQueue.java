@@ -19,7 +19,11 @@ import java.util.Set;
 final class LockQueue {
 
   /** {@code version} is the group's when the transaction came. */
-  record Lock(Prepare request, long sinceMillis, long version) implements KryoMessage {}
+  record Lock(Prepare request, long sinceMillis, long version) implements KryoMessage {
+    boolean isOverdue(long nowMillis) {
+      return sinceMillis + request.patienceMillis() <= nowMillis;
+    }
+  }
 
   private record Queued(Lock lock, Set<RowKey> keys, long shards) {
     long wholeShards() {
@@ -53,6 +57,10 @@ final class LockQueue {
 
   Prepare request(TransactionId id) {
     return queue.get(id).lock().request();
+  }
+
+  boolean isOverdue(TransactionId id, long nowMillis) {
+    return queue.get(id).lock().isOverdue(nowMillis);
   }
 
   boolean isGranted(TransactionId id) {

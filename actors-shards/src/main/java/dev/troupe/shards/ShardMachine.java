@@ -16,6 +16,7 @@ import dev.troupe.shards.ShardMessage.GetScript;
 import dev.troupe.shards.ShardMessage.GetVote;
 import dev.troupe.shards.ShardMessage.Inquire;
 import dev.troupe.shards.ShardMessage.ListUnfinished;
+import dev.troupe.shards.ShardMessage.Locked;
 import dev.troupe.shards.ShardMessage.OfTransfer;
 import dev.troupe.shards.ShardMessage.Prepare;
 import dev.troupe.shards.ShardMessage.Probe;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -44,6 +46,8 @@ final class ShardMachine implements StateMachine {
   /** The reply to each plain command from then on. It has two lines, so no script can return it. */
   static final byte[] NOW_SHARDED =
       "!32\r\nthe store has several groups now\r\n".getBytes(StandardCharsets.US_ASCII);
+
+  private static final byte[] LOCKED = Wire.bytes(new Locked());
 
   /** A snapshot of a plain store begins with 0. */
   private static final int SHARDED_FORMAT = 0xf1;
@@ -144,6 +148,14 @@ final class ShardMachine implements StateMachine {
       return CommitRules.unfinished(state, list.overdueOnly() ? now : Long.MAX_VALUE);
     }
     return query instanceof ReadPage read ? state.shards.step(read) : new Rejected("no such query");
+  }
+
+  /** So a transaction has its vote as soon as it has its locks, and need not ask all the time. */
+  @Override
+  public boolean holdsBack(byte[] query, byte[] answer, long timeMillis) {
+    return Arrays.equals(answer, LOCKED)
+        && Wire.message(query) instanceof GetVote get
+        && !state.locks.isOverdue(get.id(), timeMillis);
   }
 
   @Override

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * that must survive: if its node dies, each group's {@link Resolver} ends the transaction.
  */
 final class TwoPhaseCommit {
-  /** A holder needs a few rounds of Raft, and each request for the lock takes one. */
+  /** Leaders of earlier releases answer at once, and a holder needs a few rounds of Raft. */
   private static final int ASKED_AT_ONCE = 32;
 
   /** A transaction that is slower than the groups' patience would be aborted again and again. */
@@ -162,9 +162,14 @@ final class TwoPhaseCommit {
     }
   }
 
+  /**
+   * The group may keep its answer until the locks are free, so it does not count as silent. The
+   * jobs' time ends before the request's, and they fail as BUSY.
+   */
   private void askAgain(String group) {
     GetVote get = new GetVote(id, isBackup || !group.equals(coordinator));
-    ask(group, get, answer -> onVote(group, answer));
+    long margin = calls.groups().setup.settings().slowAfter().toNanos();
+    calls.ask(group, get, deadline + margin, answer -> onVote(group, answer));
   }
 
   private void decide() {

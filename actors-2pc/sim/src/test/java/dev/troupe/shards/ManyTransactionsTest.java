@@ -2,9 +2,11 @@ package dev.troupe.shards;
 
 import static dev.troupe.shards.StoreWorld.command;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.shards.ShardMessage.Decide;
+import dev.troupe.shards.ShardMessage.GetVote;
 import dev.troupe.shards.ShardMessage.Prepare;
 import dev.troupe.shards.StoreWorld.Asked;
 import java.util.ArrayList;
@@ -119,6 +121,30 @@ class ManyTransactionsTest extends StoreScene {
             StoreWorld.texts(
                 world.await(world.call("n3", command(KvOp.MGET, FIRST, MIDDLE, LAST)))))
         .containsOnly("one");
+  }
+
+  @Test
+  void oneThatWaitsForALockAsksOnceAndIsAnsweredByTheCommit() {
+    Asked decision = holdDecisionOf(set("n2", "holder", FIRST, LAST));
+    record();
+    var waiting = set("n1", "waiter", FIRST, LAST);
+    pass(100);
+    assertThat(waiting).isNotDone();
+
+    release(decision);
+    pass(60);
+    assertThat(waiting).isCompleted();
+    assertThat(seen(GetVote.class)).hasSize(1);
+    assertThat(call("n3", KvOp.GET, FIRST)).isEqualTo("waiter");
+  }
+
+  @Test
+  void oneThatWaitsInVainIsBusy() {
+    holdDecisionOf(set("n2", "holder", FIRST, LAST));
+    world.down.add("kv3");
+    var waiting = set("n1", "waiter", FIRST, MIDDLE);
+
+    assertThatThrownBy(() -> world.await(waiting)).hasRootCauseMessage("BUSY");
   }
 
   @Test

@@ -64,6 +64,11 @@ record WatchedMachine(StateMachine machine, Watcher watcher) implements StateMac
   }
 
   @Override
+  public boolean holdsBack(byte[] query, byte[] answer, long timeMillis) {
+    return machine.holdsBack(query, answer, timeMillis);
+  }
+
+  @Override
   public boolean isSlow(byte[] query) {
     return machine.isSlow(query);
   }
