@@ -90,34 +90,41 @@ public record TxBench(
 
   private Stints commands(RedisBenchmark tool, TroupeNodes sharded, TroupeNodes plain)
       throws Exception {
+    progress.accept("SET and GET: warming up");
+    int ours = portOfLeader(sharded);
+    int theirs = portOfLeader(plain);
+    for (Work work : COMMANDS) {
+      // The sharded nodes have had a whole warm-up by the transfers.
+      turn(tool, sharded, ours, work, warmUp.dividedBy(8));
+      turn(tool, plain, theirs, work, warmUp.dividedBy(2));
+    }
     Stints stints = new Stints(OURS, PLAIN);
-    for (int run = 0; run <= runs; run++) {
-      progress.accept("SET and GET: " + (run == 0 ? "warming up" : "run " + run + " of " + runs));
+    ours = portOfLeader(sharded);
+    theirs = portOfLeader(plain);
+    for (int run = 1; run <= runs; run++) {
+      progress.accept("SET and GET: run " + run + " of " + runs);
       for (Work work : COMMANDS) {
-        // The sharded nodes have had a whole warm-up by the transfers.
-        Stint ours = turn(tool, sharded, work, run == 0 ? warmUp.dividedBy(8) : time);
-        Stint theirs = turn(tool, plain, work, run == 0 ? warmUp.dividedBy(2) : time);
-        if (run > 0) {
-          stints.add(work, OURS, ours);
-          stints.add(work, PLAIN, theirs);
-        }
+        stints.add(work, OURS, turn(tool, sharded, ours, work, time));
+        stints.add(work, PLAIN, turn(tool, plain, theirs, work, time));
       }
     }
     return stints;
   }
 
-  private Stint turn(RedisBenchmark tool, TroupeNodes nodes, Work work, Duration about)
+  private static int portOfLeader(TroupeNodes nodes) throws Exception {
+    return nodes
+        .status()
+        .path("nodes")
+        .valueStream()
+        .filter(node -> node.at("/groups/0/role").asText().equals("leader"))
+        .findFirst()
+        .orElseThrow()
+        .at("/ports/redis")
+        .asInt();
+  }
+
+  private Stint turn(RedisBenchmark tool, TroupeNodes nodes, int port, Work work, Duration about)
       throws Exception {
-    int port =
-        nodes
-            .status()
-            .path("nodes")
-            .valueStream()
-            .filter(node -> node.at("/groups/0/role").asText().equals("leader"))
-            .findFirst()
-            .orElseThrow()
-            .at("/ports/redis")
-            .asInt();
     long requests = Math.max(1, about.toSeconds()) * REQUESTS_A_SECOND;
     RedisLoad load = new RedisLoad(work.name().equals("SET"), clients, 1, OptionalDouble.empty());
     AtomicReference<ToolFigures> told = new AtomicReference<>();
