@@ -17,6 +17,9 @@ final class TransactionQueue {
   /** Keeps the groups' queues of locks short. */
   private static final int MOST_UNDER_WAY = 32;
 
+  /** Its jobs need different groups, so one may wait for a group that it does not need. */
+  final boolean mixed;
+
   private final Transactions all;
   private final Set<TwoPhaseCommit> underWay = new LinkedHashSet<>();
   private List<Job> waiting = new ArrayList<>();
@@ -32,8 +35,9 @@ final class TransactionQueue {
   private boolean lastMetLock;
   private boolean changed;
 
-  TransactionQueue(Transactions all) {
+  TransactionQueue(Transactions all, boolean mixed) {
     this.all = all;
+    this.mixed = mixed;
   }
 
   void add(Job job) {
@@ -46,7 +50,7 @@ final class TransactionQueue {
       return;
     }
     changed = false;
-    waiting.removeIf(job -> job.ended);
+    waiting.removeIf(job -> job.ended || (mixed && all.givesBack(job)));
     for (List<Job> batch = nextBatch(true); !batch.isEmpty(); batch = nextBatch(true)) {
       start(batch);
     }

@@ -1,5 +1,7 @@
 package dev.troupe.shards;
 
+import dev.troupe.raft.CallFailure;
+import dev.troupe.shards.ShardMessage.Unanswered;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,16 +52,36 @@ final class Transactions {
 
   /** False if one of its groups is silent: the job is not taken then. */
   boolean offer(Job job) {
-    Set<String> groups = new TreeSet<>();
-    for (int shard : Shards.each(job.footprint.shards | job.wholeShards)) {
-      String group = calls.groups().owner(shard);
-      if (groups.add(group) && silent.isSilent(group)) {
-        return false;
-      }
+    Set<String> groups = groupsOf(job);
+    if (isAnySilent(groups)) {
+      return false;
     }
     boolean hasRoom = queues.size() < MOST_QUEUES || queues.containsKey(groups);
-    queues.computeIfAbsent(hasRoom ? groups : ANY, any -> new TransactionQueue(this)).add(job);
+    queues
+        .computeIfAbsent(hasRoom ? groups : ANY, any -> new TransactionQueue(this, !hasRoom))
+        .add(job);
     return true;
+  }
+
+  /** True if one of the job's groups has fallen silent while it waited; it is given back then. */
+  boolean givesBack(Job job) {
+    boolean back = isAnySilent(groupsOf(job));
+    if (back) {
+      onEnd.accept(List.of(job), new Unanswered(CallFailure.NO_LEADER));
+    }
+    return back;
+  }
+
+  private Set<String> groupsOf(Job job) {
+    Set<String> groups = new TreeSet<>();
+    for (int shard : Shards.each(job.footprint.shards | job.wholeShards)) {
+      groups.add(calls.groups().owner(shard));
+    }
+    return groups;
+  }
+
+  private boolean isAnySilent(Set<String> groups) {
+    return groups.stream().anyMatch(silent::isSilent);
   }
 
   /** Begins all that can be begun. */

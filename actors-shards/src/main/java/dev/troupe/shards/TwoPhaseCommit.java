@@ -2,6 +2,7 @@ package dev.troupe.shards;
 
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.shards.ShardMessage.Abort;
+import dev.troupe.shards.ShardMessage.Aborted;
 import dev.troupe.shards.ShardMessage.Decide;
 import dev.troupe.shards.ShardMessage.Done;
 import dev.troupe.shards.ShardMessage.Executed;
@@ -22,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -93,7 +95,7 @@ final class TwoPhaseCommit {
       return;
     }
     awaited = participants.size();
-    participants.forEach(group -> ask(group, prepare(group), vote -> onFirstVote(group, vote)));
+    participants.forEach(group -> askToPrepare(group, vote -> onFirstVote(group, vote)));
   }
 
   /**
@@ -120,6 +122,23 @@ final class TwoPhaseCommit {
     all.silent.ask(group, request, deadline, then);
   }
 
+  /** Jobs that may not need this group wait for it only until the other groups would abort. */
+  private void askToPrepare(String group, Consumer<ShardMessage> then) {
+    long overdue = calls.now() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+    if (!queue.mixed || batch.size() == 1 || overdue - deadline >= 0) {
+      ask(group, prepare(group), then);
+      return;
+    }
+    all.silent.ask(
+        group,
+        prepare(group),
+        overdue,
+        answer -> {
+          boolean late = answer instanceof Unanswered && calls.now() - overdue >= 0;
+          then.accept(late ? new Aborted() : answer);
+        });
+  }
+
   /** One group after the other, in the order of their names. */
   private void prepareNext() {
     batch.removeIf(job -> job.ended);
@@ -132,7 +151,7 @@ final class TwoPhaseCommit {
     } else if (group.equals(coordinator) && !isBackup) {
       decide();
     } else {
-      ask(group, prepare(group), answer -> onVote(group, answer));
+      askToPrepare(group, answer -> onVote(group, answer));
     }
   }
 

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.raft.kv.KvOp;
+import dev.troupe.shards.Placement.Place;
 import dev.troupe.shards.ShardMessage.Decide;
 import dev.troupe.shards.ShardMessage.GetVote;
 import dev.troupe.shards.ShardMessage.Prepare;
 import dev.troupe.shards.StoreWorld.Asked;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,32 @@ class ManyTransactionsTest extends StoreScene {
     assertThat(later).isCompletedExceptionally();
     world.down.clear();
     world.until("kv3 is used again", () -> set("n1", "e", FIRST + "1", LAST), any -> true);
+  }
+
+  /** Six groups have more combinations than a router has queues, so some jobs are mixed. */
+  @Test
+  void amongManyGroupsOneWithoutALeaderStallsNoOthersEither() {
+    join("kv4", "kv5", "kv6");
+    Map<String, Integer> shards = new TreeMap<>();
+    List<Place> places = world.awaitTransfers().places();
+    IntStream.range(0, Shards.COUNT).forEach(at -> shards.put(places.get(at).group(), at));
+    world.down.add("kv2");
+
+    List<CompletableFuture<byte[]>> others = new ArrayList<>();
+    for (int combination = 63; combination > 0; combination--) {
+      int bits = combination;
+      List<String> groups =
+          IntStream.rangeClosed(1, 6)
+              .filter(number -> (bits >> (number - 1) & 1) != 0)
+              .mapToObj(Shards::group)
+              .toList();
+      Stream<String> keys = groups.stream().map(one -> StoreWorld.key(shards.get(one), "" + bits));
+      var written = set("n1", "a", keys.toArray(String[]::new));
+      if (!groups.contains("kv2")) {
+        others.add(written);
+      }
+    }
+    others.forEach(world::await);
   }
 
   @Test
@@ -158,13 +188,14 @@ class ManyTransactionsTest extends StoreScene {
         last = last.thenCompose(done -> set("n1", "1", keys));
       }
       clients.add(last);
-      pass(1);
+      if (client == 0) {
+        pass(1); // it begins alone
+      }
     }
     clients.forEach(world::await);
 
     List<Integer> sizes =
         seen(Decide.class).map(decide -> decide.work().operations().size()).toList();
-    assertThat(sizes.get(0)).isOne();
-    assertThat(sizes.subList(3, 10)).containsOnly(8);
+    assertThat(sizes).containsExactly(1, 8, 8, 8, 8, 8, 8, 8, 8, 8, 7);
   }
 }
