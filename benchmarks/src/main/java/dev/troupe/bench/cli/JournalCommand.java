@@ -1,12 +1,18 @@
 package dev.troupe.bench.cli;
 
 import dev.troupe.bench.journal.JournalBench;
+import dev.troupe.bench.result.Transport;
+import dev.troupe.bench.result.Transport.Carrier;
 import dev.troupe.bench.work.Stints;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code ./troupe bench journal}. */
 @Command(
@@ -18,6 +24,7 @@ import picocli.CommandLine.Option;
 final class JournalCommand implements Callable<Integer> {
   static final String NAME = "journal";
 
+  @Spec private CommandSpec spec;
   @Mixin private Reporting reporting;
 
   @Option(
@@ -38,18 +45,56 @@ final class JournalCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Measured runs, after two to warm up (default: ${DEFAULT-VALUE}).")
+      description = "Measured runs (default: ${DEFAULT-VALUE}).")
   private int runs;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "SECONDS",
+      defaultValue = "60",
+      description = "Warm-up time for the JIT compilers (default: ${DEFAULT-VALUE}).")
+  private int warmUp;
+
+  @Option(
+      names = "--transport",
+      paramLabel = "NAME",
+      defaultValue = "artery",
+      description = "What carries the group's Raft: artery or lane (default: ${DEFAULT-VALUE}).")
+  private Carrier carrier;
 
   @Override
   public Integer call() throws Exception {
     reporting.within("--members", members, 1, 5);
     reporting.within("--events", events, 1, 100_000);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
-    reporting.begin();
+    reporting.within("--warm-up", warmUp, 0, Bounds.MAX_SECONDS);
+    if (carrier == Carrier.TCP) {
+      throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
+    }
+    Transport transport = new Transport(carrier, false);
+    reporting.begin(transport);
     Stints stints =
-        new JournalBench(members, events, runs, reporting.data(NAME), reporting::progress).run();
-    Map<String, Object> plan = Map.of("members", members, "events", events, "runs", runs);
+        new JournalBench(
+                members,
+                transport,
+                events,
+                runs,
+                Duration.ofSeconds(warmUp),
+                reporting.data(NAME),
+                reporting::progress)
+            .run();
+    Map<String, Object> plan =
+        Map.of(
+            "members",
+            members,
+            "events",
+            events,
+            "runs",
+            runs,
+            "warmUpSeconds",
+            warmUp,
+            "transport",
+            transport.label());
     reporting.end(
         NAME, stints.table(JournalBench.works()), plan, stints.summary(), stints.samples());
     return 0;

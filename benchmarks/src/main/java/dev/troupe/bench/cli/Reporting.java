@@ -44,11 +44,16 @@ final class Reporting {
     return folder.toAbsolutePath().resolve("programs").resolve(benchmark);
   }
 
-  /** Looks at the machine, and says what it is. These benchmarks have the default transport. */
+  /** Looks at the machine, and says what it is; for a benchmark with the default transport. */
   void begin() throws IOException {
+    begin(Transport.DEFAULT);
+  }
+
+  /** The same with another transport. */
+  void begin(Transport transport) throws IOException {
     machine = Machine.here(DiskProbe.medianSync(folder));
     progress(machine.describe());
-    progress("transport between Troupe's nodes: " + Transport.DEFAULT.label() + ", without TLS");
+    progress("transport between Troupe's nodes: " + transport.label() + ", without TLS");
   }
 
   /** A line on standard error. */

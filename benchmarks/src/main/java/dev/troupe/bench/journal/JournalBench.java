@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.FreePorts;
+import dev.troupe.bench.result.Transport;
 import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Stints;
 import dev.troupe.bench.work.StopWatch;
@@ -13,6 +14,7 @@ import dev.troupe.bench.work.Work;
 import dev.troupe.replicated.ReplicatedGroup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +33,19 @@ import org.slf4j.LoggerFactory;
  * ActorSystem, sockets and folder.
  *
  * @param events that each actor writes in a turn
+ * @param warmUp runs that begin within this time do not count
  */
 public record JournalBench(
-    int members, int events, int runs, Path folder, Consumer<String> progress) {
+    int members,
+    Transport transport,
+    int events,
+    int runs,
+    Duration warmUp,
+    Path folder,
+    Consumer<String> progress) {
   private static final List<Integer> ACTORS = List.of(1, 64);
   private static final String REPLICATED = "replicated";
   private static final String LOCAL = "local";
-  private static final int WARM_UP_RUNS = 2;
 
   /** The rows of the table. */
   public static List<Work> works() {
@@ -58,7 +66,8 @@ public record JournalBench(
       List<Integer> ports = FreePorts.find(members);
       CompletableFuture<ActorSystem<?>> leader = new CompletableFuture<>();
       for (int port : ports) {
-        ActorSystem<?> member = start("n" + port, replicated(port, ports));
+        ActorSystem<?> member =
+            start("n" + port, replicated(port, ports) + transport.laneSetting());
         systems.add(member);
         ReplicatedGroup.get(member)
             .subscribe(
@@ -82,19 +91,25 @@ public record JournalBench(
 
   private Stints measure(ActorSystem<?> replicated, ActorSystem<?> local)
       throws IOException, InterruptedException {
+    long warm = System.nanoTime() + warmUp.toNanos();
+    for (int run = 1; System.nanoTime() - warm < 0; run++) {
+      progress.accept("warming up");
+      takeTurns(replicated, local, "warm" + run, new Stints());
+    }
     Stints stints = new Stints(REPLICATED, LOCAL);
-    for (int run = 1 - WARM_UP_RUNS; run <= runs; run++) {
-      progress.accept(run < 1 ? "warming up" : "run " + run + " of " + runs);
-      for (int actors : ACTORS) {
-        Stint ours = turn(replicated, "run" + run + "of" + actors, actors);
-        Stint theirs = turn(local, "run" + run + "of" + actors, actors);
-        if (run >= 1) {
-          stints.add(work(actors), REPLICATED, ours);
-          stints.add(work(actors), LOCAL, theirs);
-        }
-      }
+    for (int run = 1; run <= runs; run++) {
+      progress.accept("run " + run + " of " + runs);
+      takeTurns(replicated, local, "run" + run, stints);
     }
     return stints;
+  }
+
+  private void takeTurns(ActorSystem<?> replicated, ActorSystem<?> local, String run, Stints stints)
+      throws IOException, InterruptedException {
+    for (int actors : ACTORS) {
+      stints.add(work(actors), REPLICATED, turn(replicated, run + "of" + actors, actors));
+      stints.add(work(actors), LOCAL, turn(local, run + "of" + actors, actors));
+    }
   }
 
   private Stint turn(ActorSystem<?> system, String name, int actors)
