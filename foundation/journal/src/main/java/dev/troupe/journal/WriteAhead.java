@@ -17,6 +17,11 @@ final class WriteAhead implements AutoCloseable {
 
   private static final int SMALLEST_BUFFER = 1 << 20;
 
+  /** Of the operating system's cache. */
+  private static final int PAGE = 4096;
+
+  private static final byte[] ZEROS = new byte[PAGE + Frame.ALIGNMENT];
+
   private final Disk disk;
   private final Path folder;
   private final long epoch;
@@ -114,7 +119,7 @@ final class WriteAhead implements AutoCloseable {
     if (position + space > spares.segmentBytes()) {
       throw new EventTooLargeException("a frame of " + space + " bytes fits into no segment");
     }
-    ByteBuffer frame = encode(operations, body, (int) space);
+    ByteBuffer frame = encode(operations, body, toEndOfPage(space));
     file.write(frame, position);
     file.sync();
     last = new Place(path, nextFrame, (int) position);
@@ -124,6 +129,15 @@ final class WriteAhead implements AutoCloseable {
       spares.prepare();
     }
     return nextFrame++;
+  }
+
+  /**
+   * So many bytes and the zeros that fill their last page. To write only a part of a page that it
+   * has not in memory, the operating system would first read that page from the disk.
+   */
+  private int toEndOfPage(long bytes) {
+    long end = (position + bytes + PAGE - 1) / PAGE * PAGE;
+    return (int) (Math.min(end, spares.segmentBytes()) - position);
   }
 
   /** Where the frame that was appended last stands. */
@@ -146,9 +160,7 @@ final class WriteAhead implements AutoCloseable {
     for (Operation operation : operations) {
       operation.encode(frame);
     }
-    while (frame.hasRemaining()) {
-      frame.put((byte) 0);
-    }
+    frame.put(ZEROS, 0, frame.remaining());
     frame.clear().limit(space);
     Frame.seal(frame, epoch, number, nextFrame, body);
     return frame;

@@ -109,7 +109,8 @@ final class FaultyDisk implements Disk {
       }
       quota.addAndGet(-growth);
       if (offset >= SegmentHeader.BYTES && take(failingWrites)) {
-        from.limit(from.position() + from.remaining() / 2);
+        int frame = Frame.HEADER_BYTES + from.getInt(from.position() + Integer.BYTES);
+        from.limit(from.position() + frame / 2); // and not of the zeros behind it
         file.write(from, offset);
         throw new IOException("Input/output error");
       }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +63,26 @@ class WriteAheadTest {
     assertThat(frames).hasSize(40).isSorted().doesNotHaveDuplicates();
   }
 
+  @Test
+  void writesWholePagesOfAUsedFileAndNothingBeyondItsEnd() throws IOException {
+    files.left = 1;
+    files.size = SEGMENT - 8;
+    files.content = 1;
+    long written;
+    try (WriteAhead log = new WriteAhead(Disk.real(), folder, 7, files, 1, 1, 0)) {
+      log.append(List.of(event(1)));
+      byte[] file = Files.readAllBytes(log.file());
+      assertThat(Arrays.copyOfRange(file, 2048, 4096)).containsOnly(0);
+      assertThat(file[4096]).isOne();
+
+      for (written = 1; log.last().at() < 11 << 10; written++) {
+        log.append(List.of(event(written + 1)));
+      }
+      assertThat(log.file()).hasSize(files.size);
+    }
+    assertThat(recover()).hasSize((int) written);
+  }
+
   private List<Long> recover() throws IOException {
     List<Long> frames = new ArrayList<>();
     Recovery.run(
@@ -92,6 +112,8 @@ class WriteAheadTest {
   /** Gives as many files as the disk is said to have room for. */
   private final class Given implements WriteAhead.Spares {
     int left;
+    int size = SEGMENT;
+    byte content;
     final List<Path> retired = new ArrayList<>();
 
     int segments() throws IOException {
@@ -105,7 +127,9 @@ class WriteAheadTest {
         throw new IOException("No space left on device");
       }
       Path file = folder.resolve("spare.tmp");
-      Files.write(file, ByteBuffer.allocate(SEGMENT).array());
+      byte[] bytes = new byte[size];
+      Arrays.fill(bytes, content);
+      Files.write(file, bytes);
       return file;
     }
 
@@ -119,7 +143,7 @@ class WriteAheadTest {
 
     @Override
     public long segmentBytes() {
-      return SEGMENT;
+      return size;
     }
   }
 }
