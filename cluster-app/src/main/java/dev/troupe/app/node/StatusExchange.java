@@ -105,8 +105,9 @@ final class StatusExchange {
       ActorSystem<?> system, String address, Duration limit) {
     ActorRef<Ask> there = ActorRefResolver.get(system).resolveActorRef(address + "/system/" + NAME);
     CompletionStage<Told> answer = AskPattern.ask(there, Ask::new, limit, system.scheduler());
+    // Without an executor Pekko's stage takes the default one: with two processors a new thread.
     return answer
-        .thenApply(told -> Optional.of(read(told.status())))
+        .thenApplyAsync(told -> Optional.of(read(told.status())), system.executionContext())
         .exceptionally(silent -> Optional.empty())
         .toCompletableFuture();
   }
