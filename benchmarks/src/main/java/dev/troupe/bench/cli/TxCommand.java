@@ -97,7 +97,7 @@ final class TxCommand implements Callable<Integer> {
     List<String> tables = new ArrayList<>();
     Duration turn = Duration.ofSeconds(seconds);
     Path launcher = only.contains(Part.STORE) ? Launcher.path(spec) : null;
-    reporting.begin();
+    reporting.begin(new Transport(carrier, false));
     if (only.contains(Part.STORE)) {
       TxBench.Figures store =
           new TxBench(
