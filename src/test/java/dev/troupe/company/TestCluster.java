@@ -48,9 +48,14 @@ final class TestCluster implements AutoCloseable {
   private final List<Cli.Running> commands = new ArrayList<>();
 
   TestCluster(Path data, int nodes) {
+    this(data, nodes, 0);
+  }
+
+  /** With free ports for so many workers. */
+  TestCluster(Path data, int nodes, int workers) {
     this.data = data;
     this.nodes = nodes;
-    this.basePort = Ports.freeBase(nodes);
+    this.basePort = Ports.freeBase(nodes + workers);
   }
 
   /** The store alone, whose nodes start more quickly: for tests that ask for nothing else. */

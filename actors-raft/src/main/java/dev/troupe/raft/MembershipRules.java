@@ -85,4 +85,14 @@ final class MembershipRules {
     return Optional.of(
         single ? target : new Configuration(target.voters(), current.voters(), target.learners()));
   }
+
+  /**
+   * Whether a member's log shows that its group has taken it in after this entry, at which it was
+   * out. A further removal does not count while it may still be undone.
+   */
+  static boolean addedAgain(RaftState state, String member, long term, long index) {
+    RaftLog log = state.log();
+    boolean later = log.lastTerm() > term || (log.lastTerm() == term && log.lastIndex() > index);
+    return later && (state.configuration().isMember(member) || state.mayStand(member, index));
+  }
 }

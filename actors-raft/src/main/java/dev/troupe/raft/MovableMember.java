@@ -47,10 +47,7 @@ public final class MovableMember {
     member.tell(new RaftNode.GetStatus(replyTo));
   }
 
-  /**
-   * Where nodes run now, which counts before the addresses in the log. The member also answers the
-   * clients of these nodes.
-   */
+  /** Where nodes run now. The member also answers the clients of these nodes. */
   public void locate(Map<String, String> addresses, Optional<String> leader) {
     locate.accept(addresses, leader);
   }
@@ -117,9 +114,7 @@ public final class MovableMember {
   private record Erase(long term, long index) implements Request {
     @Override
     public Behavior<Command> at(Role role) {
-      RaftLog log = role.me.log();
-      boolean later = log.lastTerm() > term || (log.lastTerm() == term && log.lastIndex() > index);
-      boolean addedAgain = later && role.me.configuration().isMember(role.me.self());
+      boolean addedAgain = MembershipRules.addedAgain(role.me.state(), role.me.self(), term, index);
       // Leaders speak only to members, and a new one's log may not name it yet.
       if (addedAgain || role.me.hasHeardLeader()) {
         return role;

@@ -4,12 +4,13 @@ import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.lane.RemotingWatch;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -26,9 +27,8 @@ final class PekkoNetwork implements RaftNetwork {
   private final String self;
   private final ActorRefResolver resolver;
   private final MemberAddresses whereabouts;
-  private final Set<String> configured;
-  private final boolean movable;
-  private Map<String, String> located = Map.of();
+  private final BooleanSupplier trustsLog;
+  private Set<String> named;
   private final PekkoHub hub;
   private final Optional<Lanes> lanes;
   private final RemotingWatch remoting;
@@ -39,7 +39,11 @@ final class PekkoNetwork implements RaftNetwork {
   private volatile boolean savesRounds;
 
   PekkoNetwork(
-      ActorSystem<?> system, GroupSpec spec, PekkoHub hub, Optional<Lanes> lanes, boolean movable) {
+      ActorSystem<?> system,
+      GroupSpec spec,
+      PekkoHub hub,
+      Optional<Lanes> lanes,
+      BooleanSupplier trustsLog) {
     this.group = spec.group();
     this.self = spec.self();
     this.resolver = ActorRefResolver.get(system);
@@ -47,37 +51,32 @@ final class PekkoNetwork implements RaftNetwork {
     this.lanes = lanes;
     this.remoting = RemotingWatch.of(system);
     this.whereabouts = new MemberAddresses(self, spec.members(), spec.joins());
-    this.configured = spec.members().keySet();
-    this.movable = movable;
-    use(spec.members());
+    this.trustsLog = trustsLog;
+    this.named = spec.members().keySet();
+    resolve(spec.members());
+    watchMembers();
     hub.starting();
   }
 
   @Override
   public synchronized void know(SortedMap<String, String> addresses) {
-    SortedMap<String, String> found = new TreeMap<>(whereabouts.resolve(addresses));
-    if (movable && whereabouts.hasMoved(addresses)) {
-      // This may be a copy of the node, which must not speak to the members of the original.
-      found.keySet().retainAll(configured);
+    named = addresses.keySet();
+    if (trustsLog.getAsBoolean()) {
+      resolve(whereabouts.resolve(addresses));
     }
-    found.putAll(located);
-    found.keySet().retainAll(addresses.keySet());
-    use(found);
+    watchMembers();
   }
 
   /** See {@link MovableMember#locate}. */
   synchronized void locate(Map<String, String> addresses, Optional<String> leader) {
-    located = Map.copyOf(addresses);
-    resolve(located);
-    Optional<String> other = leader.filter(name -> !name.equals(self)).map(located::get);
+    resolve(addresses);
+    watchMembers();
+    Optional<String> other = leader.filter(name -> !name.equals(self)).map(addresses::get);
     remoting.watch(clientName(), other.stream().toList());
   }
 
-  private void use(SortedMap<String, String> addresses) {
-    resolve(addresses);
-    SortedMap<String, String> others = new TreeMap<>(addresses);
-    others.remove(self);
-    remoting.watch(group, others.values());
+  private void watchMembers() {
+    remoting.watch(group, named.stream().map(known::get).filter(Objects::nonNull).toList());
   }
 
   private void resolve(Map<String, String> addresses) {

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -106,18 +107,24 @@ public final class Raft implements Extension {
    *     small for a command or a part of the log
    */
   public GroupClient start(GroupSpec spec) {
-    return start(spec, false).client();
+    return startMember(spec, () -> true).client();
   }
 
-  /** As {@link #start}, for a group that may come to this node and leave it again. */
+  /**
+   * As {@link #start}, for a group that may come to this node and leave it again.
+   *
+   * @param trustsLog while it is false, the member speaks only to the addresses of the spec and of
+   *     {@link MovableMember#locate}. In a copy of a cluster, those in the log may be the
+   *     original's
+   */
   @InternalApi
-  public MovableMember startMovable(GroupSpec spec) {
-    MovableMember member = start(spec, true);
+  public MovableMember startMovable(GroupSpec spec, BooleanSupplier trustsLog) {
+    MovableMember member = startMember(spec, trustsLog);
     movable.put(spec.group(), member);
     return member;
   }
 
-  private MovableMember start(GroupSpec spec, boolean moves) {
+  private MovableMember startMember(GroupSpec spec, BooleanSupplier trustsLog) {
     requireRefCompressionOff();
     requireFrames();
     ClientBounds bounds = new ClientBounds(settings.client());
@@ -125,7 +132,7 @@ public final class Raft implements Extension {
         != null) {
       throw new IllegalStateException("group " + spec.group() + " was started on this node before");
     }
-    PekkoNetwork network = new PekkoNetwork(system, spec, hub, lanes, moves);
+    PekkoNetwork network = new PekkoNetwork(system, spec, hub, lanes, trustsLog);
     ClientSetup clientSetup =
         new ClientSetup(
             spec.group(), spec.self(), settings, RaftClock.system(), random(), network, bounds);

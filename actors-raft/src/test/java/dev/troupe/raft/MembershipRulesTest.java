@@ -26,6 +26,19 @@ class MembershipRulesTest {
     return state;
   }
 
+  @Test
+  void oldNewsOfARemovalErasesNoMemberThatTheGroupMayStillCountOn() {
+    RaftState state = state(voters("a", "b"));
+    assertThat(MembershipRules.addedAgain(state, "c", 2, 2)).isFalse();
+    state.apply(new RaftEvent.EntriesAppended(2, List.of(Entry.configuration(2, 0, ABC))));
+    assertThat(MembershipRules.addedAgain(state, "c", 2, 2)).isTrue();
+    assertThat(MembershipRules.addedAgain(state, "c", 2, 4)).as("it missed its removal").isFalse();
+    state.apply(
+        new RaftEvent.EntriesAppended(3, List.of(Entry.configuration(2, 0, voters("a", "b")))));
+    assertThat(MembershipRules.addedAgain(state, "c", 2, 2)).isTrue();
+    assertThat(MembershipRules.addedAgain(state, "c", 2, 4)).isFalse();
+  }
+
   // ---- when a change may begin
 
   @Test

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -215,7 +216,8 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
   /** Any node takes writes for any other, so all refuse them once one is full. */
   private void mirror(Usage usage) {
     long[] expiring = usage.expiring().stream().mapToLong(Long::longValue).toArray();
-    groups.setup.usage().mirror(usage.figures(), expiring);
+    int most = new NodeChoice(groups.hosting(), groups.placement().latest()).mostShards();
+    groups.setup.usage().mirror(usage.figures(), expiring, (double) most / Shards.COUNT);
   }
 
   private void guide(String group, MovableMember member, Map<String, String> addresses) {
@@ -257,7 +259,10 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
       return;
     }
     MovableMember member = setup.members().get(group);
-    if (own.role() == RoleName.LEADER) {
+    Optional<String> successor = successorOfRemovedVoter(own, hosting);
+    if (successor.isPresent()) {
+      member.handOver(successor.get(), getContext().getSystem().ignoreRef());
+    } else if (own.role() == RoleName.LEADER) {
       boolean differs = !own.configuration().equals(Configuration.of(hosting.wanted(group)));
       if ((members.moves() || differs) && moving.add(group)) {
         Behavior<MemberMove.Command> move = MemberMove.create(groups, member, group, own.term());
@@ -266,6 +271,18 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
     } else if (isDropped(group) && (own.lastIndex() > 0 || !own.configuration().isEmpty())) {
       member.erase(members.settled().term(), members.settled().index());
     }
+  }
+
+  /** A removed voter loses sight of the controller, so it could neither take nor end an order. */
+  private Optional<String> successorOfRemovedVoter(RaftStatus own, Hosting hosting) {
+    Predicate<String> removed =
+        name -> {
+          Node node = hosting.nodes().get(name);
+          return node != null && !node.votes() && !node.offers();
+        };
+    return setup.votes() && removed.test(setup.name())
+        ? LeaderSpreading.upToDate(own).filter(removed.negate()).findFirst()
+        : Optional.empty();
   }
 
   private void spreadLeaders() {

@@ -99,7 +99,7 @@ record GroupJoins(Config config, StoreHost host, StorePart part) {
 
   private static void requireAble(String node, Optional<Boolean> able, String feature) {
     if (able.isEmpty()) {
-      throw new ShardException(node + " does not answer; a new group needs all nodes", false);
+      throw new ShardException(node + " does not answer; this change needs all nodes", false);
     } else if (!able.get()) {
       throw new ShardException(
           node + " runs a version without " + feature + ": upgrade it first", true);

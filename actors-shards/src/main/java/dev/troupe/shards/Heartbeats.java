@@ -22,7 +22,11 @@ final class Heartbeats {
   private final String self;
   private final long replaceAfter;
   private final Map<String, Heard> byName = new TreeMap<>();
-  private Optional<Long> spreadSince = Optional.empty();
+
+  /** Since when this voter knows that the store is spread, and has not stood still. */
+  private Optional<Long> listeningSince = Optional.empty();
+
+  private long lastTick;
 
   Heartbeats(String self, Duration replaceAfter) {
     this.self = self;
@@ -35,9 +39,11 @@ final class Heartbeats {
 
   void tick(Hosting hosting, long now) {
     byName.values().removeIf(heard -> now - heard.nanos() > replaceAfter);
-    if (hosting.spread() && spreadSince.isEmpty()) {
-      spreadSince = Optional.of(now);
+    if (hosting.spread()
+        && (listeningSince.isEmpty() || now - lastTick > DOWN_AFTER.toNanos() / 2)) {
+      listeningSince = Optional.of(now);
     }
+    lastTick = now;
   }
 
   private Stream<Heartbeat> within(long nanos, long now) {
@@ -93,10 +99,11 @@ final class Heartbeats {
     return nodes;
   }
 
-  /** A voter that has just started knows no better than the record. */
+  /** A voter that has just started or thawed knows no better than the record. */
   private Health ifSilent(String name, Health recorded, long now) {
     Heard last = byName.get(name);
-    long silence = now - (last == null ? spreadSince.orElse(now) : last.nanos());
+    long listened = now - listeningSince.orElse(now);
+    long silence = last == null ? listened : Math.min(listened, now - last.nanos());
     if (silence <= DOWN_AFTER.toNanos() || recorded == Health.LOST) {
       return recorded;
     }

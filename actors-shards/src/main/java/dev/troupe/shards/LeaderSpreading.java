@@ -52,7 +52,7 @@ final class LeaderSpreading {
         .findFirst();
   }
 
-  private static Stream<String> upToDate(RaftStatus own) {
+  static Stream<String> upToDate(RaftStatus own) {
     return own.leading().stream()
         .flatMap(leading -> leading.followers().entrySet().stream())
         .filter(

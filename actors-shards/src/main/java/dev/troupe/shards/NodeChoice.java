@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /**
  * Chooses the nodes of the groups, as the master of GFS does for chunks (§4.3). A node's load is
  * the shards that it will have once all orders are carried out.
+ *
+ * <p>The controller's log holds only the causes of orders, so all releases must choose alike.
  */
 final class NodeChoice {
   private final Hosting hosting;
@@ -45,6 +47,11 @@ final class NodeChoice {
     }
   }
 
+  /** The load of the fullest node. */
+  int mostShards() {
+    return loads.values().stream().reduce(1, Math::max);
+  }
+
   /** The first members of a new group. */
   SortedSet<String> founders() {
     return emptiest(List.of())
@@ -69,14 +76,30 @@ final class NodeChoice {
     return planned.hosting;
   }
 
-  /** An order stands until it is carried out, unless a node that it adds cannot take the member. */
   private SortedSet<String> voters(String group, Members members, boolean balances) {
-    if (members.moves() && added(members).allMatch(name -> node(name).takesMembers())) {
-      return members.wanted();
-    }
     SortedSet<String> now = members.settled().voters();
     SortedSet<String> mended = mended(now);
+    if (members.moves() && stands(members, mended)) {
+      return members.wanted();
+    }
     return balances && mended.equals(now) ? balanced(now, shards.shardsOf(group)) : mended;
+  }
+
+  /**
+   * An order stands until it is carried out, unless a node that it adds cannot take the member.
+   * After a withdrawn order that may be any node: the group may have dropped it already.
+   */
+  private boolean stands(Members members, SortedSet<String> mended) {
+    boolean afterWithdrawal = members.order() > members.settled().order() + 1;
+    return added(members).allMatch(name -> node(name).takesMembers())
+        && !(afterWithdrawal && unfit(mended) < unfit(members.wanted()));
+  }
+
+  private long unfit(Collection<String> nodes) {
+    return nodes.stream()
+        .map(this::node)
+        .filter(it -> !it.stays() || it.health() == Health.LOST)
+        .count();
   }
 
   private static Stream<String> added(Members members) {
@@ -91,6 +114,11 @@ final class NodeChoice {
       next.remove(worst(next));
     }
     emptiest(next).limit(hosting.copies() - next.size()).toList().forEach(name -> next.add(name));
+    // A setting alone costs no copy: only an operator's removal does.
+    now.stream()
+        .filter(name -> !node(name).offers() && !node(name).retiring())
+        .limit(hosting.copies() - next.size())
+        .forEach(name -> next.add(name));
     for (String lost : next.stream().filter(name -> node(name).health() == Health.LOST).toList()) {
       Optional<String> spare = emptiest(next).findFirst();
       if (spare.isPresent()) {

@@ -1,11 +1,15 @@
 package dev.troupe.shards;
 
 import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.TextFile;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.MovableMember;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.StateMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,11 +18,15 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts a node's members of the store's groups, and the {@link GroupHost} that looks after them.
  */
 final class NodeMembers implements ShardSetup.Members {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMembers.class);
+
   private final ClusterNode node;
   private final StoreHost host;
   private final Raft raft;
@@ -27,12 +35,16 @@ final class NodeMembers implements ShardSetup.Members {
   private final GroupFounders founders;
   private final Map<String, MovableMember> movable = new ConcurrentSkipListMap<>();
 
+  /** Known before any log is read. A node without a vote has members only in a spread store. */
+  private volatile boolean spread;
+
   NodeMembers(ClusterNode node, StoreHost host, boolean quick) {
     this.node = node;
     this.host = host;
     this.raft = Raft.get(node.system());
     this.votes = host.firstVoters().containsKey(node.name());
     this.quick = quick;
+    this.spread = !votes || Files.exists(spreadFile());
     SortedMap<String, String> addresses = new TreeMap<>(host.addresses());
     addresses.putIfAbsent(node.name(), node.system().address().toString());
     this.founders = new GroupFounders(node.settings(), addresses, raft);
@@ -59,10 +71,27 @@ final class NodeMembers implements ShardSetup.Members {
     if (group.equals(Shards.CONTROLLER)) {
       return raft.start(spec);
     }
-    MovableMember member = raft.startMovable(spec);
+    MovableMember member = raft.startMovable(spec, () -> !spread);
     raft.saveRounds(group);
     movable.put(group, member);
     return member.client();
+  }
+
+  private Path spreadFile() {
+    return node.settings().data().resolve("store.spread");
+  }
+
+  /** Whether the store is spread, by this news of the controller or by an earlier one. */
+  synchronized boolean isSpread(Hosting heard) {
+    if (!spread && heard.spread()) {
+      spread = true;
+      try {
+        TextFile.replace(spreadFile(), "The controller chooses the nodes of the store's groups.\n");
+      } catch (IOException e) {
+        LOG.warn("cannot write {}", spreadFile(), e);
+      }
+    }
+    return spread;
   }
 
   GroupFounders founders() {

@@ -97,7 +97,7 @@ final class StoreMembers implements StorePart {
     }
     revision.update(first.configuration(), first.lastIndex());
     last = here;
-    boolean spread = store.hosting().spread();
+    boolean spread = own.isSpread(store.hosting());
     List<RaftStatus> onVoters =
         here.stream().filter(it -> !spread || Shards.staysOnVoters(it.group())).toList();
     onVoters.forEach(host::onStatus);
@@ -124,10 +124,20 @@ final class StoreMembers implements StorePart {
     return new StoreReport(
         node.name(),
         node.system().address().toString(),
-        members,
+        asConfigured(members),
         leads,
         version(),
         usage.figures(maxBytes));
+  }
+
+  /** In a copy of a cluster, the log at first names the original's voters. */
+  private Configuration asConfigured(Configuration logged) {
+    return addresses.hasMoved(logged.members())
+        ? new Configuration(
+            addresses.asConfigured(logged.voters()),
+            addresses.asConfigured(logged.outgoing()),
+            addresses.asConfigured(logged.learners()))
+        : logged;
   }
 
   @Override

@@ -147,6 +147,23 @@ class NodeChoiceTest {
   }
 
   @Test
+  void aNodeThatStopsHoldingKeysKeepsItsMemberUntilAnotherCanTakeIt() {
+    join(2);
+    spread(1);
+    settle();
+    Map<String, Node> unwilling = new TreeMap<>();
+    voters
+        .keySet()
+        .forEach(name -> unwilling.put(name, new Node("", true, false, Health.UP, false)));
+    controller.run(new Observed(unwilling));
+    settle();
+    assertThat(members("kv2").possible()).hasSize(3).contains("w1");
+    observe(Health.UP, workers(3));
+    settle();
+    assertThat(members("kv2").possible()).containsExactly("w1", "w2", "w3");
+  }
+
+  @Test
   void aNodeThatLosesItsVoteRetires() {
     join(2);
     spread(0);

@@ -73,6 +73,9 @@ final class StoreWorld extends World {
   /** Groups whose messages are all lost. */
   final Set<String> down = new HashSet<>();
 
+  /** Those that the {@link GroupHost}s take for the voters. */
+  final Map<String, String> voters = new TreeMap<>(NODES);
+
   final Map<String, KvUsage> usage = new TreeMap<>();
   final GroupWatch watch = new GroupWatch(this);
   private final RouterWatch routers = new RouterWatch(this);
@@ -175,7 +178,7 @@ final class StoreWorld extends World {
             NODES.containsKey(name),
             HostSetup.Settings.of(system.settings().config()),
             movable,
-            () -> NODES,
+            () -> voters,
             (to, message) -> node.network().send(to, GroupHost.NAME, message),
             status -> {});
     var host = GroupHost.create(stores.get(name).known(), setup);

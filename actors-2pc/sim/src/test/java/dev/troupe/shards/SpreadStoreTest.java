@@ -12,6 +12,7 @@ import dev.troupe.tx.sim.World;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -147,6 +148,48 @@ class SpreadStoreTest extends StoreScene {
     release(report);
     pass(500);
     assertThat(await(any -> true).groupsOn("w4")).containsExactly("kv2");
+  }
+
+  @Test
+  @Tag("slow")
+  void aGroupIsNotLeftWaitingForADeadNodeThatItHasDroppedAlready() {
+    spreadAndGrow();
+    List.of("n1", "n2", "n3").forEach(this::retire);
+    Asked report = hold(Carried.class, () -> sim.node("w1").crash());
+    assertThat(members()).containsExactly("w2", "w3", "w4");
+    sim.node("w4").crash();
+    await(now -> now.groups().get("kv2").wanted().contains("w1"));
+    release(report);
+    sim.node("w4").restart();
+    await(now -> now.groupsOn("w1").isEmpty());
+    assertThat(members()).containsExactly("w2", "w3", "w4");
+    checkAll();
+  }
+
+  @Test
+  @Tag("slow")
+  void aVoterThatIsRemovedWhileItLeadsAGroupHandsItOver() {
+    pass(2_000);
+    spread();
+    List.of("w1", "w2", "w3", "w4").forEach(this::retire);
+    grow("kv2", "kv3", "kv4");
+    world.awaitMoves();
+    pass(5_000);
+    String leaving =
+        Stream.of("kv2", "kv3", "kv4")
+            .map(world.watch.hosting::leader)
+            .filter(node -> !node.equals(world.watch.hosting.leader(Shards.CONTROLLER)))
+            .findFirst()
+            .orElseThrow();
+    world.onAsked =
+        asked -> {
+          if (!asked.node().equals(leaving) || !(asked.request() instanceof TakeOrder)) {
+            asked.send();
+          }
+        };
+    world.voters.remove(leaving);
+    await(now -> now.groupsOn(leaving).isEmpty());
+    checkAll();
   }
 
   @Test

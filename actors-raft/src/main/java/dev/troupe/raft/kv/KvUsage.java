@@ -33,6 +33,7 @@ public final class KvUsage {
   private final List<KvUsage> parts = new CopyOnWriteArrayList<>();
   private volatile Figures mirrored;
   private volatile long[] expiringOfAll;
+  private volatile double largestShare = 1;
 
   /** Of this node's own members, with its limit. */
   public Figures figures(long maxBytes) {
@@ -52,11 +53,22 @@ public final class KvUsage {
   /**
    * On a node that holds only some keys: shows the bytes and the limit of the fullest node from now
    * on, and the deadlines of all.
+   *
+   * @param largestShare of all slots, the most that one node has
    */
   @InternalApi
-  public void mirror(Figures fullest, long[] expiringByShard) {
+  public void mirror(Figures fullest, long[] expiringByShard, double largestShare) {
     mirrored = fullest;
     expiringOfAll = expiringByShard.clone();
+    this.largestShare = largestShare;
+  }
+
+  /**
+   * What all nodes together can hold of keys that lie evenly in the slots, each key counted once.
+   */
+  @InternalApi
+  public long capacity(long own) {
+    return (long) (maxBytes(own) / largestShare);
   }
 
   /** On a node without a member: shows another node's figures from now on. */

@@ -84,6 +84,7 @@ final class InfoSections {
     bytes("maxmemory", front.maxBytes());
     line("maxmemory_policy", "noeviction");
     line("number_of_cached_scripts", front.usage.scripts());
+    line("troupe_capacity", front.usage.capacity(front.maxBytes()));
   }
 
   private void persistence() {

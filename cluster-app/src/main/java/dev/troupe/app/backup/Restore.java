@@ -15,8 +15,8 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -30,6 +30,7 @@ public final class Restore {
   private static final int BATCH_BYTES = 256 << 10;
 
   private static final Pattern MAX_BYTES = Pattern.compile("(?m)^maxmemory:([1-9][0-9]*)");
+  private static final Pattern CAPACITY = Pattern.compile("(?m)^troupe_capacity:([1-9][0-9]*)");
 
   private final FileChannel file;
   private final Screen screen;
@@ -98,13 +99,22 @@ public final class Restore {
   }
 
   private void requireRoom(StoreClient store) {
-    Matcher most = MAX_BYTES.matcher(new String((byte[]) store.read("INFO", "memory"), UTF_8));
-    if (most.find() && Long.parseLong(most.group(1)) < neededBytes) {
+    String info = new String((byte[]) store.read("INFO", "memory"), UTF_8);
+    long ofNode = figure(MAX_BYTES, info).orElse(Long.MAX_VALUE);
+    long ofAll = figure(CAPACITY, info).orElse(ofNode); // earlier releases do not tell it
+    if (ofAll < neededBytes) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "the keys need %s bytes, and troupe.kv.max-bytes is %s (by default a quarter of the heap); nothing was written"
-              .formatted(neededBytes, most.group(1)));
+          "the keys need %s bytes, and troupe.kv.max-bytes is %s (by default a quarter of the heap)%s; nothing was written"
+              .formatted(
+                  neededBytes,
+                  ofNode,
+                  ofAll > ofNode ? ", so all nodes together hold " + ofAll : ""));
     }
+  }
+
+  private static Optional<Long> figure(Pattern line, String info) {
+    return line.matcher(info).results().findFirst().map(found -> Long.valueOf(found.group(1)));
   }
 
   private void add(Item item, StoreClient store) {

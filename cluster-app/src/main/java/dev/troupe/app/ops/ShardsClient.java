@@ -38,6 +38,7 @@ public final class ShardsClient {
   private final MembersClient http = new MembersClient();
   private final List<Place> places = new ArrayList<>();
   private final Duration limit;
+  private final List<String> older;
   private boolean spread;
 
   /** The limit is for each answer, and for each shard's arrival. */
@@ -48,6 +49,11 @@ public final class ShardsClient {
         .filter(node -> !node.groups().isEmpty())
         .sorted(Comparator.comparing(node -> !tells(node, SPREADING)))
         .forEach(node -> places.add(node.place()));
+    older =
+        nodes.stream()
+            .filter(node -> tells(node, "sharding") && !tells(node, SPREADING))
+            .map(node -> node.place().name())
+            .toList();
     spread = nodes.stream().anyMatch(node -> tells(node, SPREAD));
     if (places.isEmpty()) {
       throw new CommandFailure(ExitCode.NOBODY, "no node of the store answers");
@@ -67,6 +73,12 @@ public final class ShardsClient {
   /** Asks {@code spread} with {@code copies}. */
   @InternalApi
   public void spread(int copies) {
+    if (!older.isEmpty()) { // they would not understand the request
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "these nodes run a version without spread groups, so upgrade them first: "
+              + String.join(", ", older));
+    }
     spread = ask(Hosting.class, "spread", Map.of("copies", copies)).spread();
   }
 
