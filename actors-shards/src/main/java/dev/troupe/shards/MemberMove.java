@@ -43,6 +43,7 @@ final class MemberMove {
 
   private MemberMove(
       ActorContext<Command> context, Groups groups, MovableMember member, String group, long term) {
+    context.setLoggerName(MemberMove.class);
     this.context = context;
     this.groups = groups;
     this.member = member;

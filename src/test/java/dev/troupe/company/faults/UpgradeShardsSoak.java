@@ -111,7 +111,9 @@ class UpgradeShardsSoak {
         HttpRequest.newBuilder(
                 URI.create("http://127.0.0.1:" + trio.place(node).http() + "/shards"))
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString("{\"ask\": \"spread\", \"copies\": 3}"))
+            .POST(
+                HttpRequest.BodyPublishers.ofString(
+                    "{\"ask\": \"spread\", \"copies\": 3, \"limitMillis\": 15000}"))
             .build();
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
