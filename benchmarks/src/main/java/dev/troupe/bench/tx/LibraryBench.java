@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
+import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Stints;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +89,12 @@ public record LibraryBench(
     for (int i = 0; i < ACCOUNTS.size(); i++) {
       Transfers load = new Transfers(clients, ACCOUNTS.get(i), time);
       for (Map.Entry<String, Bank> bank : banks.entrySet()) {
-        stints.add(TxBench.TRANSFERS.get(i), bank.getKey(), load.measure(bank.getValue()));
+        Stint turn = load.measure(bank.getValue());
+        stints.add(TxBench.TRANSFERS.get(i), bank.getKey(), turn);
+        progress.accept(
+            "  %s, %s: %s/s"
+                .formatted(
+                    TxBench.TRANSFERS.get(i).name(), bank.getKey(), Math.round(turn.perSecond())));
       }
     }
   }
