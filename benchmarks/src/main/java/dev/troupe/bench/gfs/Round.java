@@ -110,7 +110,7 @@ record Round(
     measure(
         work,
         work.work(names.size()),
-        names.size() * MeasuredFiles.COPIES * content.length() / MEGABYTE,
+        (long) names.size() * MeasuredFiles.COPIES * content.length() / MEGABYTE,
         latencies -> Threads.run(names.size(), reading));
   }
 

@@ -114,7 +114,8 @@ class JobSocketTest {
     return socket;
   }
 
-  private Object inGfs(Object proxy, Method method, Object[] arguments) throws IOException {
+  private CompletableFuture<?> inGfs(Object proxy, Method method, Object[] arguments)
+      throws IOException {
     switch (method.getName()) {
       case "write" -> gfs.put((String) arguments[0], (byte[]) arguments[1]);
       case "fetch" -> Files.write((Path) arguments[3], gfs.get(((Split) arguments[1]).path()));
@@ -227,7 +228,7 @@ class JobSocketTest {
     open();
     JobClient client = command();
     answer = new CompletableFuture<>();
-    begun(new FutureTask<>(() -> client.submit("job", SPEC)));
+    new Thread(new FutureTask<>(() -> client.submit("job", SPEC))).start();
     asked.take();
     client.close();
     assertThatThrownBy(answer::get).isInstanceOf(CancellationException.class);
