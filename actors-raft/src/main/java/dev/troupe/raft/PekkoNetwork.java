@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import dev.troupe.raft.lane.Lanes;
 import dev.troupe.raft.lane.RemotingWatch;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class PekkoNetwork implements RaftNetwork {
   private final ActorRefResolver resolver;
   private final MemberAddresses whereabouts;
   private final BooleanSupplier trustsLog;
-  private Set<String> named;
+  private volatile Set<String> named;
   private final PekkoHub hub;
   private final Optional<Lanes> lanes;
   private final RemotingWatch remoting;
@@ -59,7 +60,7 @@ final class PekkoNetwork implements RaftNetwork {
   }
 
   @Override
-  public synchronized void know(SortedMap<String, String> addresses) {
+  public void know(SortedMap<String, String> addresses) {
     named = addresses.keySet();
     if (trustsLog.getAsBoolean()) {
       resolve(whereabouts.resolve(addresses));
@@ -68,26 +69,41 @@ final class PekkoNetwork implements RaftNetwork {
   }
 
   /** See {@link MovableMember#locate}. */
-  synchronized void locate(Map<String, String> addresses, Optional<String> leader) {
+  void locate(Map<String, String> addresses, Optional<String> leader) {
     resolve(addresses);
     watchMembers();
     Optional<String> other = leader.filter(name -> !name.equals(self)).map(addresses::get);
     remoting.watch(clientName(), other.stream().toList());
   }
 
+  /** The member and its host both call this, and an older list must not be the last one told. */
   private void watchMembers() {
-    remoting.watch(group, named.stream().map(known::get).filter(Objects::nonNull).toList());
+    List<String> told;
+    do {
+      told = namedAddresses();
+      remoting.watch(group, told);
+    } while (!told.equals(namedAddresses()));
+  }
+
+  private List<String> namedAddresses() {
+    return named.stream().map(known::get).filter(Objects::nonNull).toList();
   }
 
   private void resolve(Map<String, String> addresses) {
     addresses.forEach(
         (node, address) -> {
-          if (!node.equals(self) && !address.equals(known.put(node, address))) {
-            String path = address + "/system/";
-            members.put(node, resolver.resolveActorRef(path + memberName()));
-            clients.put(node, resolver.resolveActorRef(path + clientName()));
+          if (!node.equals(self)) {
+            // In one step, so that a node's references always belong to its address.
+            known.compute(node, (same, old) -> address.equals(old) ? old : refer(node, address));
           }
         });
+  }
+
+  private String refer(String node, String address) {
+    String path = address + "/system/";
+    members.put(node, resolver.resolveActorRef(path + memberName()));
+    clients.put(node, resolver.resolveActorRef(path + clientName()));
+    return address;
   }
 
   /** This node's own actors; until they are known what is sent to them is lost. */

@@ -2,15 +2,18 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.Screen;
+import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
+import dev.troupe.mapreduce.MapReduceClient;
 import dev.troupe.mapreduce.TaskCount;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Shows on standard error how a job goes on, until it has ended. */
 public final class JobWatch {
@@ -28,12 +31,21 @@ public final class JobWatch {
   private static final int PERCENT = 100;
   private static final int BAR = 10;
 
-  private final JobClient jobs;
+  private final Function<String, JobStatus> statusOf;
   private final Screen screen;
 
   /** Shows jobs of this cluster. */
+  public JobWatch(MapReduceClient jobs, PrintWriter err) {
+    this(err, job -> GfsConnection.await(jobs.status(job)));
+  }
+
+  /** The same, through a command's client. */
   public JobWatch(JobClient jobs, PrintWriter err) {
-    this.jobs = jobs;
+    this(err, jobs::status);
+  }
+
+  private JobWatch(PrintWriter err, Function<String, JobStatus> statusOf) {
+    this.statusOf = statusOf;
     this.screen = new Screen(err, Progress.isTerminal(), PLAIN_INTERVAL);
   }
 
@@ -64,7 +76,7 @@ public final class JobWatch {
     long began = System.nanoTime();
     while (true) {
       try {
-        return jobs.status(last.job());
+        return statusOf.apply(last.job());
       } catch (JobRefusedException | CommandFailure e) {
         boolean lasting = e instanceof JobRefusedException refused && !refused.mayAskAgain();
         if (lasting
