@@ -36,7 +36,7 @@ final class ConcurrencyControl {
   private final Site self;
   private final boolean optimistic;
   private final boolean woundWait;
-  private final LockTable locks = new LockTable();
+  private final LockTable locks;
   private final OldVersions versions;
   private final Map<Caller, SnapshotRead> snapshotReads = new LinkedHashMap<>();
   private final BiConsumer<TxId, Request> grant;
@@ -59,6 +59,7 @@ final class ConcurrencyControl {
     this.wound = wound;
     this.optimistic = setup.settings().concurrency() == TxSettings.Concurrency.OPTIMISTIC;
     this.woundWait = setup.settings().deadlocks() == TxSettings.Deadlocks.WOUND_WAIT;
+    this.locks = new LockTable(woundWait);
     this.versions = new OldVersions(log.state().latest(), setup.settings().oldVersionBytes());
     log.state().prepared().values().forEach(this::holdLocks);
   }

@@ -222,6 +222,7 @@ public final class Coordinator {
   private void onListUnfinished(ListUnfinished ask) {
     List<Unfinished> all =
         Stream.concat(describe(Committed.class), describe(Aborted.class)).toList();
+    log.hurry(); // what is not listed does not come back after a restart
     log.reply(ask.caller(), new Listed(all, log.state().heuristicOutcomes()));
   }
 
@@ -235,6 +236,7 @@ public final class Coordinator {
       refuse(ask);
     } else if (open.get(id) instanceof Decided decided) {
       move(id, decided, decided.forget());
+      log.hurry();
       log.reply(ask.caller(), new Done());
     } else {
       log.reply(

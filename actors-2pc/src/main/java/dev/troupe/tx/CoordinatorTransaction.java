@@ -31,8 +31,7 @@ import java.util.TreeMap;
  *                                           '-a No, or silence-&gt; Aborted -&gt; Unknown
  * </pre>
  *
- * <p>No message leaves before all that was recorded until then is in the journal: {@link SiteLog}
- * holds it back.
+ * <p>No decision leaves before it is in the journal: {@link SiteLog} holds it back.
  */
 abstract sealed class CoordinatorTransaction {
   final Coordinator me;
@@ -74,7 +73,7 @@ abstract sealed class CoordinatorTransaction {
 
     @Override
     CoordinatorTransaction onBegin(Begin ask) {
-      log.reply(ask.caller(), ticket);
+      log.replyAtOnce(ask.caller(), ticket);
       return this;
     }
 
@@ -187,7 +186,12 @@ abstract sealed class CoordinatorTransaction {
 
     private Preparing sendPrepares() {
       for (Branch branch : awaited.values()) {
-        log.send(branch.site(), new Prepare(request.id(), request.ticket().number(), branch));
+        Prepare prepare = new Prepare(request.id(), request.ticket().number(), branch);
+        if (branch.site().isEntity()) {
+          log.send(branch.site(), prepare);
+        } else {
+          log.askAtOnce(branch.site(), prepare);
+        }
       }
       return this;
     }
@@ -221,7 +225,7 @@ abstract sealed class CoordinatorTransaction {
     /** Journals Forgotten, if the journal has the transaction at all. No message follows. */
     final Unknown forget() {
       if (log.state().committed().containsKey(id) || log.state().asked().containsKey(id)) {
-        log.record(new Forgotten(id));
+        log.recordLazily(new Forgotten(id));
       }
       return me.unknown;
     }

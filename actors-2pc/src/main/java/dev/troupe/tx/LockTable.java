@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,7 +20,7 @@ import java.util.TreeSet;
 
 /**
  * The locks of one participant (§12.2): a key is free, {@link Shared} or {@link Exclusive}, and
- * others are {@link Waiting} for it in the order of their coming.
+ * others are {@link Waiting} for it: the oldest transaction first, or in the order of their coming.
  */
 final class LockTable {
   sealed interface Claim {}
@@ -41,29 +40,44 @@ final class LockTable {
   private final Map<String, Set<TxId>> readers = new HashMap<>();
   private final Map<TxId, List<KeyRange>> rangeReaders = new HashMap<>();
   private final Map<TxId, Set<Claim>> held = new HashMap<>();
-  private final Map<Caller, Waiting> queue = new LinkedHashMap<>();
+  private final Map<Caller, Waiting> byCaller = new HashMap<>();
+  private final List<Waiting> queue = new ArrayList<>();
+  private final boolean oldestFirst;
+
+  /**
+   * @param oldestFirst for wound-wait, where a younger one that got the lock would lose it at once
+   */
+  LockTable(boolean oldestFirst) {
+    this.oldestFirst = oldestFirst;
+  }
 
   /** False if that request waits already. */
   boolean enqueue(Waiting waiting) {
-    return queue.putIfAbsent(waiting.request().caller(), waiting) == null;
+    if (byCaller.putIfAbsent(waiting.request().caller(), waiting) != null) {
+      return false;
+    }
+    int place = queue.size();
+    while (oldestFirst && place > 0 && queue.get(place - 1).id().compareTo(waiting.id()) > 0) {
+      place--;
+    }
+    queue.add(place, waiting);
+    return true;
   }
 
   List<Waiting> waiting() {
-    return List.copyOf(queue.values());
+    return List.copyOf(queue);
   }
 
   boolean isWaiting(Waiting waiting) {
-    return queue.containsKey(waiting.request().caller());
+    return byCaller.containsKey(waiting.request().caller());
   }
 
-  /**
-   * The others that hold what it wants; without any, the first that has asked for that before it.
-   */
+  /** The others that hold what it wants; without any, the first that waits for that ahead of it. */
   SortedSet<TxId> blockers(Waiting asking) {
     SortedSet<TxId> blockers = holders(asking.claim());
     blockers.remove(asking.id());
     if (blockers.isEmpty()) {
-      queue.values().stream()
+      queue.stream()
           .takeWhile(earlier -> !earlier.request().caller().equals(asking.request().caller()))
           .filter(
               earlier ->
@@ -106,8 +120,12 @@ final class LockTable {
   }
 
   void grant(Waiting waiting) {
-    queue.remove(waiting.request().caller());
+    dequeue(waiting);
     hold(waiting.id(), waiting.claim());
+  }
+
+  private void dequeue(Waiting waiting) {
+    queue.remove(byCaller.remove(waiting.request().caller()));
   }
 
   void hold(TxId id, Claim claim) {
@@ -129,8 +147,8 @@ final class LockTable {
 
   /** Takes a transaction's requests out of the queue, and returns them. */
   List<Waiting> withdraw(TxId id) {
-    List<Waiting> own = queue.values().stream().filter(waiting -> waiting.id().equals(id)).toList();
-    own.forEach(waiting -> queue.remove(waiting.request().caller()));
+    List<Waiting> own = queue.stream().filter(waiting -> waiting.id().equals(id)).toList();
+    own.forEach(this::dequeue);
     return own;
   }
 

@@ -205,6 +205,7 @@ public final class Participant {
             .filter(Prepared.class::isInstance)
             .map(state -> ((Prepared) state).describe())
             .toList();
+    log.hurry(); // what is not listed does not come back after a restart
     log.reply(ask.caller(), new Listed(all, List.of()));
   }
 

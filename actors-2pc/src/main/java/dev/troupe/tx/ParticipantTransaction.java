@@ -6,10 +6,12 @@ import dev.troupe.tx.TxEvent.Finished;
 import dev.troupe.tx.TxEvent.Forgotten;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Ack;
+import dev.troupe.tx.TxMessage.Answer;
 import dev.troupe.tx.TxMessage.Caller;
 import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.CommitAlone;
 import dev.troupe.tx.TxMessage.Done;
+import dev.troupe.tx.TxMessage.Granted;
 import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
@@ -36,8 +38,7 @@ import org.slf4j.LoggerFactory;
  *                            '-a conflict, or its time limit-&gt; Aborted
  * </pre>
  *
- * <p>No message leaves before all that was recorded until then is in the journal: {@link SiteLog}
- * holds it back.
+ * <p>No vote or outcome leaves before it is in the journal: {@link SiteLog} holds it back.
  */
 abstract sealed class ParticipantTransaction {
   private static final Logger LOG = LoggerFactory.getLogger(Participant.class);
@@ -155,7 +156,12 @@ abstract sealed class ParticipantTransaction {
         reads.putIfAbsent(read.range(), me.control.version());
         rows = read.range().in(log.state().rows());
       }
-      log.reply(request.caller(), Sizes.granted(ticket, rows, log.setup.settings()));
+      Answer answer = Sizes.granted(ticket, rows, log.setup.settings());
+      if (answer instanceof Granted) {
+        log.replyAtOnce(request.caller(), answer);
+      } else {
+        log.reply(request.caller(), answer);
+      }
     }
 
     private ParticipantTransaction abortAsStale() {
@@ -225,7 +231,10 @@ abstract sealed class ParticipantTransaction {
       if (commit) {
         me.control.beforeWriting(vote.writes(), vote.timestamp());
       }
-      log.record(new Finished(id, commit, byOperator));
+      log.recordLazily(new Finished(id, commit, byOperator));
+      if (byOperator) {
+        log.hurry();
+      }
       me.control.release(id);
       return Decided.of(me, id, commit, byOperator);
     }
@@ -308,7 +317,7 @@ abstract sealed class ParticipantTransaction {
    */
   ParticipantTransaction onCommit(Commit commit) {
     ParticipantTransaction next = onCancel(commit.id(), Ended.IN_ORDER);
-    tell(new Ack(commit.id(), me.self.name(), false));
+    log.acknowledge(new Ack(commit.id(), me.self.name(), false));
     return next;
   }
 

@@ -39,14 +39,15 @@ public final class ReplicatedSite {
   }
 
   /**
-   * Each message waits until the group has confirmed the run, as a deposed coordinator would
-   * presume the abort of what its successor has committed. What the site sends then needs no token,
-   * which would mislead a process that talks to sites of one name on two groups.
+   * A deposed coordinator would presume the abort of what its successor has committed, so a site's
+   * answers wait until the group has confirmed the run: see {@link SiteLog}. They then need no
+   * token, which would mislead a process that talks to sites of one name on two groups.
    */
   static Function<Masters.Run, Behavior<?>> confirmed(
       TxSetup setup, Function<TxSetup, Behavior<SiteCommand>> behavior) {
     return run ->
         behavior.apply(
-            setup.over(new SiteNetwork(run.network(), setup.network()::send, setup.hints())));
+            setup.over(
+                new SiteNetwork(setup.network(), setup.network()::send, setup.hints(), run)));
   }
 }

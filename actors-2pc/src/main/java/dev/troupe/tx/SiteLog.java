@@ -9,14 +9,39 @@ import java.util.List;
 
 /**
  * A site's state with the events that are yet to be written, and the messages that wait for them.
- * Nothing leaves before all that was recorded until then is durable.
+ *
+ * <p>A message leaves when all that was recorded until then is durable. The journal takes no write
+ * of a deposed site, so the write also shows that the message is true; without one, the group has
+ * to confirm the run. The exceptions are {@link #recordLazily} and what a site sends at once.
  */
 final class SiteLog<S extends SiteState<S>> {
   private static final int TICKET_BITS = 40;
 
+  /** While the journal is stuck, further messages are lost. */
+  private static final int MOST_LETTERS = 100_000;
+
+  /**
+   * @param events may be none
+   * @param after the state with these events
+   */
+  record Batch<S>(List<TxEvent> events, S after, List<Runnable> letters) {
+    void send() {
+      letters.forEach(Runnable::run);
+    }
+  }
+
   final TxSetup setup;
-  private final List<TxEvent> events = new ArrayList<>();
-  private final List<Runnable> letters = new ArrayList<>();
+  private List<TxEvent> events = new ArrayList<>();
+  private List<Runnable> letters = new ArrayList<>();
+
+  /** They wait for the lazy events, too. */
+  private final List<Runnable> acks = new ArrayList<>();
+
+  private boolean mustWrite;
+
+  /** Until its start is durable, the next life would give out the same tickets. */
+  private boolean started;
+
   private S state;
   private long tickets;
 
@@ -31,8 +56,22 @@ final class SiteLog<S extends SiteState<S>> {
   }
 
   void record(TxEvent event) {
+    recordLazily(event);
+    mustWrite = true;
+  }
+
+  /**
+   * For the end of a transaction, which the next life would reach again from the coordinator's
+   * decision. It goes with the next write, and only an {@link #acknowledge} waits for it.
+   */
+  void recordLazily(TxEvent event) {
     state = state.after(event, setup.settings());
     events.add(event);
+  }
+
+  /** The next batch takes the lazy events, too. */
+  void hurry() {
+    mustWrite |= !events.isEmpty();
   }
 
   Ticket nextTicket() {
@@ -40,20 +79,75 @@ final class SiteLog<S extends SiteState<S>> {
   }
 
   void send(Site to, TxMessage message) {
-    letters.add(() -> to.send(setup.network(), message));
+    hold(letters, letter(to, message));
   }
 
   void reply(Caller to, Answer answer) {
-    letters.add(() -> setup.network().send(to.address(), new Reply(to.number(), answer)));
+    hold(letters, letter(to, answer));
   }
 
-  List<TxEvent> events() {
-    return List.copyOf(events);
+  void acknowledge(TxMessage.Ack ack) {
+    hold(events.isEmpty() ? letters : acks, letter(setup.coordinator(), ack));
   }
 
-  void onDurable() {
-    events.clear();
-    letters.forEach(Runnable::run);
-    letters.clear();
+  /** For a question, which promises nothing. */
+  void askAtOnce(Site to, TxMessage.Prepare question) {
+    atOnce(letter(to, question));
+  }
+
+  /**
+   * For an answer with a ticket of a transaction. Only this life takes the ticket back, and its
+   * vote or decision then waits as usual.
+   */
+  void replyAtOnce(Caller to, Answer withTicket) {
+    atOnce(letter(to, withTicket));
+  }
+
+  private void atOnce(Runnable letter) {
+    if (started) {
+      letter.run();
+    } else {
+      hold(letters, letter);
+    }
+  }
+
+  private Runnable letter(Site to, TxMessage message) {
+    return () -> to.send(setup.network(), message);
+  }
+
+  private Runnable letter(Caller to, Answer answer) {
+    return () -> setup.network().send(to.address(), new Reply(to.number(), answer));
+  }
+
+  private static void hold(List<Runnable> waiting, Runnable letter) {
+    if (waiting.size() < MOST_LETTERS) {
+      waiting.add(letter);
+    }
+  }
+
+  boolean mustWrite() {
+    return mustWrite;
+  }
+
+  boolean hasBatch() {
+    return mustWrite || !letters.isEmpty();
+  }
+
+  /** Its letters may leave only after the events of all earlier batches are durable, too. */
+  Batch<S> nextBatch() {
+    Batch<S> batch = new Batch<>(mustWrite ? events : List.of(), state, letters);
+    if (mustWrite) {
+      letters.addAll(acks);
+      acks.clear();
+      events = new ArrayList<>();
+    }
+    letters = new ArrayList<>();
+    mustWrite = false;
+    return batch;
+  }
+
+  void onDurable(Batch<S> batch) {
+    started = true;
+    batch.send();
   }
 }

@@ -15,8 +15,10 @@ import dev.troupe.tx.TxMessage.Reply;
 import dev.troupe.tx.TxMessage.Request;
 import dev.troupe.tx.TxMessage.Resolve;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
@@ -36,7 +38,12 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
 
   private record Heard(Reply reply) implements Command {}
 
-  private record Due(long number, int sent) implements Command {}
+  private enum Timer implements Command {
+    DUE
+  }
+
+  /** A request that was sent so often, and when to send it again. */
+  private record Open(Ask ask, int sent, long due) {}
 
   /** A request that waits for a lock is repeated ever more seldom, down to one in so many. */
   private static final int MOST_INTERVALS = 5;
@@ -44,8 +51,11 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   private final TimerScheduler<Command> timers;
   private final TxSetup setup;
   private final Address self;
-  private final Map<Long, Ask> open = new TreeMap<>();
+  private final Map<Long, Open> open = new LinkedHashMap<>();
   private long last;
+
+  /** When the one timer for all requests fires, if it runs. */
+  private OptionalLong timer = OptionalLong.empty();
 
   private TxClient(
       ActorContext<Command> context, TimerScheduler<Command> timers, TxSetup setup, String name) {
@@ -73,28 +83,47 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
     return newReceiveBuilder()
         .onMessage(Ask.class, this::onAsk)
         .onMessage(Heard.class, this::onHeard)
-        .onMessage(Due.class, this::onDue)
+        .onMessageEquals(Timer.DUE, this::onDue)
         .build();
   }
 
   private Behavior<Command> onAsk(Ask ask) {
-    open.put(++last, ask);
-    return onDue(new Due(last, 0));
+    send(++last, ask, 0);
+    return this;
   }
 
-  private Behavior<Command> onDue(Due due) {
-    Ask ask = open.get(due.number());
-    Request request = ask.request().apply(new Caller(self, due.number()));
+  private Behavior<Command> onDue() {
+    timer = OptionalLong.empty();
+    for (long number : List.copyOf(open.keySet())) {
+      Open request = open.get(number);
+      if (setup.isOver(request.due())) {
+        send(number, request.ask(), request.sent());
+      } else {
+        wakeAt(request.due());
+      }
+    }
+    return this;
+  }
+
+  private void send(long number, Ask ask, int sent) {
+    Request request = ask.request().apply(new Caller(self, number));
     if (setup.isOver(ask.deadline())) {
-      open.remove(due.number());
+      open.remove(number);
       ask.answer().complete(silence(ask.site(), request));
     } else {
       ask.site().send(setup.network(), request);
-      Duration pause =
-          setup.settings().resendInterval().multipliedBy(Math.min(due.sent() + 1, MOST_INTERVALS));
-      timers.startSingleTimer(due.number(), new Due(due.number(), due.sent() + 1), pause);
+      long pause = setup.settings().resendInterval().toNanos() * Math.min(sent + 1, MOST_INTERVALS);
+      Open waiting = new Open(ask, sent + 1, setup.now() + pause);
+      open.put(number, waiting);
+      wakeAt(waiting.due());
     }
-    return this;
+  }
+
+  private void wakeAt(long due) {
+    if (timer.isEmpty() || due - timer.getAsLong() < 0) {
+      timer = OptionalLong.of(due);
+      timers.startSingleTimer(Timer.DUE, Duration.ofNanos(due - setup.now()).plusMillis(1));
+    }
   }
 
   private static Refused silence(Site site, Request request) {
@@ -116,10 +145,9 @@ final class TxClient extends AbstractBehavior<TxClient.Command> {
   }
 
   private Behavior<Command> onHeard(Heard heard) {
-    Ask ask = open.remove(heard.reply().number());
-    if (ask != null) {
-      timers.cancel(heard.reply().number());
-      ask.answer().complete(heard.reply().answer());
+    Open request = open.remove(heard.reply().number());
+    if (request != null) {
+      request.ask().answer().complete(heard.reply().answer());
     }
     return this;
   }

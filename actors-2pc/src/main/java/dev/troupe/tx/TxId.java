@@ -1,7 +1,6 @@
 package dev.troupe.tx;
 
 import dev.troupe.kryo.KryoMessage;
-import java.util.Comparator;
 
 /**
  * Names one attempt of a transaction. The smaller id is the older, and wins a conflict; a
@@ -9,12 +8,6 @@ import java.util.Comparator;
  */
 public record TxId(long bornMillis, long random, int attempt)
     implements KryoMessage, Comparable<TxId> {
-
-  /** A later attempt wins against what is left of an earlier one. */
-  private static final Comparator<TxId> AGE =
-      Comparator.comparingLong(TxId::bornMillis)
-          .thenComparingLong(TxId::random)
-          .thenComparingInt(id -> -id.attempt());
 
   /** Reads what {@link #toString} wrote, or throws an {@link IllegalArgumentException}. */
   public static TxId parse(String text) {
@@ -32,9 +25,15 @@ public record TxId(long bornMillis, long random, int attempt)
     return new TxId(bornMillis, random, attempt + 1);
   }
 
+  /** A later attempt wins against what is left of an earlier one. */
   @Override
   public int compareTo(TxId other) {
-    return AGE.compare(this, other);
+    if (bornMillis != other.bornMillis) {
+      return Long.compare(bornMillis, other.bornMillis);
+    }
+    return random != other.random
+        ? Long.compare(random, other.random)
+        : Integer.compare(other.attempt, attempt);
   }
 
   @Override

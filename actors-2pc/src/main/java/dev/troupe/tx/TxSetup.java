@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -34,6 +35,21 @@ public record TxSetup(
 
   TxSetup over(Network other) {
     return new TxSetup(settings, other, clock, random, coordinator);
+  }
+
+  /** For a site that confirms its run by {@link #whenConfirmed}, and not before each message. */
+  <M> void registerUnconfirmed(String actor, Class<M> type, ActorRef<? super M> receiver) {
+    (network instanceof SiteNetwork own ? own.receiving() : network)
+        .register(actor, type, receiver);
+  }
+
+  /** Runs the action, on any thread, if the site had no successor at this call. */
+  void whenConfirmed(Runnable action) {
+    if (network instanceof SiteNetwork own && own.run() != null) {
+      own.run().whenConfirmed(action);
+    } else {
+      action.run();
+    }
   }
 
   /** None on a network that is the application's own. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The rules of atomic commit, judged at each message that is sent. */
 final class CommitWatch {
@@ -24,9 +25,14 @@ final class CommitWatch {
   }
 
   private final World world;
+  private final Predicate<Site> hasOneLife;
   private final Map<TxId, Known> all = new HashMap<>();
 
-  CommitWatch(World world) {
+  /**
+   * @param hasOneLife whether a site is a table that never runs twice at a time
+   */
+  CommitWatch(World world, Predicate<Site> hasOneLife) {
+    this.hasOneLife = hasOneLife;
     this.world = world;
   }
 
@@ -49,8 +55,13 @@ final class CommitWatch {
           !known.committed || known.acknowledged.containsAll(known.writers),
           "a commit is remembered until the last Ack",
           abort);
-    } else if (message instanceof Inquire) {
+    } else if (message instanceof Inquire ask) {
       world.count("inquiries");
+      world.require(
+          !hasOneLife.test(ask.participant())
+              || !of(ask.id()).acknowledged.contains(ask.participant().id()),
+          "a table has journaled what it has acknowledged",
+          ask);
     }
   }
 

@@ -72,7 +72,7 @@ final class TxWorld extends World {
   private final SimulatedGroup group = new SimulatedGroup();
   private final Map<String, Transactions> clients = new HashMap<>();
   private final Map<String, Network> networks = new HashMap<>();
-  private final CommitWatch watch = new CommitWatch(this);
+  private final CommitWatch watch = new CommitWatch(this, this::isPlainTable);
 
   TxWorld(long seed, String replay, String settings) {
     super(
@@ -89,6 +89,10 @@ final class TxWorld extends World {
     List<SimXaDatabase.Memory> memories = List.of(SimXaDatabase.Memory.values());
     ledgers = new Ledgers(this, memories.get(Math.floorMod(seed, memories.size())));
     List.of("n1", "n2", "n3", CLIENT).forEach(node -> addNode(node, this::start));
+  }
+
+  private boolean isPlainTable(Site site) {
+    return !onGroup && (site.equals(a) || site.equals(b));
   }
 
   static Site site(String name, List<String> nodes) {

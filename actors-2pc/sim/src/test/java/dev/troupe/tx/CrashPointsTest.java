@@ -9,7 +9,9 @@ import dev.troupe.tx.TxMessage.Ack;
 import dev.troupe.tx.TxMessage.Begin;
 import dev.troupe.tx.TxMessage.Commit;
 import dev.troupe.tx.TxMessage.Done;
+import dev.troupe.tx.TxMessage.Granted;
 import dev.troupe.tx.TxMessage.Identity;
+import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
 import dev.troupe.tx.TxMessage.Reply;
@@ -108,6 +110,35 @@ class CrashPointsTest extends TxScene {
     world.await(markBoth());
     assertThat(world.sim.now().minus(crashed)).isLessThan(Duration.ofSeconds(1));
     assertBoth("++");
+  }
+
+  @Test
+  void aDeposedLeaderNeitherPresumesAnAbortNorAnswersASnapshot() {
+    begin(TxWorld.ON_GROUP);
+    world.await(markBoth());
+    String deposed = runUntil(to(world.coordinator, Ack.class)).from();
+    world.sim.node(deposed).pause();
+    lose(to(world.outside, Commit.class));
+    world.await(run(tx -> tx.enlist(world.outside).thenCompose(done -> mark(tx, world.a, "x"))));
+    assertThat(value(world.a, "x")).isEqualTo("++");
+    runUntil(from(TxWorld.CLIENT, Inquire.class));
+    pass(100);
+
+    List.of("n1", "n2", "n3").stream()
+        .filter(other -> !other.equals(deposed))
+        .forEach(other -> world.sim.network().cut(deposed, other));
+    sent.clear();
+    world.sim.node(deposed).resume();
+    pass(1_000);
+    assertThat(sent)
+        .filteredOn(one -> one.from().equals(deposed))
+        .extracting(TxWorld.Sent::message)
+        .noneMatch(Abort.class::isInstance)
+        .noneMatch(
+            message ->
+                message instanceof Reply reply
+                    && reply.answer() instanceof Granted rows
+                    && rows.ticket() == null);
   }
 
   @Test
