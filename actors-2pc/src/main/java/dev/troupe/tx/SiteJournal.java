@@ -67,9 +67,7 @@ final class SiteJournal<S extends SiteState<S>>
 
   @Override
   public SignalHandler<S> signalHandler() {
-    return newSignalHandlerBuilder()
-        .onSignal(RecoveryCompleted.instance(), onRecovered)
-        .build();
+    return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), onRecovered).build();
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.troupe.tx.TxMessage.Identity;
 import dev.troupe.tx.TxMessage.Inquire;
 import dev.troupe.tx.TxMessage.No;
 import dev.troupe.tx.TxMessage.Prepare;
+import dev.troupe.tx.TxMessage.ReadAt;
 import dev.troupe.tx.TxMessage.Reply;
 import dev.troupe.tx.TxMessage.Yes;
 import dev.troupe.tx.TxWorld.Sent;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,17 @@ class CrashPointsTest extends TxScene {
     runUntil(from("n3", No.class));
     world.await(result);
     assertThat(attempts).isEqualTo(2);
+    assertBoth("+");
+  }
+
+  @Test
+  void participantCrashesAsItsYesLeaves_itHasJournaledTheVote() {
+    begin("");
+    lose(to(world.b, Commit.class));
+    var result = markBoth();
+    runUntil(from("n3", Yes.class));
+    restart("n3");
+    world.await(result);
     assertBoth("+");
   }
 
@@ -112,33 +125,33 @@ class CrashPointsTest extends TxScene {
     assertBoth("++");
   }
 
+  /** It cannot know whether a successor has committed meanwhile. */
   @Test
-  void aDeposedLeaderNeitherPresumesAnAbortNorAnswersASnapshot() {
+  void aLeaderThatIsCutOffGivesLocksButPresumesNoAbortAndAnswersNoSnapshot() {
     begin(TxWorld.ON_GROUP);
     world.await(markBoth());
-    String deposed = runUntil(to(world.coordinator, Ack.class)).from();
-    world.sim.node(deposed).pause();
-    lose(to(world.outside, Commit.class));
-    world.await(run(tx -> tx.enlist(world.outside).thenCompose(done -> mark(tx, world.a, "x"))));
-    assertThat(value(world.a, "x")).isEqualTo("++");
-    runUntil(from(TxWorld.CLIENT, Inquire.class));
-    pass(100);
+    value(world.a, "x");
+    String leader = runUntil(to(world.coordinator, Ack.class)).from();
+    Sent snapshot = runUntil(to(world.a, ReadAt.class).and(one -> one.to().node().equals(leader)));
+    pass(300); // with something left to write, the journal would hold its answers back
 
     List.of("n1", "n2", "n3").stream()
-        .filter(other -> !other.equals(deposed))
-        .forEach(other -> world.sim.network().cut(deposed, other));
+        .filter(other -> !other.equals(leader))
+        .forEach(other -> world.sim.network().cut(leader, other));
     sent.clear();
-    world.sim.node(deposed).resume();
+    world.repeat(snapshot);
+    world.repeat(
+        new Sent(
+            TxWorld.CLIENT,
+            snapshot.to().of(Site.actor(world.coordinator.name())),
+            new Inquire(new TxId(1, 1, 1), world.outside)));
+    var unused = run(tx -> tx.get(world.b, "y").thenCompose(any -> new CompletableFuture<>()));
     pass(1_000);
     assertThat(sent)
-        .filteredOn(one -> one.from().equals(deposed))
-        .extracting(TxWorld.Sent::message)
-        .noneMatch(Abort.class::isInstance)
-        .noneMatch(
-            message ->
-                message instanceof Reply reply
-                    && reply.answer() instanceof Granted rows
-                    && rows.ticket() == null);
+        .filteredOn(one -> one.from().equals(leader) && one.to().node().equals(TxWorld.CLIENT))
+        .singleElement()
+        .extracting(one -> ((Reply) one.message()).answer())
+        .isInstanceOfSatisfying(Granted.class, lock -> assertThat(lock.rows()).containsKey("y"));
   }
 
   @Test

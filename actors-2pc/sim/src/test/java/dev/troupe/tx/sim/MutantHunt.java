@@ -18,11 +18,12 @@ class MutantHunt {
     assertThat(MISTAKES.hunt(scratch)).isEmpty();
   }
 
-  /** In the JVM of one mutant. The seeds alone have to find it. */
+  /** In the JVM of one mutant. The scripted tests get what the seeds have missed. */
   public static void main(String[] args) {
     for (long seed = 1; seed <= Integer.parseInt(args[0]); seed++) {
       Probe.simulate("./troupe sim tx", seed, TxSimulationTest.SIMULATION::run);
     }
+    Probe.tests("dev.troupe.tx", ".*SimulationTest");
     Probe.survived();
   }
 }
