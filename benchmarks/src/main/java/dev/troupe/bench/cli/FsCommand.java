@@ -4,15 +4,19 @@ import dev.troupe.bench.fs.FsBench;
 import dev.troupe.bench.fs.FsLoad;
 import dev.troupe.bench.fs.FsPlan;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.result.Transport.Carrier;
 import dev.troupe.bench.work.Stints;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Frangipani beside the local disk and SFTP. */
@@ -78,6 +82,14 @@ final class FsCommand implements Callable<Integer> {
       description = "The groups of rows (default: ${DEFAULT-VALUE}).")
   private Set<FsLoad> loads;
 
+  @Option(
+      names = "--transport",
+      paramLabel = "NAME",
+      defaultValue = "artery",
+      description =
+          "What carries the nodes' small messages: artery or lane (default: ${DEFAULT-VALUE}).")
+  private Carrier carrier;
+
   @Override
   public Integer call() throws Exception {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
@@ -85,15 +97,19 @@ final class FsCommand implements Callable<Integer> {
     reporting.within("--millis", millis, 1, MOST_MILLIS);
     reporting.within("--warm-up-runs", warmUps, 0, Bounds.MAX_RUNS);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
+    if (carrier == Carrier.TCP) {
+      throw new ParameterException(spec.commandLine(), "--transport is artery or lane, not tcp");
+    }
     FsPlan plan = new FsPlan(megabytes, files, Duration.ofMillis(millis), warmUps, runs);
     Path launcher = Launcher.path(spec);
     String version = TroupeNodes.version(launcher);
     reporting.begin();
     reporting.progress("starting three nodes of troupe " + version);
     Stints stints =
-        new FsBench(plan, loads, reporting::progress).run(launcher, reporting.data(NAME));
-    reporting.end(
-        NAME, stints.table(stints.works()), plan.figures(), stints.summary(), stints.samples());
+        new FsBench(plan, loads, carrier, reporting::progress).run(launcher, reporting.data(NAME));
+    Map<String, Object> figures = new TreeMap<>(plan.figures());
+    figures.put("transport", carrier.toString());
+    reporting.end(NAME, stints.table(stints.works()), figures, stints.summary(), stints.samples());
     return 0;
   }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.result.Transport;
+import dev.troupe.bench.result.Transport.Carrier;
 import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Stints;
 import dev.troupe.bench.work.Work;
@@ -25,13 +27,17 @@ public final class FsBench {
   private static final String TROUPE = "troupe";
   private static final String LOCAL = "local";
   private static final String SFTP = "-sftp";
+  private static final String LANES =
+      new Transport(Carrier.LANE, false).laneSetting() + "troupe.net.between-members = lane\n";
 
   private final FsPlan plan;
   private final Set<FsLoad> loads;
+  private final Carrier carrier;
   private final Consumer<String> progress;
   private final Stints stints = new Stints(TROUPE, LOCAL).and(TROUPE + SFTP, LOCAL + SFTP);
 
-  public FsBench(FsPlan plan, Set<FsLoad> loads, Consumer<String> progress) {
+  public FsBench(FsPlan plan, Set<FsLoad> loads, Carrier carrier, Consumer<String> progress) {
+    this.carrier = carrier;
     this.loads = EnumSet.copyOf(loads);
     this.plan = plan;
     this.progress = progress;
@@ -45,7 +51,8 @@ public final class FsBench {
   public Stints run(Path launcher, Path folder) throws IOException, InterruptedException {
     Folders.empty(folder);
     Andrew andrew = new Andrew(folder.resolve("andrew"));
-    TroupeNodes nodes = new TroupeNodes(launcher, folder.resolve(TROUPE), "");
+    TroupeNodes nodes =
+        new TroupeNodes(launcher, folder.resolve(TROUPE), carrier == Carrier.LANE ? LANES : "");
     AtExit end = AtExit.of(nodes::close);
     try (end) {
       nodes.start();
