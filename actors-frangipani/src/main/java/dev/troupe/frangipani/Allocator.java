@@ -45,6 +45,7 @@ final class Allocator {
         prefetchLocks(bitmap, inode);
         tx.edit(bitmap).set(inode, true);
         tx.onCommit(() -> allocatedInRound++);
+        logNextFree(tx, bitmap, inode);
         return tx.put(new Inode(Layout.inode(inode)));
       }
     } while (advance());
@@ -67,6 +68,17 @@ final class Allocator {
     segment = firstSegment;
     allocatedInRound = 0;
     return foundAny;
+  }
+
+  /**
+   * A record can have one of the {@link Intents} only for an inode that it changes. This one gets
+   * the segment's version, as a freed inode does.
+   */
+  private void logNextFree(Transaction tx, Segment bitmap, long taken) {
+    long next = bitmap.nextFree(taken + 1);
+    if (bitmap.covers(next) && clerk.permits(Layout.inode(next), Mode.EXCLUSIVE, false)) {
+      tx.put(new Inode(Layout.inode(next)));
+    }
   }
 
   private void prefetchLocks(Segment bitmap, long first) {

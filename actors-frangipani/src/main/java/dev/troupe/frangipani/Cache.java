@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ final class Cache {
    * @param logged the data of the files that have a cut
    * @param ordered the data of the other files
    * @param undo removes those ordered bytes that are beyond the old end of their file
+   * @param intents the room after the files that have grown, and in the free inodes
    */
   record Dirty(
       List<Put> metadata,
@@ -38,6 +40,7 @@ final class Cache {
       List<Put> logged,
       List<Put> ordered,
       List<Cut> undo,
+      List<Cut> intents,
       Runnable onWritten) {}
 
   private static final class Covered {
@@ -53,6 +56,10 @@ final class Cache {
 
     Covered(long lock) {
       this.lock = lock;
+    }
+
+    boolean isFree() {
+      return slots.get(lock).content instanceof Inode inode && inode.isFree();
     }
   }
 
@@ -307,6 +314,7 @@ final class Cache {
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>(),
+            new ArrayList<>(),
             () -> onWritten(taken, files));
     Map<Long, Long> dataEnds = new HashMap<>();
     for (Slot slot : taken) {
@@ -321,11 +329,14 @@ final class Cache {
     for (Covered file : files) {
       long inode = Layout.inodeOf(file.lock);
       long end = dataEnds.getOrDefault(file.lock, 0L);
-      file.stored
-          .takeCut(inode)
-          .ifPresentOrElse(
-              all.cuts()::add, () -> file.stored.undoOf(inode, end).ifPresent(all.undo()::add));
+      Optional<Cut> cut = file.stored.takeCut(inode);
+      Optional<Cut> undo = cut.isPresent() ? Optional.empty() : file.stored.undoOf(inode, end);
+      cut.ifPresent(all.cuts()::add);
+      undo.ifPresent(all.undo()::add);
       file.stored.extend(end);
+      if (undo.isPresent() || (cut.isEmpty() && file.isFree())) {
+        all.intents().add(file.stored.next(inode, WriteBack.FEW_BYTES));
+      }
       file.dirtyData = 0;
     }
     return all;

@@ -54,6 +54,11 @@ final class StoredLength {
     return end > extent ? Optional.of(Layout.cut(inode, extent, end)) : Optional.empty();
   }
 
+  /** The cut that takes back a later write of so many bytes at the end. */
+  Cut next(long inode, int bytes) {
+    return Layout.cut(inode, extent, extent + bytes);
+  }
+
   void extend(long end) {
     extent = Math.max(extent, end);
   }

@@ -1,6 +1,7 @@
 package dev.troupe.frangipani;
 
 import dev.troupe.frangipani.FrangipaniException.Reason;
+import dev.troupe.frangipani.petal.Countdown;
 import dev.troupe.frangipani.petal.Cut;
 import dev.troupe.frangipani.petal.PetalClient;
 import dev.troupe.frangipani.petal.Put;
@@ -19,13 +20,13 @@ import java.util.stream.Stream;
  * Metadata stay {@link Unplaced} until their lock is given up, or the record grows too long.
  *
  * <p>Beyond the paper, no metadata count before the data that they tell of, as in ext4's ordered
- * mode. Few data are in the record. Many go between the record and the metadata, whose first block
- * commits the record. A file with a cut always has its data in the record: its old bytes must stay
- * until the commit.
+ * mode. Few data are in the record, and go in place beside it if {@link Intents} cover them. Many
+ * go between the record and the metadata, whose first block commits the record. A file with a cut
+ * always has its data in the record: its old bytes must stay until the commit.
  */
 final class WriteBack {
   /** Up to here, writing data twice is cheaper than putting all metadata in place. */
-  private static final int FEW_BYTES = 40 << 10;
+  static final int FEW_BYTES = 40 << 10;
 
   private final LiveMount mount;
   private final Cache cache;
@@ -33,6 +34,7 @@ final class WriteBack {
   private final Logs logs;
   private final WorkstationSettings settings;
   private final Unplaced unplaced = new Unplaced();
+  private final Intents intents = new Intents();
 
   /** The locks whose blocks must go in place. */
   private final Set<Long> toPlace = new HashSet<>();
@@ -136,7 +138,7 @@ final class WriteBack {
     if (writesRecord) {
       writeDirty(all);
     } else {
-      placeDue(all, this::end);
+      place(due(all), this::end);
     }
   }
 
@@ -144,61 +146,80 @@ final class WriteBack {
     runningBytes = cache.dirtyBytes();
     cleanAtNanos = mount.world.clock().monotonicNanos();
     Cache.Dirty dirty = cache.takeDirty();
-    Runnable end =
-        () -> {
-          dirty.onWritten().run();
-          end();
-        };
     if (Unplaced.bytes(dirty.ordered()) <= FEW_BYTES) {
-      writeFew(dirty, () -> placeDue(all, end));
+      writeFew(dirty, all);
     } else {
-      // The record may be undone, so it cannot stand for earlier ones.
-      List<Put> log =
-          nextRecord(dirty.metadata(), dirty, dirty.logged(), Optional.of(dirty.undo()));
-      placeDue(true, () -> writeRecordAndData(log, dirty, () -> commit(dirty, end)));
+      writeMany(dirty);
     }
     releaseWriters();
   }
 
   /**
-   * The record counts at once. Its cuts and data go in place before a sync ends, since the next
-   * record will not have them, and a recoverer of fd3f04f6 reads no data. That one repeats a cut
-   * until the inode is in place, so an inode with a cut and data must follow.
+   * The record counts at once. Its data go in place before a sync ends, since a recoverer of
+   * fd3f04f6 reads no data. That one repeats a cut until the inode is in place, so an inode with a
+   * cut and data must follow. Otherwise a sync waits neither for cuts nor for metadata.
    */
-  private void writeFew(Cache.Dirty dirty, Runnable then) {
+  private void writeFew(Cache.Dirty dirty, boolean all) {
+    boolean covered = intents.cover(dirty.undo());
+    intents.end(dirty.metadata());
+    intents.add(dirty.intents());
     unplaced.add(dirty.metadata());
     dirty.logged().forEach(put -> toPlace.add(Layout.lockOf(put.block())));
-    List<Put> data = Stream.concat(dirty.logged().stream(), dirty.ordered().stream()).toList();
-    writeRecordAndData(
-        nextRecord(unplaced.all(), dirty, data, Optional.empty()),
-        dirty,
-        () -> logs.putInPlace(dirty.cuts(), dirty.logged(), List.of(), then));
+    List<Put> log =
+        nextRecord(
+            unplaced.all(),
+            concat(dirty.cuts(), intents.all()),
+            concat(dirty.logged(), dirty.ordered()),
+            Optional.empty());
+    Runnable rest =
+        () -> {
+          if (all || !dirty.logged().isEmpty()) {
+            putInPlace(dirty, due(all), () -> end(dirty));
+          } else {
+            onDurable(dirty);
+            putInPlace(dirty, due(false), this::end);
+          }
+        };
+    writeRecordAndData(log, dirty.ordered(), covered, rest);
   }
 
-  /** Bytes beyond a file's end must wait for the record, or nobody would know of them. */
-  private void writeRecordAndData(List<Put> log, Cache.Dirty dirty, Runnable then) {
-    if (dirty.undo().isEmpty()) {
-      petal.write(Stream.concat(log.stream(), dirty.ordered().stream()).toList(), then);
+  /** The record may be undone, so it cannot stand for earlier ones. */
+  private void writeMany(Cache.Dirty dirty) {
+    List<Put> log =
+        nextRecord(dirty.metadata(), dirty.cuts(), dirty.logged(), Optional.of(dirty.undo()));
+    Runnable commit = () -> commit(dirty, () -> end(dirty));
+    place(
+        due(true), () -> writeRecordAndData(log, dirty.ordered(), dirty.undo().isEmpty(), commit));
+  }
+
+  /** Bytes beyond a file's end must wait for a record, or nobody would know of them. */
+  private void writeRecordAndData(List<Put> log, List<Put> data, boolean atOnce, Runnable then) {
+    if (atOnce) {
+      petal.write(concat(log, data), then);
     } else {
-      petal.write(log, () -> petal.write(dirty.ordered(), then));
+      petal.write(log, () -> petal.write(data, then));
     }
   }
 
   /** It has the last record's orphans too: if it is undone, those that it frees are still there. */
   private List<Put> nextRecord(
-      List<Put> metadata, Cache.Dirty dirty, List<Put> data, Optional<List<Cut>> undo) {
+      List<Put> metadata, List<Cut> cuts, List<Put> data, Optional<List<Cut>> undo) {
     List<Long> before = orphans;
     orphans = mount.orphans().all();
     List<Long> both = Stream.concat(orphans.stream(), before.stream()).distinct().toList();
     List<Put> log =
-        new LogRecord(mount.lease(), ++sequence, metadata, dirty.cuts(), both, data, undo)
+        new LogRecord(mount.lease(), ++sequence, metadata, cuts, both, data, undo)
             .blocks(mount.slot());
     mostParts = Math.max(mostParts, log.size());
     return log;
   }
 
-  private void placeDue(boolean all, Runnable then) {
-    List<Put> due = all ? unplaced.all() : unplaced.due(toPlace, petal.map()::partitionOf);
+  private List<Put> due(boolean all) {
+    return all ? unplaced.all() : unplaced.due(toPlace, petal.map()::partitionOf);
+  }
+
+  private void place(List<Put> due, Runnable then) {
+    intents.end(due);
     petal.write(
         due,
         () -> {
@@ -208,27 +229,64 @@ final class WriteBack {
   }
 
   /**
+   * The rest of a record that counts, since the next one will not have its cuts and data. Only an
+   * inode with a cut must wait for them.
+   */
+  private void putInPlace(Cache.Dirty dirty, List<Put> due, Runnable then) {
+    Map<Boolean, List<Put>> hasCut = byCut(due, dirty.cuts());
+    Countdown both = new Countdown();
+    Runnable cutsEnded = both.part();
+    place(hasCut.get(false), both.part());
+    logs.putInPlace(
+        dirty.cuts(), dirty.logged(), List.of(), () -> place(hasCut.get(true), cutsEnded));
+    both.whenAllEnded(then);
+  }
+
+  /**
    * Nothing undoes a cut, so a record that could be undone is committed by other metadata first.
    */
   private void commit(Cache.Dirty dirty, Runnable then) {
-    Set<Long> cutInodes =
-        dirty.cuts().stream().map(cut -> Layout.lockOf(cut.block())).collect(Collectors.toSet());
-    Map<Boolean, List<Put>> isEarly =
-        dirty.metadata().stream()
-            .collect(Collectors.partitioningBy(put -> !cutInodes.contains(put.block())));
+    Map<Boolean, List<Put>> hasCut = byCut(dirty.metadata(), dirty.cuts());
     petal.write(
-        isEarly.get(true),
-        () -> logs.putInPlace(dirty.cuts(), dirty.logged(), isEarly.get(false), then));
+        hasCut.get(false),
+        () -> logs.putInPlace(dirty.cuts(), dirty.logged(), hasCut.get(true), then));
+  }
+
+  private static Map<Boolean, List<Put>> byCut(List<Put> metadata, List<Cut> cuts) {
+    Set<Long> inodes =
+        cuts.stream().map(cut -> Layout.lockOf(cut.block())).collect(Collectors.toSet());
+    return metadata.stream()
+        .collect(Collectors.partitioningBy(put -> inodes.contains(put.block())));
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    List<T> both = new ArrayList<>(first);
+    both.addAll(second);
+    return both;
+  }
+
+  private void onDurable(Cache.Dirty dirty) {
+    dirty.onWritten().run();
+    runningBytes = 0;
+    endSyncs();
+  }
+
+  private void endSyncs() {
+    awaitingThis.forEach(call -> call.succeed(null));
+    awaitingThis.clear();
+  }
+
+  private void end(Cache.Dirty dirty) {
+    onDurable(dirty);
+    end();
   }
 
   private void end() {
     running = false;
     refused = false;
-    runningBytes = 0;
     toPlace.clear(); // the clerk asks again for those that are still dirty
     mount.clerk.onClean();
-    awaitingThis.forEach(call -> call.succeed(null));
-    awaitingThis.clear();
+    endSyncs();
   }
 
   /**

@@ -35,6 +35,8 @@ final class ProtocolWatch {
   private static final String REPLAY = "a log has one writer: its owner or one recoverer (§4)";
   private static final String LEASE = "a lease ends only by its time, or by an unmount (§6)";
   private static final String VERSIONS = "no version of a block goes back (§4)";
+  private static final String ENDS =
+      "no bytes go beyond a file's end before a record knows of them";
 
   private record WriteId(long session, int partition, long number) {}
 
@@ -51,6 +53,7 @@ final class ProtocolWatch {
   private final Sim sim;
   private final Map<String, Long> counts = new TreeMap<>();
   private final LeaseTimes leases = new LeaseTimes();
+  private final FileEnds ends = new FileEnds();
   private final Set<WriteId> seen = new HashSet<>();
   private final Map<WriteId, Sent> unanswered = new LinkedHashMap<>();
   private final Set<Long> stamps = new HashSet<>();
@@ -104,7 +107,10 @@ final class ProtocolWatch {
           DIRTY,
           "lease " + write.lease() + " writes under a lock that it has not");
       count("writes of replays");
+    } else if (!write.puts().stream().allMatch(put -> ends.permit(write.lease(), put))) {
+      require(recovers(write.lease()), ENDS, "lease " + write.lease() + " writes them");
     }
+    write.puts().forEach(ends::onSent);
   }
 
   private boolean recovers(long lease) {
@@ -135,6 +141,7 @@ final class ProtocolWatch {
           sent.afterFence()
               || reply.epoch() >= superseded.getOrDefault(sent.write().lease(), Long.MAX_VALUE);
       require(!late, REPLAY, "Petal takes a write of lease " + sent.write().lease());
+      sent.write().puts().forEach(ends::onDurable);
       sent.write().puts().stream()
           .filter(put -> isMetadata(put.block()))
           .forEach(

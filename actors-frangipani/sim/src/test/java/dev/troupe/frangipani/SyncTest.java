@@ -3,6 +3,7 @@ package dev.troupe.frangipani;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
 import dev.troupe.frangipani.petal.Put;
 import dev.troupe.frangipani.petal.Version;
@@ -53,6 +54,25 @@ class SyncTest extends Scene {
   }
 
   @Test
+  void aSyncDoesNotWaitForTheCutOfADeletionAndTheReplayDoesIt() {
+    append("w1", "/f", "text");
+    sync("w1");
+    on("w1", fs -> fs.delete("/f"));
+    world.filter =
+        (from, message) ->
+            !(from.equals("w1")
+                && message instanceof Request request
+                && request.access() instanceof Write write
+                && !write.cuts().isEmpty());
+
+    sync("w1");
+    sim.node("w1").crash();
+
+    assertThat(names("w2", "/")).isEmpty();
+    assertSound("w2");
+  }
+
+  @Test
   void theRecordStaysShortOverManySyncsAndACrashLosesNone() {
     Runnable work =
         () -> {
@@ -61,7 +81,7 @@ class SyncTest extends Scene {
             sync("w1");
           }
         };
-    assertThat(putsOf(work)).allMatch(put -> put.bytes().length < 2 * Unplaced.MOST_BYTES);
+    assertThat(putsOf(work)).allMatch(put -> put.bytes().length <= 16 << 10);
 
     sim.node("w1").crash();
 
