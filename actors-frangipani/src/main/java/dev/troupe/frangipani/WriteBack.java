@@ -35,6 +35,7 @@ final class WriteBack {
   private final WorkstationSettings settings;
   private final Unplaced unplaced = new Unplaced();
   private final Intents intents = new Intents();
+  private final DeferredCuts deferred = new DeferredCuts();
 
   /** The locks whose blocks must go in place. */
   private final Set<Long> toPlace = new HashSet<>();
@@ -125,7 +126,8 @@ final class WriteBack {
   /** After each message of the workstation. */
   void beginIfDue() {
     boolean writesRecord = wanted || isFull();
-    if (running || !(writesRecord || placesAll || !toPlace.isEmpty() || !awaitingNext.isEmpty())) {
+    boolean places = placesAll || !toPlace.isEmpty() || deferred.areDue();
+    if (running || !(writesRecord || places || !awaitingNext.isEmpty())) {
       return;
     }
     boolean all = placesAll;
@@ -160,6 +162,8 @@ final class WriteBack {
    * cut and data must follow. Otherwise a sync waits neither for cuts nor for metadata.
    */
   private void writeFew(Cache.Dirty dirty, boolean all) {
+    List<Cut> earlier = deferred.takeBefore(dirty.metadata());
+    List<Cut> cuts = dirty.logged().isEmpty() ? deferred.defer(dirty.cuts()) : dirty.cuts();
     boolean covered = intents.cover(dirty.undo());
     intents.end(dirty.metadata());
     intents.add(dirty.intents());
@@ -168,19 +172,19 @@ final class WriteBack {
     List<Put> log =
         nextRecord(
             unplaced.all(),
-            concat(dirty.cuts(), intents.all()),
+            concat(concat(deferred.all(), cuts), intents.all()),
             concat(dirty.logged(), dirty.ordered()),
             Optional.empty());
     Runnable rest =
         () -> {
           if (all || !dirty.logged().isEmpty()) {
-            putInPlace(dirty, due(all), () -> end(dirty));
+            putInPlace(cuts, dirty.logged(), due(all), () -> end(dirty));
           } else {
             onDurable(dirty);
-            putInPlace(dirty, due(false), this::end);
+            putInPlace(cuts, List.of(), due(false), this::end);
           }
         };
-    writeRecordAndData(log, dirty.ordered(), covered, rest);
+    petal.cut(earlier, () -> writeRecordAndData(log, dirty.ordered(), covered, rest));
   }
 
   /** The record may be undone, so it cannot stand for earlier ones. */
@@ -220,25 +224,24 @@ final class WriteBack {
 
   private void place(List<Put> due, Runnable then) {
     intents.end(due);
-    petal.write(
-        due,
+    Runnable placed =
         () -> {
           unplaced.remove(due);
           then.run();
-        });
+        };
+    petal.cut(deferred.takeBefore(due), () -> petal.write(due, placed));
   }
 
   /**
    * The rest of a record that counts, since the next one will not have its cuts and data. Only an
    * inode with a cut must wait for them.
    */
-  private void putInPlace(Cache.Dirty dirty, List<Put> due, Runnable then) {
-    Map<Boolean, List<Put>> hasCut = byCut(due, dirty.cuts());
+  private void putInPlace(List<Cut> cuts, List<Put> data, List<Put> due, Runnable then) {
+    Map<Boolean, List<Put>> hasCut = byCut(due, cuts);
     Countdown both = new Countdown();
     Runnable cutsEnded = both.part();
     place(hasCut.get(false), both.part());
-    logs.putInPlace(
-        dirty.cuts(), dirty.logged(), List.of(), () -> place(hasCut.get(true), cutsEnded));
+    logs.putInPlace(cuts, data, List.of(), () -> place(hasCut.get(true), cutsEnded));
     both.whenAllEnded(then);
   }
 
@@ -306,6 +309,7 @@ final class WriteBack {
   }
 
   void tick(long now) {
+    deferred.tick();
     awaitingNext.removeIf(Call::isOver);
     awaitingThis.removeIf(Call::isOver);
     releaseWriters(); // those that have not timed out come back
