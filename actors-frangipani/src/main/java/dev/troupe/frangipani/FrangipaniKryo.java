@@ -6,6 +6,7 @@ import dev.troupe.frangipani.lock.LockEvent;
 import dev.troupe.frangipani.lock.LockMessage;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.petal.BlockKey;
+import dev.troupe.frangipani.petal.Bundle;
 import dev.troupe.frangipani.petal.Cut;
 import dev.troupe.frangipani.petal.KeyRange;
 import dev.troupe.frangipani.petal.Leases;
@@ -63,6 +64,7 @@ public final class FrangipaniKryo implements KryoModule {
     table.add(726, PetalMessage.FenceSet.class);
     table.add(727, PetalMessage.TakeSnapshot.class);
     table.add(728, PetalMessage.DeleteSnapshot.class);
+    table.add(729, Bundle.class);
     table.add(740, Mode.class);
     table.add(741, Lease.class);
     table.add(742, ClerkTable.class);

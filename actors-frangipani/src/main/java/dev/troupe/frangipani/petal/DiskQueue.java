@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -24,9 +25,13 @@ final class DiskQueue {
   private final Executor disk;
   private final Executor actor;
   private final Consumer<Exception> onFailure;
+  private final Runnable onHold;
   private Map<BlockKey, Version> writes = new LinkedHashMap<>();
   private List<Job<Runnable>> jobs = new ArrayList<>();
   private boolean busy;
+
+  /** The bundle whose further parts the queue waits for, while it has nothing else. */
+  private OptionalLong held = OptionalLong.empty();
 
   /** The store is closed by the later of two: the actor's end, and that of the batch under way. */
   private final AtomicInteger users = new AtomicInteger(1);
@@ -35,8 +40,14 @@ final class DiskQueue {
   private Replica replica;
   private volatile long free;
 
+  /** {@code onHold} must see to it that {@link #release} follows soon. */
   DiskQueue(
-      BlockStore.Opener opener, Executor disk, Executor actor, Consumer<Exception> onFailure) {
+      BlockStore.Opener opener,
+      Executor disk,
+      Executor actor,
+      Consumer<Exception> onFailure,
+      Runnable onHold) {
+    this.onHold = onHold;
     this.opener = opener;
     this.disk = disk;
     this.actor = actor;
@@ -54,13 +65,34 @@ final class DiskQueue {
           T result = job.run(opened);
           return () -> then.accept(result);
         });
-    start();
+    release();
   }
 
   void write(List<Version> versions, Runnable then) {
+    add(versions, then);
+    release();
+  }
+
+  /** Writes with the next other job. Two bundles could wait for each other, so they do not wait. */
+  void hold(long bundle, List<Version> versions, Runnable then) {
+    if (jobs.isEmpty()) {
+      held = OptionalLong.of(bundle);
+      onHold.run();
+    }
+    add(versions, then);
+    if (!held.equals(OptionalLong.of(bundle))) {
+      release();
+    }
+  }
+
+  void release() {
+    held = OptionalLong.empty();
+    start();
+  }
+
+  private void add(List<Version> versions, Runnable then) {
     versions.forEach(version -> writes.put(version.key(), version));
     jobs.add(opened -> then);
-    start();
   }
 
   /** As of the last batch. */
@@ -73,7 +105,7 @@ final class DiskQueue {
   }
 
   private void start() {
-    if (busy || jobs.isEmpty()) {
+    if (busy || jobs.isEmpty() || held.isPresent()) {
       return;
     }
     Collection<Version> versions = writes.values();

@@ -19,10 +19,9 @@ final class Duties {
 
   Duties(Epoch epoch) {
     this.epoch = epoch;
-    long disk = epoch.self.disk();
     for (int i = 0; i < epoch.map.partitions().size(); i++) {
       Partition partition = epoch.map.partitions().get(i);
-      if (partition.replicas().contains(disk) || partition.joining().contains(disk)) {
+      if (epoch.isMember(i)) {
         members.put(i, new Member(epoch));
       } else if (partition.replicas().equals(partition.targets()) && epoch.map.serves(partition)) {
         discard(epoch.map.range(i));

@@ -1,9 +1,11 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.frangipani.petal.PetalMessage.Apply;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A server under one map. When it adopts the next, all that was under way here stops. */
@@ -15,6 +17,7 @@ final class Epoch {
   private final DiskQueue disk;
   private final Absences absences;
   private final Map<Integer, Scrubber> scrubbers;
+  private final Bundles bundles = new Bundles(this::isMember);
   private boolean over;
 
   /** Of the requests that wait at all its primaries. */
@@ -43,6 +46,21 @@ final class Epoch {
 
   void write(List<Version> versions, Runnable then) {
     disk.write(versions, () -> unlessOver(then));
+  }
+
+  /** With one sync for all parts of a bundle. */
+  void write(int partition, Apply apply, Runnable then) {
+    Optional<Bundle> incomplete = apply.bundle().filter(it -> bundles.lacksMore(it, partition));
+    if (incomplete.isPresent()) {
+      disk.hold(incomplete.get().id(), apply.versions(), () -> unlessOver(then));
+    } else {
+      write(apply.versions(), then);
+    }
+  }
+
+  boolean isMember(int partition) {
+    Partition servers = map.partitions().get(partition);
+    return servers.replicas().contains(self.disk()) || servers.joining().contains(self.disk());
   }
 
   private void unlessOver(Runnable then) {

@@ -28,7 +28,7 @@ final class Member {
     busy = true;
     Consumer<List<Version>> answer = versions -> answer(order, versions, Map.of());
     if (order.task() instanceof Apply apply && !apply.versions().isEmpty()) {
-      epoch.write(apply.versions(), () -> answer.accept(List.of()));
+      epoch.write(order.partition(), apply, () -> answer.accept(List.of()));
     } else if (order.task() instanceof Index index) {
       epoch.read(replica -> replica.index(index.range()), answer);
     } else if (order.task() instanceof Fetch fetch) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -61,7 +62,11 @@ final class Members {
   }
 
   void apply(List<Version> versions, Runnable whenDurable) {
-    ask(all, new Apply(versions), answers -> whenDurable.run());
+    apply(versions, Optional.empty(), whenDurable);
+  }
+
+  void apply(List<Version> versions, Optional<Bundle> bundle, Runnable whenDurable) {
+    ask(all, new Apply(versions, bundle), answers -> whenDurable.run());
   }
 
   /**

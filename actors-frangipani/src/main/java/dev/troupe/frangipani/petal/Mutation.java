@@ -66,6 +66,7 @@ final class Mutation {
           write.puts().stream()
               .map(put -> version(put.block(), put.bytes().length, put.bytes()))
               .toList(),
+          write.bundle(),
           () -> sweep.finish(whenDurable));
     }
   }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -60,12 +61,22 @@ final class PartitionClient {
     puts.add(new Change<>(put, then));
   }
 
-  void send() {
+  /**
+   * Whether {@link #send} will begin a write of a few blocks, which is one step for the primary.
+   */
+  boolean beginsSmallWrite() {
+    return writing == null
+        && cuts.isEmpty()
+        && !puts.isEmpty()
+        && puts.stream().mapToLong(put -> put.what().bytes().length).sum() < Blocks.SIZE;
+  }
+
+  void send(Optional<Bundle> bundle) {
     if (reading == null && !(reads.isEmpty() && questions.isEmpty())) {
       reading = send(questions.isEmpty() ? nextRead() : questions.remove());
     }
     if (writing == null && !(cuts.isEmpty() && puts.isEmpty())) {
-      writing = send(nextWrite());
+      writing = send(nextWrite(bundle.filter(it -> it.partitions().contains(partition))));
     }
   }
 
@@ -82,13 +93,14 @@ final class PartitionClient {
             reply.versions().forEach(version -> reads.remove().then().accept(version.bytes())));
   }
 
-  private Question nextWrite() {
+  private Question nextWrite(Optional<Bundle> bundle) {
     List<Runnable> waiting = new ArrayList<>();
     Write write =
         new Write(
             client.lease(),
             take(cuts, cut -> 0, waiting),
-            take(puts, put -> put.bytes().length, waiting));
+            take(puts, put -> put.bytes().length, waiting),
+            bundle);
     return new Question(write, reply -> waiting.forEach(Runnable::run));
   }
 

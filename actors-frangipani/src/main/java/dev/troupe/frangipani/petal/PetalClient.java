@@ -33,6 +33,7 @@ public final class PetalClient {
   private long lease;
   private long generation = Blocks.LIVE;
   private long room = Long.MAX_VALUE;
+  private long bundles;
   private boolean unsent;
 
   /** Asks for the map. {@code onRefusal} hears why a request was not done this time. */
@@ -196,8 +197,21 @@ public final class PetalClient {
   public void send() {
     if (unsent) {
       unsent = false;
-      partitions.forEach(PartitionClient::send);
+      Optional<Bundle> bundle = bundle();
+      partitions.forEach(partition -> partition.send(bundle));
     }
+  }
+
+  private Optional<Bundle> bundle() {
+    List<Integer> parts = new ArrayList<>();
+    for (int i = 0; i < partitions.size(); i++) {
+      if (partitions.get(i).beginsSmallWrite()) {
+        parts.add(i);
+      }
+    }
+    return parts.size() < 2
+        ? Optional.empty()
+        : Optional.of(new Bundle(session + ++bundles, List.copyOf(parts)));
   }
 
   private PartitionClient partition(int number) {

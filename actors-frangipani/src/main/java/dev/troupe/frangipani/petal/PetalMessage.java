@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.petal;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
@@ -35,8 +36,18 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   /** The reply names the first committed blocks of the range, and the rest of the range. */
   record Scan(long generation, KeyRange range) implements Access {}
 
-  /** Each block is atomic, the whole is not. */
-  record Write(long lease, List<Cut> cuts, List<Put> puts) implements Access {}
+  /**
+   * Each block is atomic, the whole is not.
+   *
+   * @param bundle fd3f04f6 skips it
+   */
+  @Growing
+  record Write(long lease, List<Cut> cuts, List<Put> puts, Optional<Bundle> bundle)
+      implements Access {
+    public Write(long lease, List<Cut> cuts, List<Put> puts) {
+      this(lease, cuts, puts, Optional.empty());
+    }
+  }
 
   /** How a request has ended. */
   enum Outcome implements KryoMessage {
@@ -85,8 +96,17 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   /** What an order asks for. */
   sealed interface Task extends KryoMessage {}
 
-  /** Answered when durable. Without versions it confirms that the member is still in the epoch. */
-  record Apply(List<Version> versions) implements Task {}
+  /**
+   * Answered when durable. Without versions it confirms that the member is still in the epoch.
+   *
+   * @param bundle of the client's write; fd3f04f6 skips it
+   */
+  @Growing
+  record Apply(List<Version> versions, Optional<Bundle> bundle) implements Task {
+    public Apply(List<Version> versions) {
+      this(versions, Optional.empty());
+    }
+  }
 
   /** For each stripe that has anything, the XOR of its stamps. */
   record Digest() implements Task {}

@@ -7,6 +7,7 @@ import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Result;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Keeps its partitions of the virtual disk. A store that fails is opened anew, and the server comes
@@ -40,11 +42,15 @@ public final class PetalServer {
   /** In units of {@code down-after}. */
   private static final int HANGS_AFTER = 10;
 
+  /** How long a write waits for the other parts of its bundle, which may never come. */
+  private static final Duration HOLD_LIMIT = Duration.ofMillis(5);
+
   /** What it accepts. */
   public interface Command {}
 
   private enum Timer implements Command {
     TICK,
+    RELEASE,
     OPEN
   }
 
@@ -53,6 +59,7 @@ public final class PetalServer {
   private record DiskFailed(Exception cause) implements Command {}
 
   private final ActorContext<Command> context;
+  private final TimerScheduler<Command> timers;
   private final PetalSettings settings;
   private final NodeWorld world;
   private final BlockStore.Opener store;
@@ -72,11 +79,13 @@ public final class PetalServer {
 
   private PetalServer(
       ActorContext<Command> context,
+      TimerScheduler<Command> timers,
       PetalSettings settings,
       NodeWorld world,
       BlockStore.Opener store,
       Consumer<PetalStatus> watcher) {
     this.context = context;
+    this.timers = timers;
     this.settings = settings;
     this.world = world;
     this.store = store;
@@ -100,7 +109,8 @@ public final class PetalServer {
         timers -> {
           timers.startTimerWithFixedDelay(Timer.TICK, settings.heartbeat());
           return Behaviors.setup(
-              context -> new PetalServer(context, settings, world, store, watcher).opening());
+              context ->
+                  new PetalServer(context, timers, settings, world, store, watcher).opening());
         });
   }
 
@@ -113,7 +123,8 @@ public final class PetalServer {
             store,
             thread,
             callback -> actor.tell(new FromDisk(callback)),
-            cause -> actor.tell(new DiskFailed(cause)));
+            cause -> actor.tell(new DiskFailed(cause)),
+            () -> timers.startSingleTimer(Timer.RELEASE, HOLD_LIMIT));
     self = null;
     disk.open(number -> self = new Server(number, world.random().nextLong(), address, true));
     return withDisk()
@@ -134,6 +145,7 @@ public final class PetalServer {
         .onMessage(FromDisk.class, done -> stay(done.callback()))
         .onMessage(PetalMessage.class, message -> stay(() -> onMessage(message)))
         .onMessageEquals(Timer.TICK, () -> stay(this::onTick))
+        .onMessageEquals(Timer.RELEASE, () -> stay(disk::release))
         .build();
   }
 
