@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.cluster;
 
+import com.typesafe.config.Config;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.frangipani.petal.FolderStore;
@@ -24,11 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** A node's Petal server, and its retirement. */
 final class NodeServer {
   private static final int FEW = 3;
+  private static final String OF_ARTERY = "pekko.remote.artery.advanced.use-dispatcher";
+  private static final String CALLER_RUNS = "troupe.raft.remoting-dispatcher";
 
   private final ClusterNode node;
   private final Hints hints;
@@ -49,8 +52,18 @@ final class NodeServer {
                 () -> FolderStore.openAtFirstUse(folder),
                 this::onStatus),
             PetalServer.NAME,
-            Props.empty());
+            dispatcher(node.system().settings().config()));
     node.announce(FrangipaniNode.ROLE);
+  }
+
+  /**
+   * Where Artery's actors run on the threads that have work for them, so does the server. Its steps
+   * never block, and most are cheaper than waking another thread.
+   */
+  private static DispatcherSelector dispatcher(Config config) {
+    return config.getString(OF_ARTERY).equals(CALLER_RUNS)
+        ? DispatcherSelector.fromConfig(CALLER_RUNS)
+        : DispatcherSelector.defaultDispatcher();
   }
 
   /** The masters' node alone, as any other counts a heartbeat as a dropped message. */
