@@ -31,6 +31,7 @@ final class SimulatedDisk {
   long capacity = 1L << 30;
   Runnable whenRefused = () -> {};
   boolean wasGivenDamage;
+  long commits;
   private final SimulatedLabels labels;
 
   /** For each recent commit, the latest first, the changes that take it back. */
@@ -99,6 +100,7 @@ final class SimulatedDisk {
   private List<Version> commit(Collection<Version> changes) {
     wasGivenDamage |= changes.stream().anyMatch(change -> change.bytes() == null);
     List<Version> before = changes.stream().map(this::replace).toList();
+    commits++;
     labels.commit(digest);
     undo.addFirst(before);
     if (undo.size() > REMEMBERED) {
@@ -134,12 +136,12 @@ final class SimulatedDisk {
    * @param keepsHeader as when a later log is whole
    */
   void loseCommits(int most, boolean keepsHeader) {
-    int commits = Math.min(most, undo.size());
-    for (int i = 0; i < commits; i++) {
+    int lost = Math.min(most, undo.size());
+    for (int i = 0; i < lost; i++) {
       undo.remove().forEach(this::replace);
     }
     if (!keepsHeader) {
-      labels.goBack(commits, digest);
+      labels.goBack(lost, digest);
     }
   }
 

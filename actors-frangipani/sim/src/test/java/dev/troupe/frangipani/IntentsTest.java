@@ -5,11 +5,11 @@ import static dev.troupe.frangipani.Layout.Region.LOG;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
+import dev.troupe.testkit.sim.SimSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 
 /** When data go to Petal beside their record, and what a crash between the two leaves. */
 class IntentsTest extends Scene {
-  IntentsTest() {
-    super(FrangipaniWorld.SETTINGS.withNodeConfig(manyPartitions()), usual -> usual);
-  }
-
   /** So that the record and the data do not share a request. */
-  private static Config manyPartitions() {
-    return ConfigFactory.parseString("troupe.frangipani.petal.partitions = 16")
-        .withFallback(FrangipaniWorld.SETTINGS.nodeConfig());
+  static final SimSettings MANY_PARTITIONS =
+      FrangipaniWorld.SETTINGS.withNodeConfig(
+          ConfigFactory.parseString("troupe.frangipani.petal.partitions = 16")
+              .withFallback(FrangipaniWorld.SETTINGS.nodeConfig()));
+
+  IntentsTest() {
+    super(MANY_PARTITIONS, usual -> usual);
   }
 
   /** Lets w1 sync, loses its record and kills it. Returns whether data have gone out meanwhile. */
@@ -50,6 +50,18 @@ class IntentsTest extends Scene {
   private void syncFile() {
     append("w1", "/f", "synced");
     sync("w1");
+  }
+
+  @Test
+  void theRecordCutsTheRoomAfterAFileThatHasGrown() {
+    append("w1", "/f", "synced");
+    long inode = on("w1", fs -> fs.stat("/f", true)).inode();
+
+    assertThat(messagesOf(() -> sync("w1")))
+        .filteredOn(sent -> sent instanceof Write write && to(LOG).test(write))
+        .map(sent -> LogRecord.of(List.of(((Write) sent).puts().get(0).bytes())).orElseThrow())
+        .flatMap(LogRecord::cuts)
+        .contains(Layout.cut(inode, 6, 6 + WriteBack.FEW_BYTES));
   }
 
   @Test

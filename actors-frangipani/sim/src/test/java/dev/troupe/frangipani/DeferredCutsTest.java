@@ -1,0 +1,77 @@
+package dev.troupe.frangipani;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.frangipani.petal.Blocks;
+import dev.troupe.frangipani.petal.PetalMessage.Write;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** When the blocks of deleted files are freed. */
+class DeferredCutsTest extends Scene {
+  private long storedData() {
+    return world.disks.get("n1").versions.values().stream()
+        .filter(version -> Layout.regionOf(version.key().block()) == Layout.Region.DATA)
+        .mapToLong(version -> version.length())
+        .sum();
+  }
+
+  private void delete(String path) {
+    on("w1", fs -> fs.delete(path));
+    sync("w1");
+  }
+
+  @Test
+  void smallFilesAreFreedTogetherSoonAfterTheLastDeletion() {
+    List<String> files = List.of("/a", "/b", "/c", "/d", "/e", "/f", "/g", "/h");
+    files.forEach(path -> append("w1", path, "text"));
+    sync("w1");
+
+    assertThat(messagesOf(() -> files.forEach(this::delete)))
+        .filteredOn(Write.class::isInstance)
+        .hasSameSizeAs(files);
+    assertThat(storedData()).isEqualTo(32);
+
+    sim.runFor(Duration.ofMillis(120));
+    assertThat(storedData()).isZero();
+  }
+
+  @Test
+  void aLargeFileIsFreedAtOnce() {
+    append("w1", "/f", "x".repeat(2 * Blocks.SIZE));
+    sync("w1");
+
+    delete("/f");
+    sim.runFor(Duration.ofMillis(30));
+
+    assertThat(storedData()).isZero();
+  }
+
+  @Test
+  void theReplayDoesTheCutsOfEarlierRecords() {
+    List.of("/a", "/b").forEach(path -> append("w1", path, "text"));
+    sync("w1");
+    List.of("/a", "/b").forEach(this::delete);
+    sim.node("w1").crash();
+
+    assertThat(names("w2", "/")).isEmpty();
+    assertThat(storedData()).isZero();
+  }
+
+  @Test
+  void theCutSparesTheNextFileOfItsInode() {
+    append("w1", "/old", "old text");
+    sync("w1");
+    long inode = on("w1", fs -> fs.stat("/old", true)).inode();
+    delete("/old");
+    append("w1", "/new", "new");
+    sync("w1");
+    sim.runFor(Duration.ofMillis(120));
+    sim.node("w1").crash();
+
+    assertThat(on("w2", fs -> fs.stat("/new", true)).inode()).isEqualTo(inode);
+    assertThat(read("w2", "/new")).isEqualTo("new");
+    assertSound("w2");
+  }
+}
