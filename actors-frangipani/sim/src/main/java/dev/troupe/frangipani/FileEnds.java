@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** How far a workstation may write each file, so that its crash leaves no bytes beyond the end. */
@@ -17,16 +18,20 @@ final class FileEnds {
   /** The most that each inode has ever had. */
   private final Map<Long, Long> sizes = new HashMap<>();
 
-  void onDurable(Put put) {
-    if (Layout.regionOf(put.block()) == Layout.Region.LOG) {
-      logBlocks.put(put.block(), put.bytes());
-      long start = put.block() - put.block() % Layout.LOG_BLOCKS;
-      LogRecord.of(
-              LongStream.range(start, start + LogRecord.parts(put.bytes()))
-                  .mapToObj(logBlocks::get)
-                  .toList())
-          .ifPresent(this::onRecord);
+  /** Returns the record that the block completes. */
+  Optional<LogRecord> onDurable(Put put) {
+    if (Layout.regionOf(put.block()) != Layout.Region.LOG) {
+      return Optional.empty();
     }
+    logBlocks.put(put.block(), put.bytes());
+    long start = put.block() - put.block() % Layout.LOG_BLOCKS;
+    Optional<LogRecord> whole =
+        LogRecord.of(
+            LongStream.range(start, start + LogRecord.parts(put.bytes()))
+                .mapToObj(logBlocks::get)
+                .toList());
+    whole.ifPresent(this::onRecord);
+    return whole;
   }
 
   /** A block that goes in place may arrive although no answer tells of it. */

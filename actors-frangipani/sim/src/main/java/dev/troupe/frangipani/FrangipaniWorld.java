@@ -90,7 +90,7 @@ final class FrangipaniWorld implements AutoCloseable {
 
   FrangipaniWorld(long seed, SimSettings settings, UnaryOperator<WorkstationSettings> tuning) {
     sim = Sim.seeded(seed, settings);
-    watch = new ProtocolWatch(sim);
+    watch = new ProtocolWatch(sim, disks.values());
     SimulatedGroup.MEMBERS.forEach(this::addServer);
     for (String name : WORKSTATIONS) {
       addNode(

@@ -14,6 +14,7 @@ import dev.troupe.frangipani.petal.PetalMessage.Apply;
 import dev.troupe.frangipani.petal.PetalMessage.Order;
 import dev.troupe.frangipani.petal.PetalMessage.Outcome;
 import dev.troupe.frangipani.petal.PetalMessage.Reply;
+import dev.troupe.frangipani.petal.PetalMessage.Result;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
 import dev.troupe.frangipani.petal.Put;
 import dev.troupe.frangipani.petal.Version;
@@ -21,9 +22,11 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.Sim;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,6 +40,10 @@ final class ProtocolWatch {
   private static final String VERSIONS = "no version of a block goes back (§4)";
   private static final String ENDS =
       "no bytes go beyond a file's end before a record knows of them";
+  private static final String ONE_CUT = "a record has one cut of a file at most";
+  private static final String DURABLE = "a server answers a write only when its disk has it";
+
+  private record OrderId(long epoch, int partition, long number) {}
 
   private record WriteId(long session, int partition, long number) {}
 
@@ -51,6 +58,8 @@ final class ProtocolWatch {
   private record Claim(long lease, long lock) {}
 
   private final Sim sim;
+  private final Collection<SimulatedDisk> disks;
+  private final Map<OrderId, List<Long>> orderedStamps = new HashMap<>();
   private final Map<String, Long> counts = new TreeMap<>();
   private final LeaseTimes leases = new LeaseTimes();
   private final FileEnds ends = new FileEnds();
@@ -70,7 +79,8 @@ final class ProtocolWatch {
   private long lockEpoch;
   private String lockNode = "n1";
 
-  ProtocolWatch(Sim sim) {
+  ProtocolWatch(Sim sim, Collection<SimulatedDisk> disks) {
+    this.disks = disks;
     this.sim = sim;
   }
 
@@ -85,6 +95,11 @@ final class ProtocolWatch {
       apply.versions().stream()
           .filter(version -> version.length() > 0 && stamps.add(version.stamp()))
           .forEach(version -> onApply(version, order.epoch()));
+      orderedStamps.put(
+          new OrderId(order.epoch(), order.partition(), order.number()),
+          apply.versions().stream().map(Version::stamp).toList());
+    } else if (message instanceof Result result) {
+      onResult(result);
     } else if (message instanceof Packet packet) {
       onPacket(packet);
     } else if (message instanceof PetalMap later && later.epoch() > map.epoch()) {
@@ -111,6 +126,22 @@ final class ProtocolWatch {
       require(recovers(write.lease()), ENDS, "lease " + write.lease() + " writes them");
     }
     write.puts().forEach(ends::onSent);
+  }
+
+  private void onResult(Result result) {
+    List<Long> ordered =
+        orderedStamps.getOrDefault(
+            new OrderId(result.epoch(), result.partition(), result.number()), List.of());
+    boolean early =
+        disks.stream()
+            .anyMatch(disk -> disk.number == result.disk() && !disk.committed.containsAll(ordered));
+    require(!early, DURABLE, "one has answered before");
+  }
+
+  /** The reader of a snapshot applies only one. */
+  private void requireOneCutOfAFile(LogRecord record) {
+    long files = record.cuts().stream().map(cut -> Layout.lockOf(cut.block())).distinct().count();
+    require(files == record.cuts().size(), ONE_CUT, "lease " + record.lease() + " logs more");
   }
 
   private boolean recovers(long lease) {
@@ -141,7 +172,7 @@ final class ProtocolWatch {
           sent.afterFence()
               || reply.epoch() >= superseded.getOrDefault(sent.write().lease(), Long.MAX_VALUE);
       require(!late, REPLAY, "Petal takes a write of lease " + sent.write().lease());
-      sent.write().puts().forEach(ends::onDurable);
+      sent.write().puts().forEach(put -> ends.onDurable(put).ifPresent(this::requireOneCutOfAFile));
       sent.write().puts().stream()
           .filter(put -> isMetadata(put.block()))
           .forEach(

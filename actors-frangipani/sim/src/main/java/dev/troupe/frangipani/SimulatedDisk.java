@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -32,6 +34,10 @@ final class SimulatedDisk {
   Runnable whenRefused = () -> {};
   boolean wasGivenDamage;
   long commits;
+
+  /** The stamps of all versions that it has ever had. */
+  final Set<Long> committed = new HashSet<>();
+
   private final SimulatedLabels labels;
 
   /** For each recent commit, the latest first, the changes that take it back. */
@@ -101,6 +107,7 @@ final class SimulatedDisk {
     wasGivenDamage |= changes.stream().anyMatch(change -> change.bytes() == null);
     List<Version> before = changes.stream().map(this::replace).toList();
     commits++;
+    changes.forEach(change -> committed.add(change.stamp()));
     labels.commit(digest);
     undo.addFirst(before);
     if (undo.size() > REMEMBERED) {

@@ -68,6 +68,7 @@ class DeferredCutsTest extends Scene {
     append("w1", "/new", "new");
     sync("w1");
     sim.runFor(Duration.ofMillis(120));
+    assertThat(storedData()).isEqualTo(3);
     sim.node("w1").crash();
 
     assertThat(on("w2", fs -> fs.stat("/new", true)).inode()).isEqualTo(inode);
