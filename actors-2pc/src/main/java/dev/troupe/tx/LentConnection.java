@@ -13,10 +13,15 @@ import java.util.stream.Stream;
 final class LentConnection implements InvocationHandler {
   private final Connection real;
   private final Connection proxy;
+  private final boolean guards;
   private volatile boolean changed;
   private volatile boolean ended;
 
-  LentConnection(Connection real) {
+  /**
+   * @param guards whether the driver knows of no branch, and would let the statements end it
+   */
+  LentConnection(Connection real, boolean guards) {
+    this.guards = guards;
     this.real = real;
     // With the driver's own interfaces, to which statements may cast it.
     Class<?>[] types =
@@ -49,6 +54,9 @@ final class LentConnection implements InvocationHandler {
         case "close" -> null;
         default -> throw new SQLException("the transaction of this connection has ended", "08003");
       };
+    } else if (guards && endsTransaction(name, arguments)) {
+      throw new SQLException(
+          name + " is not allowed: the coordinator ends the transaction", "2D000");
     } else if ((name.startsWith("set") && !name.equals("setSavepoint"))
         || name.equals("close")
         || name.equals("abort")) {
@@ -59,5 +67,14 @@ final class LentConnection implements InvocationHandler {
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }
+  }
+
+  private static boolean endsTransaction(String method, Object[] arguments) {
+    return switch (method) {
+      case "commit" -> true;
+      case "rollback" -> arguments == null;
+      case "setAutoCommit" -> (Boolean) arguments[0];
+      default -> false;
+    };
   }
 }

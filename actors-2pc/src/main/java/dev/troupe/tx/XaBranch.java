@@ -90,8 +90,8 @@ final class XaBranch {
     Optional<XaSession> idle = pool.takeIdle();
     reused = idle.isPresent();
     session = reused ? idle.get() : pool.open();
-    lent = new LentConnection(session.statements());
-    session.xa().start(xid, XAResource.TMNOFLAGS);
+    lent = new LentConnection(session.statements(), session.usesSql());
+    session.start(xid);
   }
 
   /** A restart of the database breaks all idle connections. The next attempt gets a new one. */
@@ -130,10 +130,16 @@ final class XaBranch {
   }
 
   private void prepareInSession() throws SQLException, XAException {
-    receipt = session.receipt();
-    session.xa().end(xid, XAResource.TMSUCCESS);
-    state = State.UNKNOWN;
-    int vote = session.xa().prepare(xid);
+    int vote = XAResource.XA_OK;
+    if (session.usesSql()) {
+      state = State.UNKNOWN;
+      receipt = session.prepareBySql(xid);
+    } else {
+      receipt = session.receipt();
+      session.xa().end(xid, XAResource.TMSUCCESS);
+      state = State.UNKNOWN;
+      vote = session.xa().prepare(xid);
+    }
     // The list counts, not the vote. PostgreSQL's driver says XA_RDONLY of a branch that it has
     // prepared, and H2 says XA_OK of one without changes, which it does not keep. PostgreSQL keeps
     // every branch with a receipt, so there one look for each connection is enough.

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,12 +27,15 @@ final class XaSession implements AutoCloseable {
   private static final String H2_ADMIN_REQUIRED = "90040";
   private static final String INSUFFICIENT_PRIVILEGE = "42501";
   private static final String INVALID_PARAMETER = "22023";
+  private static final String POSTGRESQL_XA = "org.postgresql.xa.PGXAConnection";
+  private static final String RECEIPT = "select txid_current()";
   private static final int FIRST_POSTGRESQL_WITH_STATUS = 10;
   private static final int PROBE_SECONDS = 10;
 
   private final XAConnection connection;
   private final Connection statements;
   private final XAResource xa;
+  private final boolean usesSql;
 
   /** Whether it has seen the database list a branch that it had prepared. */
   boolean lists;
@@ -40,6 +44,7 @@ final class XaSession implements AutoCloseable {
     this.connection = connection;
     this.statements = connection.getConnection();
     this.xa = connection.getXAResource();
+    this.usesSql = POSTGRESQL_XA.equals(xa.getClass().getName()) && givesReceipts();
   }
 
   static XaSession open(XADataSource source) throws SQLException {
@@ -68,13 +73,54 @@ final class XaSession implements AutoCloseable {
     }
   }
 
+  /**
+   * Whether a branch begins and prepares by SQL, in two round trips fewer than by the driver's XA.
+   * A wrapper around the driver's {@link XAResource} gets all its calls.
+   */
+  boolean usesSql() {
+    return usesSql;
+  }
+
+  void start(Xid xid) throws SQLException, XAException {
+    if (usesSql) {
+      statements.setAutoCommit(false); // the driver sends BEGIN with the first statement
+    } else {
+      xa.start(xid, XAResource.TMNOFLAGS);
+    }
+  }
+
+  /**
+   * Returns the {@link #receipt}. The branch gets the name by which the driver lists and ends it.
+   */
+  long prepareBySql(Xid xid) throws SQLException {
+    Base64.Encoder base64 = Base64.getEncoder();
+    String name =
+        String.join(
+            "_",
+            Integer.toString(xid.getFormatId()),
+            base64.encodeToString(xid.getGlobalTransactionId()),
+            base64.encodeToString(xid.getBranchQualifier()));
+    long receipt;
+    try (Statement both = statements.createStatement()) {
+      both.execute(RECEIPT + "; prepare transaction '" + name + "'");
+      receipt = receiptIn(both.getResultSet());
+    }
+    statements.setAutoCommit(true);
+    return receipt;
+  }
+
   /** Ends a branch that was never prepared. False if only closing the connection can do that. */
   boolean rollBack(Xid active) {
     try {
-      xa.end(active, XAResource.TMSUCCESS);
-      xa.rollback(active);
+      if (usesSql) {
+        statements.rollback();
+        statements.setAutoCommit(true);
+      } else {
+        xa.end(active, XAResource.TMSUCCESS);
+        xa.rollback(active);
+      }
       return true;
-    } catch (XAException e) {
+    } catch (SQLException | XAException e) {
       return false;
     }
   }
@@ -127,16 +173,24 @@ final class XaSession implements AutoCloseable {
    * PostgreSQL rolls a failed transaction back at its prepare, in silence; either query fails then.
    */
   long receipt() throws SQLException {
-    var product = statements.getMetaData();
-    if ("PostgreSQL".equals(product.getDatabaseProductName())
-        && product.getDatabaseMajorVersion() >= FIRST_POSTGRESQL_WITH_STATUS) {
-      try (PreparedStatement ask = statements.prepareStatement("select txid_current()");
+    if (givesReceipts()) {
+      try (PreparedStatement ask = statements.prepareStatement(RECEIPT);
           ResultSet row = ask.executeQuery()) {
-        return row.next() ? Long.parseLong(row.getString(1)) : NO_RECEIPT;
+        return receiptIn(row);
       }
     }
     statements.getSchema();
     return NO_RECEIPT;
+  }
+
+  private boolean givesReceipts() throws SQLException {
+    var product = statements.getMetaData();
+    return "PostgreSQL".equals(product.getDatabaseProductName())
+        && product.getDatabaseMajorVersion() >= FIRST_POSTGRESQL_WITH_STATUS;
+  }
+
+  private static long receiptIn(ResultSet row) throws SQLException {
+    return row.next() ? Long.parseLong(row.getString(1)) : NO_RECEIPT;
   }
 
   /** Whether the transaction has committed; empty if the database cannot tell. */

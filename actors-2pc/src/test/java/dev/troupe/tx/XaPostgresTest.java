@@ -2,14 +2,19 @@ package dev.troupe.tx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.XADataSource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.xa.PGXADataSource;
 
 class XaPostgresTest extends XaContract {
@@ -104,15 +109,69 @@ class XaPostgresTest extends XaContract {
         sourceWith(
             (method, arguments, real, asUsual) ->
                 method.equals("recover") ? new Xid[0] : asUsual.call());
-    BranchXid xid = new BranchXid(1, new TxId(1, 1, 1), "ledger");
-    XaBranch branch =
-        new XaBranch(
-            new XaPool(hiding, "ledger"), xid, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
+    XaBranch branch = newBranch(hiding);
     branch.run(true, connection -> connection.createStatement().execute(SALE));
     assertThatThrownBy(branch::prepare).hasMessageContaining("does not list a branch");
 
     branch.end(false);
     assertThat(sql("select count(*) from pg_prepared_xacts")).isZero();
+  }
+
+  @Test
+  void statementsCannotEndTheirBranch() throws Exception {
+    XaBranch branch = newBranch(source());
+    branch.run(
+        true,
+        connection -> {
+          connection.createStatement().execute(SALE);
+          assertThatThrownBy(connection::commit).hasMessageContaining("the coordinator ends");
+          assertThatThrownBy(connection::rollback).hasMessageContaining("the coordinator ends");
+          assertThatThrownBy(() -> connection.setAutoCommit(true))
+              .hasMessageContaining("the coordinator ends");
+          return true;
+        });
+    branch.end(false);
+    assertThat(sql("select count(*) from sales")).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailureThatTheStatementsHaveCaughtPreventsTheYes(boolean wrapped) throws Exception {
+    XaBranch branch =
+        newBranch(
+            wrapped ? sourceWith((method, arguments, real, asUsual) -> asUsual.call()) : source());
+    branch.run(
+        true,
+        connection -> {
+          connection.createStatement().execute(SALE);
+          return catchThrowable(() -> connection.createStatement().execute("no statement"));
+        });
+    assertThatThrownBy(branch::prepare).hasMessageContaining("transaction is aborted");
+    branch.end(false);
+    assertThat(sql("select count(*) from pg_prepared_xacts")).isZero();
+  }
+
+  @Test
+  void aWrapperAroundTheDriverGetsEveryCall() throws Exception {
+    List<String> calls = new ArrayList<>();
+    XaBranch branch =
+        newBranch(
+            sourceWith(
+                (method, arguments, real, asUsual) -> {
+                  calls.add(method);
+                  return asUsual.call();
+                }));
+    branch.run(true, connection -> connection.createStatement().execute(SALE));
+    branch.prepare();
+    branch.end(true);
+    assertThat(calls).containsSubsequence("start", "end", "prepare", "commit");
+    assertThat(sql("select count(*) from sales")).isOne();
+  }
+
+  private static XaBranch newBranch(XADataSource source) {
+    BranchXid xid = new BranchXid(1, new TxId(1, 1, 1), "ledger");
+    return new XaBranch(
+        new XaPool(source, "ledger"), xid, XaBranch.State.ACTIVE, XaSession.NO_RECEIPT);
   }
 
   @Test
