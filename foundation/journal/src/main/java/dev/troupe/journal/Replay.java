@@ -95,13 +95,15 @@ final class Replay {
   }
 
   private CompletionStage<Void> handledBy(ActorRef receiver) {
+    // Without an executor Pekko's stage takes the default one: with two processors a new thread.
     return Patterns.ask(receiver, new Identify(persistenceId), ASK_AGAIN)
-        .thenAccept(
+        .thenAcceptAsync(
             answer -> {
               if (((ActorIdentity) answer).getActorRef().isEmpty()) {
                 throw new JournalException(persistenceId + " has stopped during its recovery");
               }
-            })
+            },
+            source.executor())
         .exceptionallyCompose(
             failure ->
                 Stages.cause(failure) instanceof AskTimeoutException && !receiver.isTerminated()
