@@ -95,9 +95,10 @@ final class JournalLoad {
         event ->
             world.require(
                 !history.contains(event), "a write that is refused is not stored", event));
+    String before = history; // an incarnation may still work off its mailbox during the query
     String tagged = ReplicatedText.tagged(world, id);
     world.require(
-        tagged.startsWith(history), "a tag has each of its events once", tagged + " of " + history);
+        tagged.startsWith(before), "a tag has each of its events once", tagged + " of " + before);
   }
 
   private final class Incarnation extends ReplicatedText {
