@@ -23,6 +23,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Asks the group, again and again until it answers or the time is over. Any thread may call. */
 final class GroupCalls {
+  private static final String DISPATCHER = "troupe.replicated.dispatcher";
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   private final ActorSystem<?> system;
@@ -39,7 +40,12 @@ final class GroupCalls {
     this.settings = setup.settings();
     this.clock = setup.clock();
     this.access = access;
-    this.writes = new GroupCommit(access, clock, settings.partBytes());
+    this.writes =
+        new GroupCommit(
+            access,
+            clock,
+            system.classicSystem().dispatchers().lookup(DISPATCHER),
+            settings.partBytes());
   }
 
   /** The answer, which may be a refusal; or {@link GroupUnavailableException}. */

@@ -7,11 +7,17 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
  * Makes one entry of the log out of the small writes that come while another is under way, so that
  * they share a round of Raft. At most one write waits for each persistence id. Any thread may call.
+ *
+ * <p>Writers that are answered often write again at once. Were the next entry sent without them,
+ * they would form two sets that take turns, and each write would wait for two rounds. So it is held
+ * back for as long as their writes keep coming. No timer is involved, and a lone writer never
+ * waits.
  */
 final class GroupCommit {
   private static final int LENGTH_BYTES = 8;
@@ -23,13 +29,19 @@ final class GroupCommit {
 
   private final GroupAccess access;
   private final RaftClock clock;
+  private final Executor executor;
   private final int entryBytes;
   private final ArrayDeque<Write> waiting = new ArrayDeque<>();
   private boolean underWay;
 
-  GroupCommit(GroupAccess access, RaftClock clock, int entryBytes) {
+  /** So many writes wait once all writers of the last entry have written again. */
+  private int expected;
+
+  /** The executor is that of the journal, through which answers leave and new writes come. */
+  GroupCommit(GroupAccess access, RaftClock clock, Executor executor, int entryBytes) {
     this.access = access;
     this.clock = clock;
+    this.executor = executor;
     this.entryBytes = entryBytes;
   }
 
@@ -38,8 +50,37 @@ final class GroupCommit {
     if (command.length > LARGE_BYTES) {
       access.ask(false, command, nanos, onOutcome);
     } else if (add(new Write(command, clock.monotonicNanos() + nanos, onOutcome))) {
-      sendNext();
+      gather(0);
     }
+  }
+
+  /** Sends what waits, unless writes are missing and there are more than at the look before. */
+  private void gather(int before) {
+    int now = waitingIfTooFew();
+    if (now <= before) {
+      sendNext();
+      return;
+    }
+    executor.execute(
+        () -> {
+          letWritersRun();
+          executor.execute(() -> gather(now));
+        });
+  }
+
+  /** They may be waiting for this thread's processor. */
+  @SuppressWarnings("ThreadPriorityCheck") // only the size of an entry depends on it
+  private static void letWritersRun() {
+    Thread.yield();
+  }
+
+  /** -1 if nothing is worth waiting for. */
+  private synchronized int waitingIfTooFew() {
+    return expected > 1 && waiting.size() < expected ? waiting.size() : -1;
+  }
+
+  private synchronized void expect(int answered) {
+    expected = waiting.size() + answered;
   }
 
   private synchronized boolean add(Write write) {
@@ -79,10 +120,16 @@ final class GroupCommit {
         false,
         Wire.bytes(new Batch(commands)),
         Math.max(1, nanos),
-        outcome -> {
-          sendNext();
-          answer(writes, outcome);
-        });
+        outcome -> executor.execute(() -> onOutcome(writes, outcome)));
+  }
+
+  private void onOutcome(List<Write> writes, Outcome outcome) {
+    expect(writes.size());
+    try {
+      answer(writes, outcome);
+    } finally {
+      gather(-1);
+    }
   }
 
   private static void answer(List<Write> writes, Outcome outcome) {
