@@ -39,6 +39,11 @@ class SlowQueryTest {
     }
 
     @Override
+    public boolean holdsBack(byte[] query, byte[] answer, long timeMillis) {
+      return AppendMachine.text(query).equals("held") && AppendMachine.text(answer).equals("0");
+    }
+
+    @Override
     public boolean isSlow(byte[] query) {
       return AppendMachine.text(query).startsWith("slow");
     }
@@ -107,6 +112,22 @@ class SlowQueryTest {
       assertThat(asked.stream().map(call -> call.ends.get(0)))
           .containsExactly(
               "slowly 0", "0", "slowly 0", "QUERY_FAILED", "QUERY_FAILED", "0", "slowly 0", "0");
+    }
+  }
+
+  @Test
+  void theQueriesBehindOneThatIsHeldBackGetTheirOwnAnswers() {
+    try (PlayedGroup group = leading()) {
+      List<ClientWorld.Asked> asked =
+          Stream.of("quick", "quick", "held", "quick", "held", "quick")
+              .map(query -> group.submit(Call.Kind.READ, query))
+              .toList();
+      await(group, asked.get(5));
+      assertThat(asked.get(2).ends).isEmpty();
+      group.submit(Call.Kind.WRITE, "more");
+      asked.forEach(call -> await(group, call));
+      assertThat(asked.stream().map(call -> call.ends.get(0)))
+          .containsExactly("0", "0", "1", "0", "1", "0");
     }
   }
 
