@@ -8,7 +8,9 @@ import dev.troupe.shards.Hosting.Health;
 import dev.troupe.shards.ShardMessage.Carried;
 import dev.troupe.shards.ShardMessage.TakeOrder;
 import dev.troupe.shards.StoreWorld.Asked;
+import dev.troupe.testkit.sim.SimFiles;
 import dev.troupe.tx.sim.World;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -73,6 +75,27 @@ class SpreadStoreTest extends StoreScene {
     checkAll();
     pass(500);
     assertThat(stateOf("w1", "kv2")).isEqualTo(stateOf("w3", "kv2"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theSnapshotsOfAnErasureThatWasCutShortGoAtTheNextStart() throws IOException {
+    spreadAndGrow();
+    SimFiles files = sim.node("w1").files();
+    pass(500);
+    String snapshot =
+        files.list().stream().filter(file -> file.endsWith(".snapshot")).findFirst().orElseThrow();
+    byte[] content = files.read(snapshot);
+    retire("w1");
+    awaitEmpty("w1");
+    pass(2_000);
+    sim.node("w1").crash();
+    files.write(snapshot, content);
+    files.sync(snapshot);
+    files.syncFolder();
+    sim.node("w1").restart();
+    assertThat(world.isEmpty("w1")).isFalse();
+    awaitEmpty("w1");
   }
 
   @Test
