@@ -26,6 +26,7 @@ public final class MovableMember {
   private final GroupClient calls;
   private final BiConsumer<Map<String, String>, Optional<String>> locate;
   private volatile boolean away;
+  private volatile boolean erased;
 
   MovableMember(
       ActorRef<Command> member,
@@ -93,7 +94,12 @@ public final class MovableMember {
    * @param index an entry that was committed when that configuration was the latest
    */
   public void erase(long term, long index) {
-    member.tell(new Erase(term, index));
+    member.tell(new Erase(term, index, () -> erased = true));
+  }
+
+  /** Whether an erasure has begun since the node's start. The member may ignore a request. */
+  public boolean hasErased() {
+    return erased;
   }
 
   private record Change(long term, Configuration target, ActorRef<GroupAdmin.Reply> replyTo)
@@ -111,7 +117,7 @@ public final class MovableMember {
     }
   }
 
-  private record Erase(long term, long index) implements Request {
+  private record Erase(long term, long index, Runnable onBegin) implements Request {
     @Override
     public Behavior<Command> at(Role role) {
       boolean addedAgain = MembershipRules.addedAgain(role.me.state(), role.me.self(), term, index);
@@ -120,6 +126,7 @@ public final class MovableMember {
         return role;
       }
       role.leave();
+      onBegin.run();
       return Erasing.begin(role.me);
     }
   }

@@ -66,7 +66,6 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
   private final Map<String, Heard<RaftStatus>> statuses = new TreeMap<>();
   private final Map<String, Whereabouts> located = new HashMap<>();
   private final Set<String> moving = new HashSet<>();
-  private final Set<String> erasedSinceStart = new HashSet<>();
   private Map<String, Leader> leaders = Map.of();
   private boolean reporting;
 
@@ -269,17 +268,16 @@ final class GroupHost extends AbstractBehavior<GroupHost.Command> {
         Behavior<MemberMove.Command> move = MemberMove.create(groups, member, group, own.term());
         getContext().watchWith(getContext().spawnAnonymous(move), new MoveEnded(group));
       }
-    } else if (isDropped(group) && mayKeepData(own)) {
-      erasedSinceStart.add(group);
+    } else if (isDropped(group) && mayKeepData(own, member)) {
       member.erase(members.settled().term(), members.settled().index());
     }
   }
 
   /** An erasure keeps the term, and one that a crash has cut short may have left snapshots. */
-  private boolean mayKeepData(RaftStatus own) {
+  private static boolean mayKeepData(RaftStatus own, MovableMember member) {
     return own.lastIndex() > 0
         || !own.configuration().isEmpty()
-        || (own.term() > 0 && !erasedSinceStart.contains(own.group()));
+        || (own.term() > 0 && !member.hasErased());
   }
 
   /** A removed voter loses sight of the controller, so it could neither take nor end an order. */

@@ -41,15 +41,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 final class StoreWorld extends World {
   static final Map<String, String> NODES = Map.of("n1", "n1", "n2", "n2", "n3", "n3");
 
-  private static final SimSettings SETTINGS =
-      SimSettings.defaults()
-          .withNodeConfig(
-              SimulatedGroup.SETTINGS
-                  + """
-                  troupe.raft { client.request-timeout = 1s, snapshot.log-bytes = 8 KiB, membership.founding-wait = 2s }
-                  troupe.shards { transfer-pause = 5ms, retry-interval = 20ms, check-interval = 150ms, resolve-after = 200ms }
-                  troupe.shards.replace-after = 7s
-                  """);
+  private static final String SETTINGS =
+      SimulatedGroup.SETTINGS
+          + """
+          troupe.raft { client.request-timeout = 1s, snapshot.log-bytes = 8 KiB, membership.founding-wait = 2s }
+          troupe.shards { transfer-pause = 5ms, retry-interval = 20ms, check-interval = 150ms, resolve-after = 200ms }
+          troupe.shards.replace-after = 7s
+          """;
 
   /** A call without a reply. */
   static final class CallFailed extends RuntimeException {
@@ -93,7 +91,12 @@ final class StoreWorld extends World {
 
   /** With further nodes that have no vote, and a {@link GroupHost} on each node. */
   StoreWorld(long seed, String replay, List<String> others) {
-    super(seed, SETTINGS.withReplayHint(replay));
+    this(seed, replay, others, "");
+  }
+
+  /** The same, with settings that override the usual ones. */
+  StoreWorld(long seed, String replay, List<String> others, String settings) {
+    super(seed, SimSettings.defaults().withNodeConfig(SETTINGS + settings).withReplayHint(replay));
     hosts = !others.isEmpty();
     SimulatedGroup.MEMBERS.forEach(this::add);
     others.forEach(this::add);

@@ -8,55 +8,15 @@ import dev.troupe.shards.Hosting.Health;
 import dev.troupe.shards.ShardMessage.Carried;
 import dev.troupe.shards.ShardMessage.TakeOrder;
 import dev.troupe.shards.StoreWorld.Asked;
-import dev.troupe.testkit.sim.SimFiles;
-import dev.troupe.tx.sim.World;
-import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Groups on three of seven nodes. The world's invariants judge each step. */
-class SpreadStoreTest extends StoreScene {
+class SpreadStoreTest extends SpreadScene {
   SpreadStoreTest() {
-    super(List.of("w1", "w2", "w3", "w4"));
-  }
-
-  private Hosting await(Predicate<Hosting> wanted) {
-    return world.until("the record is so", () -> world.admin(node(), ShardAdmin::hosting), wanted);
-  }
-
-  private void spread() {
-    admin(it -> it.spread(3, StoreWorld.NODES));
-    await(now -> now.nodes().values().stream().filter(it -> it.health() == Health.UP).count() == 7);
-  }
-
-  /** Gives kv2 to w1, w2 and w3, with enough writes for a snapshot. */
-  private void spreadAndGrow() {
-    pass(2_000);
-    spread();
-    appendToAll();
-    join("kv2");
-    assertThat(world.awaitMoves().groups().get("kv2").wanted()).containsExactly("w1", "w2", "w3");
-    call("w4", KvOp.SET, LAST + "-large", "x".repeat(10_000));
-  }
-
-  private void retire(String node) {
-    world.until("it retires", () -> world.admin(node(), it -> it.retire(node)), List::isEmpty);
-  }
-
-  private void keep(String node) {
-    admin(it -> it.keep(node).thenApply(kept -> true));
-  }
-
-  private Set<String> members() {
-    return world.watch.hosting.members("kv2").members().keySet();
-  }
-
-  private void awaitEmpty(String node) {
-    sim.runUntil(node + " keeps nothing", () -> world.isEmpty(node), World.LIMIT);
+    super("");
   }
 
   @Test
@@ -75,27 +35,6 @@ class SpreadStoreTest extends StoreScene {
     checkAll();
     pass(500);
     assertThat(stateOf("w1", "kv2")).isEqualTo(stateOf("w3", "kv2"));
-  }
-
-  @Test
-  @Tag("slow")
-  void theSnapshotsOfAnErasureThatWasCutShortGoAtTheNextStart() throws IOException {
-    spreadAndGrow();
-    SimFiles files = sim.node("w1").files();
-    pass(500);
-    String snapshot =
-        files.list().stream().filter(file -> file.endsWith(".snapshot")).findFirst().orElseThrow();
-    byte[] content = files.read(snapshot);
-    retire("w1");
-    awaitEmpty("w1");
-    pass(2_000);
-    sim.node("w1").crash();
-    files.write(snapshot, content);
-    files.sync(snapshot);
-    files.syncFolder();
-    sim.node("w1").restart();
-    assertThat(world.isEmpty("w1")).isFalse();
-    awaitEmpty("w1");
   }
 
   @Test

@@ -38,11 +38,11 @@ abstract class StoreScene {
   private int appends;
 
   StoreScene() {
-    this(List.of());
+    this(List.of(), "");
   }
 
-  StoreScene(List<String> withoutVote) {
-    world = new StoreWorld(1, "", withoutVote);
+  StoreScene(List<String> withoutVote, String settings) {
+    world = new StoreWorld(1, "", withoutVote, settings);
     sim = world.sim;
   }
 
