@@ -129,7 +129,10 @@ public final class Coordinator {
             .on(Resolve.class, this::onResolve)
             .on(Dismiss.class, ask -> log.reply(ask.caller(), dismiss(ask)));
     return new SiteActor.Role(
-        handlers::handle, this::tick, () -> meters.setHeuristics(setup.coordinator(), 0));
+        handlers::handle,
+        open::isEmpty,
+        this::tick,
+        () -> meters.setHeuristics(setup.coordinator(), 0));
   }
 
   private <M> Consumer<M> inState(

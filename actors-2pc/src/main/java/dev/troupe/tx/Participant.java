@@ -92,6 +92,7 @@ public final class Participant {
           handlers.handle(message);
           control.wake();
         },
+        open::isEmpty,
         this::tick,
         () -> {});
   }

@@ -3,6 +3,7 @@ package dev.troupe.tx;
 import dev.troupe.tx.SiteLog.Batch;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,8 +24,13 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class SiteActor<S extends SiteState<S>> {
 
-  /** One life of a site: all that a crash makes it forget. */
-  record Role(Consumer<TxMessage> onMessage, Runnable onTick, Runnable onStop) {}
+  /**
+   * One life of a site: all that a crash makes it forget.
+   *
+   * @param isIdle whether no transaction is open, whose write could take the lazy events along
+   */
+  record Role(
+      Consumer<TxMessage> onMessage, BooleanSupplier isIdle, Runnable onTick, Runnable onStop) {}
 
   private enum Signal implements SiteCommand {
     TICK,
@@ -116,6 +122,9 @@ final class SiteActor<S extends SiteState<S>> {
 
   private Behavior<SiteCommand> onMessage(TxMessage message) {
     role.onMessage().accept(message);
+    if (role.isIdle().getAsBoolean()) {
+      log.hurry(); // or a restart just after the last transaction would find it unfinished
+    }
     bytes += Sizes.ofWritesIn(message);
     if (bytes >= MOST_BYTES) {
       bytes = 0;

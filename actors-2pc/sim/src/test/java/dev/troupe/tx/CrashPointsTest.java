@@ -88,6 +88,18 @@ class CrashPointsTest extends TxScene {
   }
 
   @Test
+  void anIdleSiteWritesTheEndsAtOnce_soARestartRepeatsNothing() {
+    begin("troupe.tx.resend-interval = 400ms");
+    world.await(markBoth());
+    pass(100);
+    sent.clear();
+    List.of("n1", "n2", "n3").forEach(this::restart);
+    pass(1_000);
+    assertThat(sent).noneMatch(to(world.a, Commit.class).or(to(world.coordinator, Inquire.class)));
+    assertBoth("+");
+  }
+
+  @Test
   void coordinatorCrashesBeforeTheDecision_itPresumesAbort() {
     begin("");
     lose(to(world.coordinator, Yes.class));
