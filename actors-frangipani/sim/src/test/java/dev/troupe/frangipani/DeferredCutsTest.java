@@ -1,15 +1,21 @@
 package dev.troupe.frangipani;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.frangipani.petal.Blocks;
 import dev.troupe.frangipani.petal.PetalMessage.Write;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When the blocks of deleted files are freed. */
 class DeferredCutsTest extends Scene {
+  DeferredCutsTest() {
+    super(IntentsTest.MANY_PARTITIONS, usual -> usual);
+  }
+
   private long storedData() {
     return world.disks.get("n1").versions.values().stream()
         .filter(version -> Layout.regionOf(version.key().block()) == Layout.Region.DATA)
@@ -57,6 +63,25 @@ class DeferredCutsTest extends Scene {
 
     assertThat(names("w2", "/")).isEmpty();
     assertThat(storedData()).isZero();
+  }
+
+  /** The bytes lie in another partition than the cut, so they can be lost alone. */
+  @Test
+  void anInodeWithACutAndNewBytesWaitsForThem() {
+    long far = 32L * Blocks.SIZE;
+    append("w1", "/f", "old text");
+    sync("w1");
+    OpenFile file = open("w1", "/f");
+    on("w1", fs -> fs.truncate(file, 0, false));
+    on("w1", fs -> fs.write(file, far, UTF_8.encode("new")));
+
+    stallWriteBack("w1", to(Layout.Region.DATA));
+    sim.node("w1").crash();
+
+    OpenFile replayed = open("w2", "/f");
+    ByteBuffer end = ByteBuffer.allocate(3);
+    on("w2", fs -> fs.read(replayed, far, end));
+    assertThat(UTF_8.decode(end.flip()).toString()).isEqualTo("new");
   }
 
   @Test
