@@ -4,6 +4,7 @@ import dev.troupe.bench.fs.FsBench;
 import dev.troupe.bench.fs.FsLoad;
 import dev.troupe.bench.fs.FsPlan;
 import dev.troupe.bench.launch.TroupeNodes;
+import dev.troupe.bench.result.Transport;
 import dev.troupe.bench.result.Transport.Carrier;
 import dev.troupe.bench.work.Stints;
 import java.nio.file.Path;
@@ -103,7 +104,7 @@ final class FsCommand implements Callable<Integer> {
     FsPlan plan = new FsPlan(megabytes, files, Duration.ofMillis(millis), warmUps, runs);
     Path launcher = Launcher.path(spec);
     String version = TroupeNodes.version(launcher);
-    reporting.begin();
+    reporting.begin(new Transport(carrier, false));
     reporting.progress("starting three nodes of troupe " + version);
     Stints stints =
         new FsBench(plan, loads, carrier, reporting::progress).run(launcher, reporting.data(NAME));
