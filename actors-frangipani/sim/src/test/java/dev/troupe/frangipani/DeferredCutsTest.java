@@ -68,7 +68,7 @@ class DeferredCutsTest extends Scene {
   /** The bytes lie in another partition than the cut, so they can be lost alone. */
   @Test
   void anInodeWithACutAndNewBytesWaitsForThem() {
-    long far = 32L * Blocks.SIZE;
+    long far = 48L * Blocks.SIZE;
     append("w1", "/f", "old text");
     sync("w1");
     OpenFile file = open("w1", "/f");
