@@ -121,6 +121,7 @@ class TroupeScriptTest {
     ProcessBuilder script = builder(top.resolve("troupe"), "node", "--config", file.toString());
     String words = Cli.start(script).await().expect(0).out();
     assertThat(words.contains("<-XX:-DontCompileHugeMethods>")).isEqualTo(compiles);
+    assertThat(words.contains("<-XX:InlineSmallCode=800>")).isNotEqualTo(compiles);
   }
 
   /** A real JVM reads the script's options, on a machine of the given size. */

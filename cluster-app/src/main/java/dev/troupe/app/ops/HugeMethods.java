@@ -18,17 +18,15 @@ public final class HugeMethods {
   /** Else loading so much code starts a full collection, whose pause can pass for a failure. */
   private static final String METASPACE = "-XX:MetaspaceSize=256m";
 
+  /** For the JVM of a node that has such a role. */
+  static final List<String> OPTIONS = List.of("-XX:-" + FLAG, METASPACE);
+
   private HugeMethods() {}
 
   /** How many of the roles that need this a node has, whose file is written. */
   static long rolesOf(Place place) {
     List<String> roles = AddedRoles.namedIn(place.configFile(), place.name());
     return Stream.of("aurora", "vm").filter(roles::contains).count();
-  }
-
-  /** The options for that node's JVM. */
-  static List<String> options(Place place) {
-    return rolesOf(place) > 0 ? List.of("-XX:-" + FLAG, METASPACE) : List.of();
   }
 
   /** Warns in the node's log if this JVM was started without the option. */

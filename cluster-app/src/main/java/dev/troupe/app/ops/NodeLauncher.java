@@ -50,6 +50,14 @@ public final class NodeLauncher {
           "-XX:G1MaxNewSizePercent=15",
           "-XX:G1HeapRegionSize=4m");
 
+  /**
+   * By default C2 compiles the same paths through Pekko, Kryo and Netty into many callers, and
+   * takes a third of a node's processor time for minutes. These limits halve its work. Code that
+   * was WebAssembly needs the inlining, so nodes with {@link HugeMethods} keep the defaults.
+   */
+  private static final List<String> LESS_INLINING =
+      List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800", "-XX:MaxInlineLevel=8");
+
   /** What Artery and Netty use for direct buffers. */
   private static final List<String> OPENED =
       List.of(
@@ -114,7 +122,7 @@ public final class NodeLauncher {
     command.addAll(OF_ALL);
     command.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
     command.addAll(OF_G1);
-    command.addAll(HugeMethods.options(place));
+    command.addAll(HugeMethods.rolesOf(place) > 0 ? HugeMethods.OPTIONS : LESS_INLINING);
     Stream.of(options.split("\\s+")).filter(option -> !option.isEmpty()).forEach(command::add);
     command.addAll(OPENED);
     command.addAll(classArchive());
