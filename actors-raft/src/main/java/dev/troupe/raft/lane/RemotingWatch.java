@@ -26,8 +26,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * Finds dead connections of Pekko's remoting by missing answers, and replaces them. While packets
  * are lost TCP repeats them ever more seldom: after 40 seconds without a network it may take
  * another 25 until it notices that there is one, while a new connection would be up at once. So the
- * nodes of this node's groups are asked several times within {@code troupe.raft.lane.dead-after}
- * whether they are there, by a message that every ActorSystem answers.
+ * nodes of this node's groups are asked whether they are there, by a message that every ActorSystem
+ * answers. One that is silent is asked several times within {@code troupe.raft.lane.dead-after}.
  */
 public final class RemotingWatch implements Extension {
 
@@ -43,6 +43,9 @@ public final class RemotingWatch implements Extension {
 
   private static final String NAME = "raft-remoting-watch";
   private static final int QUESTIONS = 8; // within dead-after; a power of two
+
+  /** Ticks between the questions to a node that answers; each costs both sides a wake-up. */
+  private static final int WHILE_ANSWERING = 4;
 
   private final Optional<ActorRef<Object>> watcher;
 
@@ -99,6 +102,7 @@ public final class RemotingWatch implements Extension {
     private final Connections connections;
     private final Map<String, Set<Address>> groups = new HashMap<>();
     private Set<Address> peers = Set.of();
+    private long ticks;
 
     /** Questions since the last answer of those that have ever given one. */
     private final Map<Address, Integer> unanswered = new HashMap<>();
@@ -136,7 +140,13 @@ public final class RemotingWatch implements Extension {
     }
 
     private Behavior<Object> onTick() {
-      peers.stream().filter(peer -> !connections.isOver(peer)).forEach(this::ask);
+      boolean all = ticks++ % WHILE_ANSWERING == 0;
+      for (Address peer : peers) {
+        boolean answers = unanswered.getOrDefault(peer, 1) == 0;
+        if ((all || !answers) && !connections.isOver(peer)) {
+          ask(peer);
+        }
+      }
       return this;
     }
 

@@ -63,13 +63,23 @@ class RemotingWatchTest {
     watch(PEER);
     turns(1);
     answer();
-    turns(8);
+    turns(3 + 8);
     assertThat(connections.calls).hasSize(8).containsOnly("ask 7");
     turns(1);
     assertThat(connections.calls).containsExactly("end 7", "ask 7");
     answer();
     turns(8);
     assertThat(connections.calls).containsOnly("ask 7");
+  }
+
+  @Test
+  void whoAnswersIsAskedAtEveryFourthTick() {
+    watch(PEER);
+    for (int tick = 0; tick < 12; tick++) {
+      turns(1);
+      assertThat(connections.calls).hasSize(tick % 4 == 0 ? 1 : 0);
+      answer();
+    }
   }
 
   @Test
