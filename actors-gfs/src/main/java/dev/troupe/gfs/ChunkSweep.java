@@ -11,6 +11,9 @@ final class ChunkSweep {
   /** Parts in a tick, where somebody waits for the result: ten million chunks take a minute. */
   static final int HURRIED = 10;
 
+  private static final int LEAST = 100;
+  private static final int SLOW_TICKS = 100;
+
   private final Sweep sweep = new Sweep(PART);
 
   /**
@@ -18,7 +21,16 @@ final class ChunkSweep {
    * since all of those are looked up.
    */
   List<MasterChunk> next(MasterState state) {
-    return sweep.next(state.chunks(), ChunkTable::references);
+    return next(state, PART);
+  }
+
+  List<MasterChunk> next(MasterState state, int part) {
+    return sweep.next(state.chunks(), ChunkTable::references, part);
+  }
+
+  /** The part for a tick where nobody waits, so that an idle master does not go round and round. */
+  static int slowPart(MasterState state) {
+    return Math.max(LEAST, Math.min(PART, state.chunks().size() / SLOW_TICKS));
   }
 
   boolean isAtEnd() {

@@ -112,8 +112,9 @@ final class MasterCopies {
 
   private void sweep(MasterTurn turn) {
     int parts = hurries && !locations.hasJustBegun(turn) ? ChunkSweep.HURRIED : 1;
+    int part = hurries ? ChunkSweep.PART : ChunkSweep.slowPart(turn.state());
     for (int i = 0; i < parts; i++) {
-      sweep.next(turn.state()).forEach(chunk -> look(turn, chunk));
+      sweep.next(turn.state(), part).forEach(chunk -> look(turn, chunk));
       if (sweep.isAtEnd()) {
         census.isWhole();
         hurries = false;

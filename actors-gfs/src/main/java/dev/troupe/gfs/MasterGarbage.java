@@ -22,8 +22,9 @@ final class MasterGarbage {
   }
 
   void tick(MasterTurn turn) {
-    List<Long> handles = servers.handlesAfter(swept, ChunkSweep.PART);
-    swept = handles.size() < ChunkSweep.PART ? Long.MIN_VALUE : handles.get(handles.size() - 1);
+    int part = ChunkSweep.slowPart(turn.state());
+    List<Long> handles = servers.handlesAfter(swept, part);
+    swept = handles.size() < part ? Long.MIN_VALUE : handles.get(handles.size() - 1);
     handles.forEach(handle -> look(turn, handle));
   }
 

@@ -35,13 +35,14 @@ final class Sweep {
 
   /** The same, of one of the master's packed tables. */
   <V> List<V> next(NumberedTable<V> table) {
-    return next(table, row -> 1);
+    return next(table, row -> 1, most);
   }
 
   /**
    * @param weight for how many entries a row counts
+   * @param most entries in this part
    */
-  <V> List<V> next(NumberedTable<V> table, ToIntFunction<PackedTable.Row> weight) {
+  <V> List<V> next(NumberedTable<V> table, ToIntFunction<PackedTable.Row> weight, int most) {
     List<V> part = new ArrayList<>();
     long taken = 0;
     for (PackedTable.Row row : table.rowsAfter(last == null ? 0 : last)) {

@@ -67,6 +67,12 @@ class SharedChunksTest {
   }
 
   @Test
+  void theSlowSweepTakesAHundredTicksForManyChunks() {
+    assertThat(ChunkSweep.slowPart(withSnapshots(120, 0))).isEqualTo(100);
+    assertThat(ChunkSweep.slowPart(withSnapshots(20_000, 0))).isEqualTo(200);
+  }
+
+  @Test
   void aChunkBelongsToTheLiveFileWithTheMostReplicas() {
     MasterState state =
         withSnapshots(1, 3)
