@@ -82,6 +82,20 @@ record FileRow(
     return kind == FileKind.RECORDS ? Math.max(0, chunks - 1L) * chunkSize : length;
   }
 
+  FileStatus status(String path) {
+    return new FileStatus(
+        path,
+        id,
+        kind,
+        knownLength(),
+        chunks,
+        chunkSize,
+        replication,
+        modifiedMillis,
+        attributes,
+        kind == FileKind.RECORDS ? origin : 0);
+  }
+
   FolderRow.Totals totals() {
     long bytes = knownLength();
     return new FolderRow.Totals(1, 0, kind == FileKind.RECORDS ? 1 : 0, bytes, bytes * replication);

@@ -76,6 +76,10 @@ record FolderRow(
         .toBytes();
   }
 
+  FileStatus status(String path) {
+    return new FileStatus(path, 0, FileKind.FOLDER, 0, 0, 0, 0, modifiedMillis, attributes, 0);
+  }
+
   /** With itself. */
   Totals totals() {
     return below.plus(new Totals(0, 1, 0, 0, 0), 1);

@@ -94,6 +94,17 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   record AppendForCaller(String path, ByteString record, Consumer<StatusReply<Done>> replyTo)
       implements Command {}
 
+  /** {@link Ask} without an actor for the answer. */
+  record AskForCaller(
+      String path,
+      BiFunction<Address, Long, ? extends MasterRequest> request,
+      Consumer<StatusReply<Answer>> replyTo)
+      implements Command {}
+
+  /** {@link ReadPiece} without an actor for the answer. */
+  record ReadForCaller(ReadPieces.Piece piece, Consumer<StatusReply<GfsMessage.Bytes>> replyTo)
+      implements Command {}
+
   /** Ends the client. */
   public enum Stop implements Command {
     /** The only one. */
@@ -152,11 +163,13 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
     return newReceiveBuilder()
         .onMessage(Heard.class, this::onHeard)
         .onMessage(Own.class, this::onOwn)
+        .onMessage(AskForCaller.class, it -> onAsk(it.path(), it.request(), it.replyTo()))
+        .onMessage(ReadForCaller.class, it -> onRead(it.piece(), it.replyTo()))
         .onMessage(ReadPiece.class, this::onReadPiece)
         .onMessage(WritePiece.class, this::onWritePiece)
         .onMessage(AppendForCaller.class, it -> onAppend(it.path(), it.record(), it.replyTo()))
         .onMessage(Append.class, it -> onAppend(it.path(), it.record(), it.replyTo()::tell))
-        .onMessage(Ask.class, this::onAsk)
+        .onMessage(Ask.class, it -> onAsk(it.path(), it.request(), it.replyTo()::tell))
         .onMessage(BeginWrite.class, this::onBeginWrite)
         .onMessage(BeginAppend.class, this::onBeginAppend)
         .onMessage(Truncate.class, this::onTruncate)
@@ -189,25 +202,40 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
     return this;
   }
 
-  private Behavior<Command> onAsk(Ask ask) {
+  private Behavior<Command> onAsk(
+      String path,
+      BiFunction<Address, Long, ? extends MasterRequest> request,
+      Consumer<StatusReply<Answer>> replyTo) {
     master.ask(
-        ask.path(),
-        ask.request(),
-        answer -> ask.replyTo().tell(StatusReply.success(answer)),
-        failure -> ask.replyTo().tell(StatusReply.error(failure)));
+        path,
+        request,
+        answer -> {
+          if (answer instanceof GfsMessage.Places found && found.file().kind() == FileKind.PLAIN) {
+            reader.learn(found);
+          }
+          replyTo.accept(StatusReply.success(answer));
+        },
+        failure -> replyTo.accept(StatusReply.error(failure)));
     return this;
   }
 
   private Behavior<Command> onReadPiece(ReadPiece piece) {
     ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(piece.fileId(), piece.chunk());
+    return onRead(
+        new ReadPieces.Piece(piece.path(), chunk, piece.offset(), piece.most(), piece.whole()),
+        piece.replyTo()::tell);
+  }
+
+  private Behavior<Command> onRead(
+      ReadPieces.Piece piece, Consumer<StatusReply<GfsMessage.Bytes>> replyTo) {
     if (piece.most() == 0) {
       // The length as it is now: a replica that was left behind meanwhile has an old one.
-      reader.forget(chunk);
+      reader.forget(piece.chunk());
     }
     reader.read(
-        new ReadPieces.Piece(piece.path(), chunk, piece.offset(), piece.most(), piece.whole()),
-        bytes -> piece.replyTo().tell(StatusReply.success(bytes)),
-        failure -> piece.replyTo().tell(StatusReply.error(failure)));
+        piece,
+        bytes -> replyTo.accept(StatusReply.success(bytes)),
+        failure -> replyTo.accept(StatusReply.error(failure)));
     return this;
   }
 

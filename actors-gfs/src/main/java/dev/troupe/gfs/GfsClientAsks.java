@@ -6,14 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.apache.pekko.Done;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
-import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.pattern.StatusReply;
-import org.apache.pekko.util.ByteString;
 
 /** Asks a {@link GfsClient} from outside the actors. */
 final class GfsClientAsks {
@@ -23,7 +22,7 @@ final class GfsClientAsks {
   private final Duration longest;
   private final Executor callbacks;
 
-  private final Set<OpenAppend> appends = ConcurrentHashMap.newKeySet();
+  private final Set<OpenCall<?>> calls = ConcurrentHashMap.newKeySet();
 
   private volatile boolean ended;
 
@@ -46,36 +45,41 @@ final class GfsClientAsks {
   }
 
   <T> CompletionStage<T> ask(Function<ActorRef<StatusReply<T>>, GfsClient.Command> command) {
-    return plain(AskPattern.askWithStatus(client, command, longest, system.scheduler()));
+    return plain(AskPattern.askWithStatus(client, command::apply, longest, system.scheduler()));
   }
 
-  /** Needs no timer: the client answers within its time limit, or has ended. */
-  CompletionStage<Done> append(String path, ByteString record) {
-    OpenAppend append = new OpenAppend(path);
-    appends.add(append);
+  /**
+   * Asks without an actor and a timer for the answer, which would cost more than a small request.
+   * The client answers within its time limit, or has ended.
+   */
+  <T> CompletionStage<T> call(
+      String path, Function<Consumer<StatusReply<T>>, GfsClient.Command> command) {
+    OpenCall<T> call = new OpenCall<>(path);
+    calls.add(call);
     if (ended) {
-      append.giveUp();
+      call.giveUp();
     } else {
-      client.tell(new GfsClient.AppendForCaller(path, record, append::answer));
+      client.tell(command.apply(call::answer));
     }
-    return append.result;
+    return call.result;
   }
 
   private void end() {
     ended = true;
-    appends.forEach(OpenAppend::giveUp);
+    calls.forEach(OpenCall::giveUp);
   }
 
-  private final class OpenAppend {
-    private final String path;
-    private final CompletableFuture<Done> result = new CompletableFuture<>();
+  private final class OpenCall<T> {
 
-    OpenAppend(String path) {
+    private final String path;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+
+    OpenCall(String path) {
       this.path = path;
     }
 
-    void answer(StatusReply<Done> reply) {
-      if (appends.remove(this)) {
+    void answer(StatusReply<T> reply) {
+      if (calls.remove(this)) {
         // Not on the actor's thread, since the application's steps follow.
         callbacks.execute(() -> complete(reply));
       }
@@ -83,13 +87,13 @@ final class GfsClientAsks {
 
     /** On any thread, since the dispatcher may be ending with its ActorSystem. */
     void giveUp() {
-      if (appends.remove(this)) {
+      if (calls.remove(this)) {
         result.completeExceptionally(
             new GfsException(Refusal.FAILED, path, "the client was closed"));
       }
     }
 
-    private void complete(StatusReply<Done> reply) {
+    private void complete(StatusReply<T> reply) {
       if (reply.isSuccess()) {
         result.complete(reply.getValue());
       } else {

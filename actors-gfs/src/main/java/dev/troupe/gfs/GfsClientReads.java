@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
@@ -17,11 +16,9 @@ import org.apache.pekko.util.ByteString;
 /** The calls of {@link Gfs} that read files, in pieces of which a few are under way. */
 final class GfsClientReads {
   private final GfsClientAsks client;
-  private final Function<String, CompletionStage<FileStatus>> stat;
 
-  GfsClientReads(GfsClientAsks client, Function<String, CompletionStage<FileStatus>> stat) {
+  GfsClientReads(GfsClientAsks client) {
     this.client = client;
-    this.stat = stat;
   }
 
   /** How many bytes a chunk has; the master does not know it of one that records go into. */
@@ -41,8 +38,7 @@ final class GfsClientReads {
     }
     BiFunction<Address, Long, GfsMessage.MasterRequest> request =
         (self, id) -> new GfsMessage.Locate(self, id, file.fileId(), chunk, 1, true, true);
-    return client
-        .<GfsMessage.Answer>ask(replyTo -> new GfsClient.Ask(path, request, replyTo))
+    return askMaster(path, request)
         .thenCompose(
             // Asking a replica renews the chunk's place too: one that was left behind has other
             // bytes.
@@ -54,10 +50,10 @@ final class GfsClientReads {
 
   private CompletionStage<GfsMessage.Bytes> readPiece(
       String path, FileStatus file, ReadRules.Piece piece, boolean whole) {
-    return client.ask(
-        replyTo ->
-            new GfsClient.ReadPiece(
-                path, file.fileId(), piece.chunk(), piece.offset(), piece.most(), whole, replyTo));
+    ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(file.fileId(), piece.chunk());
+    ReadPieces.Piece wanted =
+        new ReadPieces.Piece(path, chunk, piece.offset(), piece.most(), whole);
+    return client.call(path, replyTo -> new GfsClient.ReadForCaller(wanted, replyTo));
   }
 
   Source<ByteString, NotUsed> read(String path, long offset, long length) {
@@ -123,10 +119,20 @@ final class GfsClientReads {
     return read;
   }
 
+  private CompletionStage<GfsMessage.Answer> askMaster(
+      String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
+    return client.call(path, replyTo -> new GfsClient.AskForCaller(path, request, replyTo));
+  }
+
   private Source<FileStatus, NotUsed> opened(String path, FileKind kind) {
-    return Source.completionStage(stat.apply(path))
+    return Source.completionStage(
+            askMaster(path, (self, id) -> new GfsMessage.Stat(self, id, path, true)))
         .map(
-            file -> {
+            answer -> {
+              FileStatus file =
+                  answer instanceof GfsMessage.Places places
+                      ? places.file()
+                      : ((GfsMessage.Status) answer).file();
               if (file.kind() != kind) {
                 throw GfsClientRules.notOfKind(path, file.kind());
               }

@@ -34,13 +34,13 @@ final class GfsClientStreams extends GfsClientNames {
   GfsClientStreams(ActorSystem<?> system, GfsClientWorld world) {
     this.system = system;
     this.client = new GfsClientAsks(system, world);
-    this.reads = new GfsClientReads(client, this::stat);
+    this.reads = new GfsClientReads(client);
     this.writes = new GfsClientWrites(client);
   }
 
   @Override
   CompletionStage<Answer> askMaster(String path, BiFunction<Address, Long, MasterRequest> request) {
-    return client.ask(replyTo -> new GfsClient.Ask(path, request, replyTo));
+    return client.call(path, replyTo -> new GfsClient.AskForCaller(path, request, replyTo));
   }
 
   @Override
@@ -77,10 +77,14 @@ final class GfsClientStreams extends GfsClientNames {
       List<FileStatus> found,
       CompletableFuture<List<FileStatus>> all) {
     int page = Math.min(most - found.size(), PAGE);
-    askMaster(path, (self, id) -> new GfsMessage.ListFolder(self, id, path, after, page))
+    askMaster(path, (self, id) -> new GfsMessage.ListFolder(self, id, path, after, page, true))
         .thenAccept(
             answer -> {
-              GfsMessage.Listing listing = (GfsMessage.Listing) answer;
+              GfsMessage.Listing listing =
+                  answer instanceof GfsMessage.Rows rows
+                      ? new GfsMessage.Listing(
+                          rows.id(), PackedListing.unpack(rows.files()), rows.more())
+                      : (GfsMessage.Listing) answer;
               found.addAll(listing.files());
               if (listing.more() && found.size() < most) {
                 list(path, name(found.get(found.size() - 1)), most, found, all);
@@ -226,7 +230,7 @@ final class GfsClientStreams extends GfsClientNames {
 
   @Override
   public CompletionStage<Done> append(String path, ByteString record) {
-    return client.append(path, record);
+    return client.call(path, replyTo -> new GfsClient.AppendForCaller(path, record, replyTo));
   }
 
   @Override

@@ -122,6 +122,7 @@ public final class GfsKryo implements KryoModule {
     table.add(70_022, GfsEvent.SnapshotBegun.class);
     table.add(70_023, GfsEvent.SnapshotAdvanced.class);
     table.add(70_024, GfsEvent.SnapshotEnded.class);
+    table.add(70_025, GfsMessage.Rows.class);
     table.add(70_040, FileAttributes.class);
     table.add(70_041, ContentSummary.class);
     table.add(70_042, DeletedFile.class);

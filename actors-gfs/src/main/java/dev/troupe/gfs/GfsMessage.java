@@ -113,17 +113,38 @@ public sealed interface GfsMessage extends KryoMessage {
   @InternalApi
   record Working(long id) implements Answer {}
 
-  /** Answer: {@link Status}. */
-  record Stat(Address replyTo, long id, String path) implements MasterRequest {}
+  /**
+   * Answer: {@link Status}.
+   *
+   * @param wantsPlaces whether a plain file may be answered by {@link Places} with its first
+   *     chunks, which saves a reader a trip
+   */
+  @Growing
+  record Stat(Address replyTo, long id, String path, boolean wantsPlaces) implements MasterRequest {
+
+    /** For the status alone. */
+    public Stat(Address replyTo, long id, String path) {
+      this(replyTo, id, path, false);
+    }
+  }
 
   /**
    * What is in a folder, sorted by name; of a file itself. Answer: {@link Listing}.
    *
    * @param after the name behind which to begin; empty for the first page
    * @param most how many at most
+   * @param takesRows whether the answer may be {@link Rows}
    */
-  record ListFolder(Address replyTo, long id, String path, String after, int most)
-      implements MasterRequest {}
+  @Growing
+  record ListFolder(
+      Address replyTo, long id, String path, String after, int most, boolean takesRows)
+      implements MasterRequest {
+
+    /** One that is answered by a {@link Listing}. */
+    public ListFolder(Address replyTo, long id, String path, String after, int most) {
+      this(replyTo, id, path, after, most, false);
+    }
+  }
 
   /**
    * Answer: {@link Done}. Without {@code recursive} a folder must be empty.
@@ -213,6 +234,10 @@ public sealed interface GfsMessage extends KryoMessage {
 
   /** One page of a folder; {@code more} if there is another one. */
   record Listing(long id, List<FileStatus> files, boolean more) implements Answer {}
+
+  /** A {@link Listing} whose files are in the form of {@code PackedListing}. */
+  @InternalApi
+  record Rows(long id, byte[] files, boolean more) implements Answer {}
 
   /** The chunks that were asked for, as far as the file goes. */
   record Places(long id, FileStatus file, List<ChunkPlace> chunks) implements Answer {}

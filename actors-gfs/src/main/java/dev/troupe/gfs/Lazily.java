@@ -50,19 +50,6 @@ final class Lazily {
     return map(all, next -> wanted.test(next) ? next : null);
   }
 
-  static <T> Iterator<T> filter(Iterator<T> all, Predicate<T> wanted) {
-    return generate(
-        () -> {
-          while (all.hasNext()) {
-            T next = all.next();
-            if (wanted.test(next)) {
-              return next;
-            }
-          }
-          return null;
-        });
-  }
-
   static <T, R> Iterator<R> flatMap(Iterator<T> all, Function<T, Iterator<R>> open) {
     return generate(
         new Supplier<R>() {

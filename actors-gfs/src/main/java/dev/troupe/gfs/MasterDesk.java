@@ -202,7 +202,7 @@ final class MasterDesk {
   private MasterDecision decide(MasterTurn turn, MasterRequest request) {
     MasterState state = turn.state();
     if (request instanceof Stat ask) {
-      return MasterDecision.answer(MasterReads.stat(state.names(), ask));
+      return MasterDecision.answer(MasterReads.stat(turn, servers, locations, ask));
     } else if (request instanceof ListFolder ask) {
       return MasterDecision.answer(MasterReads.list(state.names(), ask));
     } else if (request instanceof Locate ask) {

@@ -133,17 +133,7 @@ final class MasterFile {
   }
 
   FileStatus status() {
-    return new FileStatus(
-        path() == null ? "" : path().toString(),
-        id(),
-        kind(),
-        row.knownLength(),
-        row.chunks(),
-        chunkSize(),
-        replication(),
-        modifiedMillis(),
-        row.attributes(),
-        kind() == FileKind.RECORDS ? origin() : 0);
+    return row.status(path() == null ? "" : path().toString());
   }
 
   private Namespace.Place place() {

@@ -9,6 +9,7 @@ import dev.troupe.gfs.GfsMessage.Stat;
 import dev.troupe.gfs.GfsMessage.Status;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,9 @@ final class MasterReads {
   /** Characters of paths in one answer, about: messages stay well below what a connection takes. */
   private static final int MOST_TEXT = 256 << 10;
 
+  /** Chunks whose places come with a file's status, if the client wants that. */
+  private static final int FIRST_PLACES = 32;
+
   private MasterReads() {}
 
   /** Whether a request changes nothing, and so may be answered anew each time it comes. */
@@ -30,6 +34,19 @@ final class MasterReads {
         || request instanceof Locate
         || request instanceof GfsMessage.Summarize
         || request instanceof GfsMessage.ListDeleted;
+  }
+
+  static GfsMessage.Answer stat(
+      MasterTurn turn, MasterServers servers, MasterLocations locations, Stat ask) {
+    GfsMessage.Answer answer = stat(turn.state().names(), ask);
+    if (!ask.wantsPlaces()
+        || !(answer instanceof Status status)
+        || status.file().kind() != FileKind.PLAIN) {
+      return answer;
+    }
+    MasterFile file = turn.state().names().file(status.file().fileId());
+    return new Places(
+        ask.id(), status.file(), places(turn, servers, locations, file, 0, FIRST_PLACES));
   }
 
   static GfsMessage.Answer stat(Namespace names, Stat ask) {
@@ -67,14 +84,22 @@ final class MasterReads {
       return new Listing(ask.id(), List.of(names.status(path, entry)), false);
     }
     int most = Math.max(1, Math.min(MOST_AT_ONCE, ask.most()));
-    var rest = names.children(entry.folderId(), ask.after().concat("\0")).iterator();
-    List<Namespace.Child> page = new ArrayList<>();
+    Iterator<PackedTable.Row> rest =
+        names
+            .tables()
+            .of(MasterTables.Table.ENTRIES)
+            .within(entry.folderId(), Packer.encode(ask.after().concat("\0")))
+            .iterator();
+    List<Namespace.Entry> page = new ArrayList<>();
     for (int characters = 0; rest.hasNext() && page.size() < most && characters <= MOST_TEXT; ) {
-      Namespace.Child next = rest.next();
-      characters += text.length() + 1 + next.name().length();
-      page.add(next);
+      PackedTable.Row next = rest.next();
+      characters += text.length() + 1 + next.name().length;
+      page.add(Namespace.Entry.unpack(next.value()));
     }
-    return new Listing(ask.id(), names.statuses(path, page), rest.hasNext());
+    byte[] rows = PackedListing.pack(names, path, page);
+    return ask.takesRows()
+        ? new GfsMessage.Rows(ask.id(), rows, rest.hasNext())
+        : new Listing(ask.id(), PackedListing.unpack(rows), rest.hasNext());
   }
 
   /** Why there is nothing at a normal path; empty if there is. */
@@ -96,8 +121,7 @@ final class MasterReads {
   /** A deleted file is still found until it is forgotten, by those who were reading it. */
   static GfsMessage.Answer locate(
       MasterTurn turn, MasterServers servers, MasterLocations locations, Locate ask) {
-    MasterState state = turn.state();
-    MasterFile file = state.names().file(ask.fileId());
+    MasterFile file = turn.state().names().file(ask.fileId());
     if (ask.fileId() == 0) {
       return new Refused(
           ask.id(), Refusal.IS_A_FOLDER, "it is a folder, and only files have chunks");
@@ -108,9 +132,23 @@ final class MasterReads {
     if (ask.firstChunk() < 0 || ask.most() < 1) {
       return new Refused(ask.id(), Refusal.BAD_REQUEST, "chunks are counted from 0");
     }
-    int end = (int) Math.min(file.chunks().size(), (long) ask.firstChunk() + ask.most());
+    return new Places(
+        ask.id(),
+        file.status(),
+        places(turn, servers, locations, file, ask.firstChunk(), ask.most()));
+  }
+
+  private static List<ChunkPlace> places(
+      MasterTurn turn,
+      MasterServers servers,
+      MasterLocations locations,
+      MasterFile file,
+      int first,
+      int most) {
+    MasterState state = turn.state();
+    int end = (int) Math.min(file.chunks().size(), (long) first + most);
     List<ChunkPlace> places = new ArrayList<>();
-    for (int index = ask.firstChunk(); index < end && places.size() < MOST_AT_ONCE; index++) {
+    for (int index = first; index < end && places.size() < MOST_AT_ONCE; index++) {
       MasterChunk chunk = state.chunk(file.chunks().get(index));
       boolean lost = locations.isLost(turn, chunk);
       // Damaged replicas end a read, so nobody gets them while a good one may still be reported.
@@ -120,6 +158,6 @@ final class MasterReads {
       List<String> lastOn = lost || replicas.isEmpty() ? state.holders().of(chunk) : List.of();
       places.add(new ChunkPlace(index, chunk.handle(), chunk.settled(), replicas, lost, lastOn));
     }
-    return new Places(ask.id(), file.status(), places);
+    return places;
   }
 }

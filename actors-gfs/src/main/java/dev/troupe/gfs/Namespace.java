@@ -3,7 +3,6 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.MasterTables.Table;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -202,30 +201,9 @@ final class Namespace {
   }
 
   FileStatus status(NamespacePath path, Entry entry) {
-    if (!entry.isFolder()) {
-      return new MasterFile(file(entry.fileId()).row(), this, path).status();
-    }
-    FolderRow row = folder(entry.folderId());
-    return new FileStatus(
-        path.toString(), 0, FileKind.FOLDER, 0, 0, 0, 0, row.modifiedMillis(), row.attributes(), 0);
-  }
-
-  /** Of some children of a folder, in their order. It reads each page of files once. */
-  List<FileStatus> statuses(NamespacePath folder, List<Child> children) {
-    long[] ids = children.stream().mapToLong(child -> child.entry().fileId()).sorted().toArray();
-    byte[][] rows = tables.of(Table.FILES).getAll(ids);
-    String above = folder.asFolder();
-    List<FileStatus> all = new ArrayList<>(children.size());
-    for (Child child : children) {
-      NamespacePath path = new NamespacePath(above, child.name());
-      long id = child.entry().fileId();
-      all.add(
-          child.entry().isFolder()
-              ? status(path, child.entry())
-              : new MasterFile(FileRow.unpack(id, rows[Arrays.binarySearch(ids, id)]), this, path)
-                  .status());
-    }
-    return all;
+    return entry.isFolder()
+        ? folder(entry.folderId()).status(path.toString())
+        : file(entry.fileId()).row().status(path.toString());
   }
 
   /**

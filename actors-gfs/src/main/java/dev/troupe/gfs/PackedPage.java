@@ -79,6 +79,17 @@ final class PackedPage {
     return rest();
   }
 
+  /** Null at the end of the page. */
+  Row nextIfAny() {
+    return in.isAtEnd() ? null : next();
+  }
+
+  /** The first row that is not before this key; null if the page has none. */
+  Row first(long wanted, byte[] wantedName) {
+    seek(wanted, wantedName);
+    return rowStart < page.length ? rest() : null;
+  }
+
   /** Stops behind the key of the first row that is not before this key; true if it has this key. */
   boolean seek(long wanted, byte[] wantedName) {
     while (true) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * An immutable table, sorted by a number and then a name: a B-tree whose leaves are byte arrays
@@ -171,17 +172,30 @@ final class PackedTable {
 
   /** The rows from this key on. */
   Iterable<Row> from(long number, byte[] name) {
-    return () ->
-        Lazily.filter(
-            Lazily.flatMap(pagesFrom(number, name), page -> new PackedPage(page).rows().iterator()),
-            row ->
-                row.number() > number
-                    || (row.number() == number && Arrays.compareUnsigned(row.name(), name) >= 0));
+    return () -> rows(number, name, Long.MAX_VALUE);
   }
 
   /** The rows with this number, from this name on. */
   Iterable<Row> within(long number, byte[] name) {
-    return () -> Lazily.takeWhile(from(number, name).iterator(), row -> row.number() == number);
+    return () -> rows(number, name, number);
+  }
+
+  private Iterator<Row> rows(long number, byte[] name, long lastNumber) {
+    Iterator<byte[]> pages = pagesFrom(number, name);
+    return Lazily.generate(
+        new Supplier<Row>() {
+          private PackedPage page;
+
+          @Override
+          public Row get() {
+            Row row = page == null ? null : page.nextIfAny();
+            while (row == null && pages.hasNext()) {
+              page = new PackedPage(pages.next());
+              row = page.first(number, name);
+            }
+            return row == null || row.number() > lastNumber ? null : row;
+          }
+        });
   }
 
   /** In order; none is empty. */

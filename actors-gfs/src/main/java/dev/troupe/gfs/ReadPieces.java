@@ -60,6 +60,11 @@ final class ReadPieces {
     new Reading(piece, onBytes, onFailure).begin();
   }
 
+  /** The master has told where chunks are. */
+  void learn(GfsMessage.Places answer) {
+    answer.chunks().forEach(place -> places.put(answer.file().fileId(), place));
+  }
+
   /** The chunk may have another version now. */
   void forget(ReadPlaces.Chunk chunk) {
     places.forget(chunk);

@@ -58,7 +58,12 @@ final class Unpacker {
   }
 
   void copyTo(byte[] target, int from, int to) {
-    System.arraycopy(bytes, at, target, from, to - from);
+    // Most rows differ from the one before in a byte or two, for which a call costs too much.
+    if (to - from == 1) {
+      target[from] = bytes[at];
+    } else {
+      System.arraycopy(bytes, at, target, from, to - from);
+    }
     at += to - from;
   }
 

@@ -12,6 +12,7 @@ import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import dev.troupe.net.sim.WatchedNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -154,6 +156,24 @@ class EmbeddedGfsTest {
     assertThat(await(gfs.locations("/a/b")))
         .extracting(FileChunk::nodes)
         .containsOnly(List.of("n1"));
+  }
+
+  @Test
+  void aReaderAsksTheMasterOnce() {
+    await(gfs.writeString("/once", "text"));
+    Set<Class<?>> asked = ConcurrentHashMap.newKeySet();
+    Network watched = new WatchedNetwork(clientLane, (to, ask) -> asked.add(ask.getClass()));
+    ClientSettings settings = ClientSettings.of(system.settings().config());
+    List<Address> nodes = List.of(lane.address(GfsActors.MASTER));
+    Gfs reader =
+        Gfs.connect(
+            system,
+            new GfsClientWorld(watched, NodeClock.system(), new SecureRandom(), settings, nodes));
+
+    assertThat(await(reader.readString("/once"))).isEqualTo("text");
+
+    assertThat(asked).containsOnly(GfsMessage.Stat.class, GfsMessage.Read.class);
+    reader.close();
   }
 
   @Test

@@ -119,6 +119,36 @@ class MasterBatchesTest {
   }
 
   @Test
+  void aListingTravelsAsRowsAndSaysWhatStatDoes() {
+    start("");
+    run(1, (gfs, i) -> gfs.mkdirs("/a/folder"));
+    run(1, (gfs, i) -> gfs.writeString("/a/ü", ""));
+    run(1, (gfs, i) -> gfs.setOwner("/a/ü", "ada", "staff"));
+    run(2, (gfs, i) -> gfs.stat(i == 0 ? "/a/folder" : "/a/ü"));
+    List<?> each = calls.stream().map(call -> call.getNow(null)).toList();
+
+    run(1, (gfs, i) -> gfs.list("/a"));
+
+    assertThat(calls.get(0).getNow(null)).isEqualTo(each);
+    assertThat(sent).anyMatch(GfsMessage.Rows.class::isInstance);
+  }
+
+  @Test
+  void aCallFailsAtOnceWhenItsClientIsClosed() {
+    start("");
+    confirms = false;
+    run(
+        1,
+        (gfs, i) -> {
+          CompletionStage<?> open = gfs.stat("/");
+          gfs.close();
+          return open;
+        });
+
+    assertThat(calls.get(0)).isCompletedExceptionally();
+  }
+
+  @Test
   void aClientThatIsClosedStillSendsWhatWaits() {
     start("");
     run(MANY, (gfs, i) -> gfs.mkdirs("/a" + i));
