@@ -81,7 +81,8 @@ final class GfsClientRules {
 
   /**
    * Replicas with the nearest first (§2.7.2): that of the same node, then those of the same
-   * machine, then the others.
+   * machine, then those of the same subnet, then the others. As in the paper (§3.2), addresses tell
+   * the distance: a client has no rack.
    *
    * @param turn drawn for each read, so that equally near ones share the load
    */
@@ -97,6 +98,17 @@ final class GfsClientRules {
     if (replica.node().equals(self.node())) {
       return 0;
     }
-    return !self.host().isEmpty() && replica.host().equals(self.host()) ? 1 : 2;
+    if (!self.host().isEmpty() && replica.host().equals(self.host())) {
+      return 1;
+    }
+    return sharesSubnet(replica.host(), self.host()) ? 2 : 3;
+  }
+
+  /** Whether both are IPv4 addresses that differ only in their last byte. */
+  private static boolean sharesSubnet(String one, String other) {
+    int last = one.lastIndexOf('.') + 1;
+    return last > 0
+        && one.regionMatches(0, other, 0, last)
+        && one.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));
   }
 }

@@ -27,6 +27,23 @@ class ClientRulesTest {
   }
 
   @Test
+  void theSameSubnetIsNearerThanAnother_3_2() {
+    Address near = at("n3", "10.0.1.7");
+    List<Address> replicas = List.of(at("n1", "10.0.11.2"), at("n2", "10.0.2.2"), near);
+    for (int turn = 0; turn < 3; turn++) {
+      assertThat(GfsClientRules.nearestFirst(replicas, at("c", "10.0.1.2"), turn)).startsWith(near);
+    }
+  }
+
+  @Test
+  void namesTellNoDistance() {
+    List<Address> replicas = List.of(at("n1", "a.example"), at("n2", "b.example"));
+    assertThat(List.of(0, 1))
+        .extracting(turn -> GfsClientRules.nearestFirst(replicas, at("c", "a.test"), turn).get(0))
+        .containsExactlyInAnyOrderElementsOf(replicas);
+  }
+
+  @Test
   void aLateAnswerDoesNotBringBackAChunkThatWasCopiedOnWrite_3_4() {
     ReadPlaces places = new ReadPlaces(64);
     ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(7, 0);
