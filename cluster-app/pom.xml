@@ -13,6 +13,12 @@
   <description>The runnable node and its command line</description>
 
   <dependencies>
+    <!-- First on the class path. Its class files are too old for the class archive, so each command
+         opens all jars that stand before it. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>actors-cluster</artifactId>
@@ -146,10 +152,6 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-stream_${scala.binary.version}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>redis.clients</groupId>

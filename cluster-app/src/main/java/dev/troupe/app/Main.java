@@ -27,6 +27,8 @@ public final class Main {
         }
       }
     }
+    // Or picocli opens every jar to look for Groovy.
+    System.setProperty("picocli.disable.closures", "true");
     int status = TroupeCommand.commandLineFor(args).execute(args);
     System.out.flush();
     System.exit(status);

@@ -8,7 +8,9 @@ import dev.troupe.mapreduce.cluster.JobAttachments;
 import dev.troupe.mapreduce.cluster.JobPreparation;
 import dev.troupe.mapreduce.cluster.JobSubmission;
 import dev.troupe.mapreduce.jobs.Sort;
+import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.JobLoader;
+import dev.troupe.mapreduce.task.child.ClassPath;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,14 @@ public final class JobStartWarmUp {
         new JobSubmission(new JobClientFiles(client), connection::jobs, loader, JobAttachments.NONE)
             .prepare(new Sort(), List.of(input), "/sorted", Map.of(), spec -> spec);
       }
+    }
+    checkJar();
+  }
+
+  /** A job in a jar has its code read. Any jar will do for that, such as the engine's own. */
+  private static void checkJar() throws IOException {
+    try (JobLoader loader = new JobLoader(ClassPath.placeOf(WordCount.class))) {
+      loader.describe(WordCount.class.getName(), List.of("/a"), "/b", Map.of(), Optional.empty());
     }
   }
 }
