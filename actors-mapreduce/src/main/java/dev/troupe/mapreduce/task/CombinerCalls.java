@@ -44,7 +44,13 @@ final class CombinerCalls implements Combiner {
     values = classes.values();
     keyBytes = new ByteSink(maxRecord);
     valueBytes = new ByteSink(maxRecord);
-    context = new TaskContext(parameters, "", tally, status, this::emit);
+    context =
+        new TaskContext(parameters, "", tally, status) {
+          @Override
+          void take(Object emittedKey, Object value) {
+            keep(emittedKey, value);
+          }
+        };
   }
 
   void begin() throws Exception {
@@ -70,7 +76,7 @@ final class CombinerCalls implements Combiner {
     taken += stream.count();
   }
 
-  private void emit(Object emittedKey, Object value) {
+  private void keep(Object emittedKey, Object value) {
     if (emittedKey != key && !isSameKey(emittedKey)) {
       throw new IllegalArgumentException(
           "a combiner emits under the key that it was given, %s, not %s"

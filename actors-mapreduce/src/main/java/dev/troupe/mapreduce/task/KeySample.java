@@ -19,9 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,8 +158,14 @@ public final class KeySample {
   public static JobSpec withBounds(JobSpec job, List<MapTask> samples, JobClasses classes)
       throws TaskFailure {
     List<byte[]> keys = new ArrayList<>();
-    for (MapTask sample : new LinkedHashSet<>(samples)) {
-      int pieces = Collections.frequency(samples, sample);
+    // By identity: a record's first hashCode would take 40 ms of a command's start.
+    Map<MapTask, Integer> times = new IdentityHashMap<>();
+    samples.forEach(sample -> times.merge(sample, 1, Integer::sum));
+    for (MapTask sample : samples) {
+      Integer pieces = times.remove(sample);
+      if (pieces == null) {
+        continue;
+      }
       int most = pieces * (MOST_KEYS / Math.max(PIECES, samples.size()));
       TaskStatus status = TaskStatus.local();
       status.begin(0);
@@ -183,18 +188,16 @@ public final class KeySample {
     ByteSink bytes = new ByteSink(InputParameters.maxRecord(parameters));
     List<byte[]> keys = new ArrayList<>();
     TaskContext context =
-        new TaskContext(
-            parameters,
-            task.split().path(),
-            new Tally(),
-            status,
-            (key, value) -> {
-              bytes.clear();
-              codec.write(key, bytes);
-              if (keys.size() < most) {
-                keys.add(Arrays.copyOf(bytes.array(), Math.min(bytes.length(), BOUND_BYTES)));
-              }
-            });
+        new TaskContext(parameters, task.split().path(), new Tally(), status) {
+          @Override
+          void take(Object key, Object value) {
+            bytes.clear();
+            codec.write(key, bytes);
+            if (keys.size() < most) {
+              keys.add(Arrays.copyOf(bytes.array(), Math.min(bytes.length(), BOUND_BYTES)));
+            }
+          }
+        };
     boolean cutOff = takesBeginning(task.job(), task.head());
     try (MapInput input = MapInput.open(task)) {
       if (goesOn(input::next, cutOff)) {

@@ -106,7 +106,13 @@ public final class MapRun {
   private void map(MapInput input) throws Exception {
     String file = input.piece().split().path();
     BadInput bad = new BadInput(file, task.job().skipBadRecords());
-    TaskContext context = new TaskContext(parameters, file, tally, status, output::emit);
+    TaskContext context =
+        new TaskContext(parameters, file, tally, status) {
+          @Override
+          void take(Object key, Object value) {
+            output.emit(key, value);
+          }
+        };
     Mapper<Object, Object, Object, Object> mapper = classes.mapper();
     Scope scope =
         new Scope(task.id(), task.job(), task.folder(), Optional.of(input.piece().split()));

@@ -61,7 +61,13 @@ public final class ReduceRun {
     try (writer;
         MergedSegments segments = new MergedSegments(runs(), sortSettings())) {
       Emitter emitter = new Emitter(writer);
-      TaskContext context = new TaskContext(parameters, "", tally, status, emitter::emit);
+      TaskContext context =
+          new TaskContext(parameters, "", tally, status) {
+            @Override
+            void take(Object key, Object value) {
+              emitter.emit(key, value);
+            }
+          };
       Reducer<Object, Object, Object, Object> reducer = classes.reducer();
       Scope scope = new Scope(task.id(), task.job(), task.folder(), Optional.empty());
       AttemptScoped scoped = AttemptScoped.open(reducer, scope);

@@ -3,33 +3,31 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Parameters;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 
-/** What user code is given to work with. */
-final class TaskContext implements Context<Object, Object> {
+/**
+ * What user code is given to work with. Each use has a subclass, so that the JIT compiler sees only
+ * one way for the pairs of a mapper, and one for those of a combiner.
+ */
+abstract class TaskContext implements Context<Object, Object> {
 
   private final Parameters parameters;
   private final String file;
   private final Tally tally;
   private final TaskStatus status;
-  private final BiConsumer<Object, Object> emitter;
 
-  TaskContext(
-      Parameters parameters,
-      String file,
-      Tally tally,
-      TaskStatus status,
-      BiConsumer<Object, Object> emitter) {
+  TaskContext(Parameters parameters, String file, Tally tally, TaskStatus status) {
     this.parameters = parameters;
     this.file = file;
     this.tally = tally;
     this.status = status;
-    this.emitter = emitter;
   }
+
+  /** Takes a pair without nulls. */
+  abstract void take(Object key, Object value);
 
   @Override
   public void emit(Object key, Object value) {
-    emitter.accept(
+    take(
         Objects.requireNonNull(key, "the key is null"),
         Objects.requireNonNull(value, "the value is null"));
   }

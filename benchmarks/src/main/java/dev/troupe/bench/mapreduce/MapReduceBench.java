@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 public final class MapReduceBench {
 
   private static final double MEGABYTE = 1e6;
+  private static final Duration LOOK = Duration.ofMillis(250);
+  private static final int MOST_LOOKS = 60;
 
   private final MapReducePlan plan;
   private final List<JobSystem> systems;
@@ -83,6 +85,7 @@ public final class MapReduceBench {
       throws IOException, InterruptedException {
     runner.put(input);
     settleDisk();
+    awaitRest(processorTime(runner));
     Stint stint = timed(kind, runner, Files.size(input) / MEGABYTE);
     Path output = runner.output();
     String result = Result.digest(kind, output);
@@ -100,12 +103,27 @@ public final class MapReduceBench {
     new ProcessBuilder("sync").inheritIO().start().waitFor();
   }
 
+  /** Lets a system end what it does between jobs, such as compiling. */
+  private static void awaitRest(ProcessorTime processor) throws IOException, InterruptedException {
+    for (int look = 0; look < MOST_LOOKS; look++) {
+      Duration before = processor.used();
+      Thread.sleep(LOOK.toMillis());
+      if (processor.used().minus(before).compareTo(LOOK.dividedBy(2)) < 0) {
+        return;
+      }
+    }
+  }
+
   /** The processor time of this JVM's descendants covers the peers and Troupe's command. */
-  private static Stint timed(JobKind kind, JobRunner runner, double megabytes)
-      throws IOException, InterruptedException {
+  private static ProcessorTime processorTime(JobRunner runner) {
     List<ProcessHandle> processes = new ArrayList<>(runner.servers());
     processes.add(ProcessHandle.current());
-    ProcessorTime processor = new ProcessorTime(processes);
+    return new ProcessorTime(processes);
+  }
+
+  private static Stint timed(JobKind kind, JobRunner runner, double megabytes)
+      throws IOException, InterruptedException {
+    ProcessorTime processor = processorTime(runner);
     Duration before = processor.used();
     long begin = System.nanoTime();
     runner.run(kind);

@@ -76,7 +76,12 @@ final class ChildMain {
     }
     try {
       while (true) {
-        ChildAnswer answer = answer(orders.take());
+        ChildOrder order = orders.take();
+        if (order.isRehearsal()) {
+          rehearse();
+          continue;
+        }
+        ChildAnswer answer = answer(order);
         var unused = Thread.interrupted(); // the flag of a task would close the socket
         answers.write(answer);
       }
@@ -93,6 +98,17 @@ final class ChildMain {
       // The disk may be full, which the first task reports.
     }
     System.gc();
+  }
+
+  private void rehearse() {
+    try {
+      Rehearsal.run(orders::isEmpty);
+    } catch (IOException | TaskFailure e) {
+      // As in the warm-up.
+    }
+    if (orders.isEmpty()) {
+      System.gc();
+    }
   }
 
   private ChildAnswer answer(ChildOrder order) {

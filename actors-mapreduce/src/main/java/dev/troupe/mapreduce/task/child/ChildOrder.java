@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a child JVM is told.
+ * What a child JVM is told. An order without any of the first three asks for a {@link Rehearsal}.
  *
  * @param map a map task to run
  * @param reduce a reduce task to run
@@ -20,6 +20,14 @@ record ChildOrder(
     Optional<String> giveUp,
     EngineSettings settings,
     boolean classPathJobs) {
+
+  static ChildOrder toRehearse(EngineSettings settings) {
+    return new ChildOrder(Optional.empty(), Optional.empty(), Optional.empty(), settings, false);
+  }
+
+  boolean isRehearsal() {
+    return map.isEmpty() && reduce.isEmpty() && giveUp.isEmpty();
+  }
 
   Optional<Path> jar() {
     return map.flatMap(MapTask::jar).or(() -> reduce.flatMap(ReduceTask::jar));

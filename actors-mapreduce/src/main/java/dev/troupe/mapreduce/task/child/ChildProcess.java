@@ -25,6 +25,7 @@ final class ChildProcess {
   private Frames.Reader<ChildAnswer> answers;
   private Frames.Writer<ChildOrder> orders;
   private volatile boolean listening;
+  private boolean rehearsed;
 
   private ChildProcess(
       ProcessGroup group, Path folder, int heapMegabytes, TaskStatus status, ChildSocket socket) {
@@ -90,16 +91,32 @@ final class ChildProcess {
 
   /** Has a task run, and waits for its end. Fails if the process ends, or talks nonsense. */
   ChildAnswer run(ChildOrder order) throws IOException {
+    send(order);
+    listening = true;
+    ChildAnswer answer = answers.read();
+    listening = false;
+    return answer;
+  }
+
+  /** Sends this order if the JVM has started and has never got it. Does not wait. */
+  void rehearseOnce(ChildOrder order) {
+    if (!rehearsed && connection.isDone()) {
+      rehearsed = true;
+      try {
+        send(order);
+      } catch (IOException e) {
+        kill(); // no task could be sent either
+      }
+    }
+  }
+
+  private void send(ChildOrder order) throws IOException {
     if (orders == null) {
       SocketChannel channel = channel();
       orders = new Frames.Writer<>(channel, ChildOrder.class);
       answers = new Frames.Reader<>(channel, ChildAnswer.class);
     }
     orders.write(order);
-    listening = true;
-    ChildAnswer answer = answers.read();
-    listening = false;
-    return answer;
   }
 
   private SocketChannel channel() throws IOException {

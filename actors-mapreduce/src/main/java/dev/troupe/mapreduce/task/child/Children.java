@@ -20,6 +20,9 @@ final class Children {
 
   private static final Logger LOG = LoggerFactory.getLogger(Children.class);
 
+  /** Longer than the usual pause between two tasks of a job. */
+  private static final Duration IDLE = Duration.ofSeconds(1);
+
   /** A JVM without a task; without a job if it is a warm one. */
   private record Idle(Optional<String> job, ChildProcess child, long until) {}
 
@@ -31,6 +34,7 @@ final class Children {
   private int busy;
   private int busyAndWarm;
   private int mostBusy;
+  private long lastBusy;
   private int lastHeapMegabytes;
   private boolean closed;
 
@@ -70,6 +74,7 @@ final class Children {
     busy += change;
     busyAndWarm += owner.isEmpty() ? change : 0;
     mostBusy = Math.max(mostBusy, busy);
+    lastBusy = System.nanoTime();
   }
 
   /** The one that has worked last, so that the others can expire. */
@@ -117,6 +122,13 @@ final class Children {
     }
     ChildProcess child = ChildProcess.start(command, lastHeapMegabytes, true, folder);
     return idle.add(new Idle(Optional.empty(), child, System.nanoTime() + keepWarm.toNanos()));
+  }
+
+  /** Has the warm ones rehearse, unless that would take processors from a job. */
+  synchronized void rehearseIfIdle(ChildOrder order, long now) {
+    if (busy == 0 && now - lastBusy > IDLE.toNanos()) {
+      idle.stream().filter(Children::isWarm).forEach(one -> one.child.rehearseOnce(order));
+    }
   }
 
   /** Ends those that have waited long enough, and cleans up after those that have died. */

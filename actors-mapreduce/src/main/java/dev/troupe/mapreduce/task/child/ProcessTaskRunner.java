@@ -219,6 +219,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     try {
       attempts.values().forEach(attempt -> attempt.check(now));
       children.endExpired(now);
+      children.rehearseIfIdle(ChildOrder.toRehearse(settings.engine()), now);
     } catch (RuntimeException e) {
       // Whatever it was, the other attempts are looked after the next time.
       LOG.warn("Child JVMs could not be looked after", e);

@@ -44,8 +44,9 @@ final class LineCut implements SplitCut {
   @Override
   public int take(byte[] bytes, int offset, int length) {
     int taken = 0;
-    if (encoding.unit() == 1 && position + length < range.end()) {
-      taken = takeWhole(bytes, offset, length);
+    long within = Math.min(length, range.end() - position - 1);
+    if (encoding.unit() == 1 && within > 0) {
+      taken = takeWhole(bytes, offset, (int) within);
     }
     while (taken < length && !complete) {
       takeByte(bytes[offset + taken]);

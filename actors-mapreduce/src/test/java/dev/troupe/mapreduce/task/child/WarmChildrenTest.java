@@ -10,11 +10,13 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.jobs.InvertedIndex;
 import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TestJobs;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,6 +134,53 @@ class WarmChildrenTest {
     assertThat(runFromJar("at-the-same-time", BadMappers.CountsRuns.class))
         .containsKey("runs 1")
         .doesNotContainKey("process " + warm);
+  }
+
+  private boolean rehearses() {
+    return Stream.of(folder.resolve("children").toFile().listFiles())
+        .map(child -> new File(child, "tmp").list())
+        .anyMatch(names -> names != null && Stream.of(names).anyMatch(n -> n.contains("rehears")));
+  }
+
+  @Test
+  void aJobTakesAJvmFromItsRehearsal() throws Exception {
+    start(LONG);
+    runFromJar("first", BadMappers.CountsRuns.class);
+    long used = jvms().get(0);
+    runner.endJob("first");
+    long warm = awaitAnother(used);
+    Scripts.await("a rehearsal", this::rehearses);
+
+    assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("process " + warm);
+    assertThat(rehearses()).isFalse();
+    assertThat(runFromJar("second", BadMappers.CountsRuns.class)).containsKey("runs 2");
+  }
+
+  @Test
+  void noJvmRehearsesWhileATaskRuns() throws Exception {
+    start(LONG);
+    Path parent = folder.resolve("children");
+    Children children = new Children(parent, new ChildCommand(List.of()), LONG, LONG);
+    ChildOrder order = ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false));
+    ChildProcess busy = children.take(Optional.of("job"), 32);
+    try {
+      children.endJob("another");
+      for (int look = 0; look < 150; look++) {
+        children.rehearseIfIdle(order, System.nanoTime() + LONG.toNanos());
+        assertThat(rehearses()).isFalse();
+        Thread.sleep(20);
+      }
+      children.giveBack(Optional.of("job"), busy, true);
+      Scripts.await(
+          "a rehearsal",
+          () -> {
+            children.rehearseIfIdle(order, System.nanoTime());
+            return rehearses();
+          });
+    } finally {
+      children.close();
+      busy.end();
+    }
   }
 
   @Test
