@@ -62,7 +62,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
   }
 
   /**
-   * The same with another number of chunkservers.
+   * The same with another number of chunkservers. The users and the damage grow with it.
    *
    * @throws IllegalArgumentException unless it is 5 to 200
    */
@@ -74,10 +74,16 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     return new GfsSimulation(replay, nodes, trace);
   }
 
+  /** How many users a run has. */
+  @InternalApi
+  public int users() {
+    return USERS * servers / SERVERS;
+  }
+
   @Override
   public CountedReport run(long seed) {
     List<String> names = new ArrayList<>();
-    for (int i = 1; i <= USERS; i++) {
+    for (int i = 1; i <= users(); i++) {
       names.add("user" + i);
     }
     names.add("deleter");
@@ -93,7 +99,7 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       // Not in each run: no disk is lost that has a chunk's only replica.
       int leastReplicas = seed % 3 == 0 ? 1 : 2;
       List<SimUser> users = new ArrayList<>();
-      for (String name : names.subList(0, USERS)) {
+      for (String name : names.subList(0, users())) {
         users.add(new SimUser(world, sim.node(name), PACE, records, claims, leastReplicas));
       }
       SimDeleter deleter = new SimDeleter(world, sim.node("deleter"), KEPT);
@@ -130,12 +136,15 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     }
   }
 
-  private static void trouble(
-      Sim sim, ReplicaDamage damage, SimOperator operator, FullBuffers buffers) {
+  private Duration scaled(long millis) {
+    return Duration.ofMillis(millis * SERVERS / servers);
+  }
+
+  private void trouble(Sim sim, ReplicaDamage damage, SimOperator operator, FullBuffers buffers) {
     UsualFaults faults = UsualFaults.begin(sim);
     TwoPaths paths = TwoPaths.begin(sim);
-    Cancellable files = sim.events("files", Duration.ofMillis(700), damage::strike);
-    Cancellable memory = sim.events("buffers", Duration.ofMillis(900), buffers::strike);
+    Cancellable files = sim.events("files", scaled(700), damage::strike);
+    Cancellable memory = sim.events("buffers", scaled(900), buffers::strike);
     Cancellable retirements = sim.events("retirements", Duration.ofSeconds(3), operator::strike);
     Cancellable takeovers =
         sim.events(

@@ -76,15 +76,16 @@ final class SimGfsCommand implements Callable<Integer> {
 
   private int runSeeds(PrintWriter out) throws Exception {
     int servers = nodes == null ? GfsSimulation.SERVERS : nodes;
+    int users;
     try {
-      new GfsSimulation("").withNodes(servers);
+      users = new GfsSimulation("").withNodes(servers).users();
     } catch (IllegalArgumentException outOfBounds) {
       throw CommandFailure.usage("--nodes " + outOfBounds.getMessage());
     }
     return seeds.play(
         "./troupe sim gfs" + (nodes == null ? "" : " --nodes " + nodes),
         "GFS with a master, %s chunkservers and %s users; each seed %s virtual seconds with faults, and as long without as it takes."
-            .formatted(servers, GfsSimulation.USERS, GfsSimulation.FAULTS.toSeconds()),
+            .formatted(servers, users, GfsSimulation.FAULTS.toSeconds()),
         replay -> new GfsSimulation(replay).withNodes(servers),
         out);
   }

@@ -10,9 +10,11 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code sim} says and how it ends; what it plays is tested where that lives. */
@@ -43,6 +45,14 @@ class SimCommandTest {
         .contains("5 chunkservers", "PASSED: 1 seeds;")
         .containsPattern("Exercised: [1-9]\\d* writes, ");
     assertThat(err.toString()).isEmpty();
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"gfs, 12, 7 users", "mapreduce, 6, 6 workers"})
+  void aRunWithMoreNodesIsPlayed(String system, int nodes, String setup) {
+    assertThat(run("sim " + system + " --seed 1 --nodes " + nodes)).isEqualTo(ExitCode.OK);
+    assertThat(out.toString()).contains(setup, "PASSED: 1 seeds;");
   }
 
   @Test
