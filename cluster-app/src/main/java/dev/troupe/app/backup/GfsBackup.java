@@ -13,6 +13,7 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.RecordFormat;
 import dev.troupe.gfs.WriteOptions;
+import dev.troupe.mapreduce.JobPaths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteOrder;
@@ -72,7 +73,7 @@ final class GfsBackup implements FileService {
     List<FileStatus> page = await(gfs.list(folder, "", PAGE));
     while (!page.isEmpty()) {
       for (FileStatus file : page) {
-        if (!file.path().startsWith(root + "/." + BackupFolder.SNAPSHOT_PREFIX)) {
+        if (!isScratch(file.path().substring(root.length()))) {
           visitor.visit(() -> describe(file));
           if (file.kind() == FileKind.FOLDER) {
             walk(file.path(), visitor);
@@ -82,6 +83,11 @@ final class GfsBackup implements FileService {
       String last = GfsGlob.name(page.get(page.size() - 1));
       page = page.size() < PAGE ? List.of() : await(gfs.list(folder, last, PAGE));
     }
+  }
+
+  /** Other backups' snapshots, and the files of running jobs, which no restored cluster knows. */
+  private static boolean isScratch(String path) {
+    return path.startsWith("/." + BackupFolder.SNAPSHOT_PREFIX) || path.equals(JobPaths.ROOT);
   }
 
   private Found describe(FileStatus file) {

@@ -160,6 +160,7 @@ class FolderBackupTest {
     String leftOver = "troupe-backup-" + Files.readString(here.resolve("bak/troupe-backup"));
     troupe(0, "gfs snapshot /moved /." + leftOver);
     troupe(0, "gfs snapshot /moved /.troupe-backup-of-another");
+    await(gfs().writeString("/.mapreduce/job-1/job.jar", "of a running job"));
     troupe(0, "fs snapshot create " + leftOver);
     JsonNode third = json("backup --all ~/bak");
     assertThat(third.at("/gfs/copiedBytes").asLong()).isBetween(17L, 200L);
