@@ -69,6 +69,12 @@ final class CopyCommands {
       boolean begun = earlier.hasBegun(items, whole);
       if (begun) {
         run(plan, items, whole);
+      } else {
+        err()
+            .printf(
+                "%s exists, so the copy goes into it. To go on with a copy that is %<s itself,"
+                    + " add -T.%n",
+                target);
       }
       return begun;
     }

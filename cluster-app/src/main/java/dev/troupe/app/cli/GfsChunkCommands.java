@@ -76,7 +76,12 @@ final class GfsChunkCommands {
     }
   }
 
-  @Command(name = "locations", description = "Shows which nodes hold the chunks of files.")
+  @Command(
+      name = "locations",
+      description = {
+        "Shows which nodes hold the chunks of files.",
+        "On a node with several disks, the chunk's file may be in any of its folders."
+      })
   static final class Locations extends FileCommand {
     @Parameters(paramLabel = "PATH", arity = "1..*", description = "Files.")
     private List<String> paths;

@@ -30,6 +30,9 @@ class FileCommandsTest {
   private static NodesInThisJvm nodes;
   @TempDir Path here;
 
+  /** Of the last command. */
+  private StringWriter err;
+
   @BeforeAll
   static void start() {
     NodesInThisJvm.configure(
@@ -49,7 +52,7 @@ class FileCommandsTest {
    */
   private String troupe(int status, String line) {
     StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
+    err = new StringWriter();
     String[] words =
         Stream.concat(
                 Stream.of(line.split(" "))
@@ -247,6 +250,18 @@ class FileCommandsTest {
 
     write("tree/README", 6);
     assertThat(troupe(1, "gfs put -r ~/tree @")).contains("/tree/README is there already");
+  }
+
+  @Test
+  void aSecondTryThatFindsNoWholeFileSaysWhereItCopiesTo() throws IOException {
+    write("tree/in/a", 5);
+    troupe(0, "gfs put -r ~/tree @/x");
+    assertThat(err.toString()).doesNotContain("-T");
+    troupe(0, "gfs rm @/x/in/a");
+    troupe(0, "gfs put -r ~/tree @/x");
+    assertThat(err.toString()).contains("/x exists, so the copy goes into it", "add -T");
+    troupe(0, "gfs put -r -T ~/tree @/x");
+    troupe(0, "gfs stat @/x/in/a @/x/tree/in/a");
   }
 
   @Test
