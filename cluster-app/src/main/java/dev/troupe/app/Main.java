@@ -10,6 +10,8 @@ public final class Main {
 
   private static final List<String> ASKING = List.of("list", "status", "logs", "kill");
 
+  private static final String SELECTORS = "java.nio.channels.spi.SelectorProvider";
+
   private Main() {}
 
   /** Runs one command and ends the JVM with its exit status. */
@@ -26,6 +28,10 @@ public final class Main {
           CommandLane.readDefaults();
         }
       }
+    }
+    // Or the first socket opens every jar to look for another provider.
+    if (System.getProperty("os.name").equals("Linux") && System.getProperty(SELECTORS) == null) {
+      System.setProperty(SELECTORS, "sun.nio.ch.EPollSelectorProvider");
     }
     // Or picocli opens every jar to look for Groovy.
     System.setProperty("picocli.disable.closures", "true");
