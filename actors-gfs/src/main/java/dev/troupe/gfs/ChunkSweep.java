@@ -24,8 +24,9 @@ final class ChunkSweep {
     return next(state, PART);
   }
 
-  List<MasterChunk> next(MasterState state, int part) {
-    return sweep.next(state.chunks(), ChunkTable::references, part);
+  /** The same, with so many chunks at most. */
+  List<MasterChunk> next(MasterState state, int most) {
+    return sweep.next(state.chunks(), ChunkTable::references, most);
   }
 
   /** The part for a tick where nobody waits, so that an idle master does not go round and round. */

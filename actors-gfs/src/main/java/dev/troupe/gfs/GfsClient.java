@@ -155,7 +155,16 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
    */
   static Behavior<Command> create(GfsClientWorld world, Runnable onEnd) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new GfsClient(world, context, timers, onEnd)));
+        context ->
+            Behaviors.withTimers(
+                timers -> {
+                  try {
+                    return new GfsClient(world, context, timers, onEnd);
+                  } catch (RuntimeException e) {
+                    onEnd.run(); // No PostStop comes.
+                    throw e;
+                  }
+                }));
   }
 
   @Override
@@ -291,11 +300,14 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   }
 
   private Behavior<Command> onPostStop(PostStop stop) {
-    calls.close();
-    writes.values().forEach(WriteSession::close);
-    appenders.values().forEach(RecordAppender::close);
-    master.sendWaiting(); // Such as the drafts that have just been given up.
-    onEnd.run();
+    try {
+      calls.close();
+      writes.values().forEach(WriteSession::close);
+      appenders.values().forEach(RecordAppender::close);
+      master.sendWaiting(); // Such as the drafts that have just been given up.
+    } finally {
+      onEnd.run();
+    }
     return this;
   }
 }

@@ -43,6 +43,13 @@ final class ReadPlaces {
     }
   }
 
+  /** For a place that no read waits for. A new master without reports knows less than this. */
+  void putIfReadable(long fileId, ChunkPlace place) {
+    if (!place.lost() && !place.replicas().isEmpty()) {
+      put(fileId, place);
+    }
+  }
+
   /** A copy on write has a higher handle than the chunk whose place it takes (§3.4). */
   private static boolean replaces(ChunkPlace place, Known known) {
     return place.handle() == known.place().handle()

@@ -35,18 +35,18 @@ final class Sweep {
 
   /** The same, of one of the master's packed tables. */
   <V> List<V> next(NumberedTable<V> table) {
-    return next(table, row -> 1, most);
+    return next(table, row -> 1, Integer.MAX_VALUE);
   }
 
   /**
    * @param weight for how many entries a row counts
-   * @param most entries in this part
+   * @param rows in this part at most, however little they weigh
    */
-  <V> List<V> next(NumberedTable<V> table, ToIntFunction<PackedTable.Row> weight, int most) {
+  <V> List<V> next(NumberedTable<V> table, ToIntFunction<PackedTable.Row> weight, int rows) {
     List<V> part = new ArrayList<>();
     long taken = 0;
     for (PackedTable.Row row : table.rowsAfter(last == null ? 0 : last)) {
-      if (taken >= most) {
+      if (taken >= most || part.size() >= rows) {
         return part;
       }
       taken += weight.applyAsInt(row);

@@ -60,6 +60,15 @@ class ClientRulesTest {
   }
 
   @Test
+  void aMasterWithoutReportsLeavesTheCachedReplicas() {
+    ReadPlaces places = new ReadPlaces(64);
+    ChunkPlace known = new ChunkPlace(0, 70, 9, List.of(at("n1", "h1")));
+    places.putIfReadable(7, known);
+    places.putIfReadable(7, new ChunkPlace(0, 70, 9, List.of()));
+    assertThat(places.get(new ReadPlaces.Chunk(7, 0))).isEqualTo(known);
+  }
+
+  @Test
   void equallyNearReplicasShareTheLoad() {
     List<Address> replicas = List.of(at("n1", "h1"), at("n2", "h2"), at("n3", "h3"));
     Address client = new Address("c", "", 0, "client");

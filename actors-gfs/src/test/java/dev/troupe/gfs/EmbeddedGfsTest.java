@@ -158,17 +158,35 @@ class EmbeddedGfsTest {
         .containsOnly(List.of("n1"));
   }
 
+  private Gfs over(Network network) {
+    ClientSettings settings = ClientSettings.of(system.settings().config());
+    List<Address> nodes = List.of(lane.address(GfsActors.MASTER));
+    return Gfs.connect(
+        system,
+        new GfsClientWorld(network, NodeClock.system(), new SecureRandom(), settings, nodes));
+  }
+
+  @Test
+  void aCallFailsIfTheNetworkThrows() {
+    Gfs client =
+        over(
+            new WatchedNetwork(
+                clientLane,
+                (to, ask) -> {
+                  throw new IllegalStateException("no network");
+                }));
+
+    assertThat(client.stat("/"))
+        .failsWithin(Duration.ofSeconds(30))
+        .withThrowableThat()
+        .withMessageContaining("the client was closed");
+  }
+
   @Test
   void aReaderAsksTheMasterOnce() {
     await(gfs.writeString("/once", "text"));
     Set<Class<?>> asked = ConcurrentHashMap.newKeySet();
-    Network watched = new WatchedNetwork(clientLane, (to, ask) -> asked.add(ask.getClass()));
-    ClientSettings settings = ClientSettings.of(system.settings().config());
-    List<Address> nodes = List.of(lane.address(GfsActors.MASTER));
-    Gfs reader =
-        Gfs.connect(
-            system,
-            new GfsClientWorld(watched, NodeClock.system(), new SecureRandom(), settings, nodes));
+    Gfs reader = over(new WatchedNetwork(clientLane, (to, ask) -> asked.add(ask.getClass())));
 
     assertThat(await(reader.readString("/once"))).isEqualTo("text");
 

@@ -73,6 +73,12 @@ class SharedChunksTest {
   }
 
   @Test
+  void aFewSnapshotsDoNotSlowTheSlowSweep() {
+    MasterState state = withSnapshots(120, 20);
+    assertThat(new ChunkSweep().next(state, ChunkSweep.slowPart(state))).hasSize(100);
+  }
+
+  @Test
   void aChunkBelongsToTheLiveFileWithTheMostReplicas() {
     MasterState state =
         withSnapshots(1, 3)
