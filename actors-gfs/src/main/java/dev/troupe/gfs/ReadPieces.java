@@ -62,7 +62,7 @@ final class ReadPieces {
 
   /** The master has told where chunks are. */
   void learn(GfsMessage.Places answer) {
-    answer.chunks().forEach(place -> places.putIfReadable(answer.file().fileId(), place));
+    answer.chunks().forEach(place -> places.putIfKnown(answer.file().fileId(), place));
   }
 
   /** The chunk may have another version now. */

@@ -44,8 +44,8 @@ final class ReadPlaces {
   }
 
   /** For a place that no read waits for. A new master without reports knows less than this. */
-  void putIfReadable(long fileId, ChunkPlace place) {
-    if (!place.lost() && !place.replicas().isEmpty()) {
+  void putIfKnown(long fileId, ChunkPlace place) {
+    if (place.lost() || !place.replicas().isEmpty()) {
       put(fileId, place);
     }
   }

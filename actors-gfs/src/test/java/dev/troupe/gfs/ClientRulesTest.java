@@ -63,8 +63,8 @@ class ClientRulesTest {
   void aMasterWithoutReportsLeavesTheCachedReplicas() {
     ReadPlaces places = new ReadPlaces(64);
     ChunkPlace known = new ChunkPlace(0, 70, 9, List.of(at("n1", "h1")));
-    places.putIfReadable(7, known);
-    places.putIfReadable(7, new ChunkPlace(0, 70, 9, List.of()));
+    places.putIfKnown(7, known);
+    places.putIfKnown(7, new ChunkPlace(0, 70, 9, List.of()));
     assertThat(places.get(new ReadPlaces.Chunk(7, 0))).isEqualTo(known);
   }
 
