@@ -159,7 +159,7 @@ public final class KeySample {
       throws TaskFailure {
     List<byte[]> keys = new ArrayList<>();
     // By identity: a record's first hashCode would take 40 ms of a command's start.
-    Map<MapTask, Integer> times = new IdentityHashMap<>();
+    IdentityHashMap<MapTask, Integer> times = new IdentityHashMap<>();
     samples.forEach(sample -> times.merge(sample, 1, Integer::sum));
     for (MapTask sample : samples) {
       Integer pieces = times.remove(sample);
