@@ -42,6 +42,7 @@ public final class ShardedEntities {
     Entities<S, C> entities = new Entities<>(system, type, initial, rule);
     TxNode node = TxNode.get(system);
     ClusterNode.get(system).openMastersJournal();
+    DeathWatchRepair.start(system);
     Entity<SiteCommand, ShardingEnvelope<SiteCommand>> entity =
         Entity.of(
             EntityTypeKey.create(SiteCommand.class, Site.actor(type)),
