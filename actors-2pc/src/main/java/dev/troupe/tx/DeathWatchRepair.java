@@ -53,7 +53,7 @@ final class DeathWatchRepair implements Extension {
           && remoting.transport() instanceof ArteryTransport artery) {
         Field subject = ArteryTransport.class.getDeclaredField("controlSubject");
         subject.setAccessible(true);
-        ((ControlMessageSubject) subject.get(artery)).attach(new Acks());
+        ((ControlMessageSubject) subject.get(artery)).attach(new Acks(artery));
         AddressTerminatedTopic.get(system).subscribe(new Removals(artery));
       }
     } catch (LinkageError | ReflectiveOperationException otherVersion) {
@@ -69,11 +69,40 @@ final class DeathWatchRepair implements Extension {
     LOG.warn("restart a node only after the cluster has removed its old member", cause);
   }
 
+  private static void useUpNumbers(ArteryTransport artery, Address node, long count) {
+    // A full buffer would quarantine the node.
+    int most = artery.settings().Advanced().SysMsgBufferSize() / 2;
+    var nobody = (RemoteActorRef) artery.provider().resolveActorRef(node + "/system/tx-nobody");
+    for (long sent = 0; sent < Math.min(count, most); sent++) {
+      artery.send(new Watch(nobody, nobody), ActorRef.noSender(), nobody);
+    }
+  }
+
   private final class Acks implements ControlMessageObserver {
+    private final ArteryTransport artery;
+
+    Acks(ArteryTransport artery) {
+      this.artery = artery;
+    }
+
     @Override
     public void notify(InboundEnvelope envelope) {
-      if (envelope.message() instanceof Ack ack) {
-        lastAcks.put(ack.from().address(), ack);
+      try {
+        if (envelope.message() instanceof Ack ack) {
+          onAck(ack.from().address(), ack);
+        }
+      } catch (LinkageError | RuntimeException otherVersion) {
+        warn(otherVersion);
+      }
+    }
+
+    /** An incarnation's first message may be a repeat of one that its predecessor has missed. */
+    private void onAck(Address node, Ack ack) {
+      Ack before = lastAcks.put(node, ack);
+      if (ack.seqNo() == 1
+          && !ack.equals(before)
+          && artery.association(node).associationState().incarnation() > 1) {
+        useUpNumbers(artery, node, 1);
       }
     }
 
@@ -113,12 +142,7 @@ final class DeathWatchRepair implements Extension {
         return;
       }
       long taken = last != null && last.from().equals(peer) ? last.seqNo() : 0;
-      // A full buffer would quarantine the node.
-      int most = artery.settings().Advanced().SysMsgBufferSize() / 2;
-      var nobody = (RemoteActorRef) artery.provider().resolveActorRef(node + "/system/tx-nobody");
-      for (long sent = 0; sent < Math.min(taken + UNACKNOWLEDGED, most); sent++) {
-        artery.send(new Watch(nobody, nobody), ActorRef.noSender(), nobody);
-      }
+      useUpNumbers(artery, node, taken + UNACKNOWLEDGED);
     }
 
     /** Such a member is quarantined only later. The cluster's state may lag behind its removal. */
