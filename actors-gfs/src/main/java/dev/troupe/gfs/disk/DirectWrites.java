@@ -7,8 +7,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,13 +21,20 @@ final class DirectWrites {
   /** A multiple of the block size of common disks and file systems. */
   private static final int ALIGNMENT = GfsLimits.BLOCK;
 
+  private static final int HUGE_PAGE = 2 << 20;
+
+  /** Buffers are made four at a time, since aligning them wastes a huge page. */
+  private static final int SLAB = 2 * HUGE_PAGE;
+
   /** Null if the JVM lacks it. */
   private static final OpenOption DIRECT = option();
 
   private static final Logger LOGGER = LoggerFactory.getLogger(DirectWrites.class);
 
-  /** At most one for each thread that has written at the same time. */
-  private final Deque<ByteBuffer> idle = new ConcurrentLinkedDeque<>();
+  /**
+   * Guarded by this. One for each thread that has written at the same time, and up to three more.
+   */
+  private final Deque<ByteBuffer> idle = new ArrayDeque<>();
 
   private volatile boolean possible = DIRECT != null;
 
@@ -53,18 +60,33 @@ final class DirectWrites {
   }
 
   void write(FileChannel file, long at, byte[] bytes, int count) throws IOException {
-    ByteBuffer buffer = idle.poll();
-    if (buffer == null) {
-      buffer = ByteBuffer.allocateDirect(GfsLimits.PIECE + ALIGNMENT - 1).alignedSlice(ALIGNMENT);
-    }
+    ByteBuffer buffer = take();
     try {
       buffer.clear().put(bytes, 0, count).flip();
       while (buffer.hasRemaining()) {
         file.write(buffer, at + buffer.position());
       }
     } finally {
-      idle.push(buffer);
+      giveBack(buffer);
     }
+  }
+
+  /**
+   * Within a huge page a piece is one segment for the disk instead of 256, which can double a
+   * virtual disk's rate. Linux uses such pages only for memory that is aligned to them.
+   */
+  private synchronized ByteBuffer take() {
+    if (idle.isEmpty()) {
+      ByteBuffer slab = ByteBuffer.allocateDirect(SLAB + HUGE_PAGE - 1).alignedSlice(HUGE_PAGE);
+      for (int at = 0; at < SLAB; at += GfsLimits.PIECE) {
+        idle.push(slab.slice(at, GfsLimits.PIECE));
+      }
+    }
+    return idle.pop();
+  }
+
+  private synchronized void giveBack(ByteBuffer buffer) {
+    idle.push(buffer);
   }
 
   /** A write has failed this way, and then succeeded through the cache. */

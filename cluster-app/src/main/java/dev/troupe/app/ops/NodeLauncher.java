@@ -37,6 +37,9 @@ public final class NodeLauncher {
    */
   private static final List<String> OF_LINUX = List.of("-XX:+UseTransparentHugePages");
 
+  /** Huge pages outside the heap too, for a chunkserver's direct writes; from glibc 2.35 on. */
+  private static final String HUGE_BUFFERS = "glibc.malloc.hugetlb=1";
+
   /**
    * For a large heap, which the JVM collects with G1 if it is not told otherwise; SerialGC knows
    * nothing of them. What is written at once stays for long, so a pause is as long as what is young
@@ -97,9 +100,10 @@ public final class NodeLauncher {
   private static Process start(Place place, String options) {
     try {
       Files.createDirectories(place.stderrFile().getParent());
+      ProcessBuilder node = new ProcessBuilder(command(place, options));
+      node.environment().putIfAbsent("GLIBC_TUNABLES", HUGE_BUFFERS);
       Process process =
-          new ProcessBuilder(command(place, options))
-              .redirectInput(new File("/dev/null"))
+          node.redirectInput(new File("/dev/null"))
               .redirectOutput(ProcessBuilder.Redirect.to(place.stderrFile().toFile()))
               .redirectErrorStream(true)
               .start();
