@@ -376,7 +376,9 @@ final class WriteSession {
   }
 
   private void dropDraft() {
-    if (reopened && file != null) {
+    // A large draft that was given up would keep its room until the master's draft-timeout.
+    boolean unwanted = !publishing && position >= GfsLimits.PIECE;
+    if ((reopened || unwanted) && file != null) {
       // If this fails too, the master ends the draft when the next writer has waited long enough.
       master.ask(
           path,
