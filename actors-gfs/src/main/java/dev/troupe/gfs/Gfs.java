@@ -1,10 +1,12 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -206,6 +208,14 @@ public interface Gfs extends AutoCloseable {
    */
   default CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
     return CompletableFuture.failedFuture(new UnsupportedOperationException("readAt"));
+  }
+
+  /**
+   * The replica that the client's own node has of a plain file's chunk, if it may be read there.
+   */
+  @InternalApi
+  default CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {
+    return CompletableFuture.completedFuture(Optional.empty());
   }
 
   /**

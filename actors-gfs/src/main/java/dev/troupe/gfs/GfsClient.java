@@ -2,9 +2,11 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
@@ -105,6 +107,11 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   record ReadForCaller(ReadPieces.Piece piece, Consumer<StatusReply<GfsMessage.Bytes>> replyTo)
       implements Command {}
 
+  /** See {@link Gfs#ownReplica}; the replica must have so many bytes. */
+  record AskOwnReplica(
+      ChunkPlace place, long length, Consumer<StatusReply<Optional<LocalReplica>>> replyTo)
+      implements Command {}
+
   /** Ends the client. */
   public enum Stop implements Command {
     /** The only one. */
@@ -179,6 +186,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         .onMessage(AppendForCaller.class, it -> onAppend(it.path(), it.record(), it.replyTo()))
         .onMessage(Append.class, it -> onAppend(it.path(), it.record(), it.replyTo()::tell))
         .onMessage(Ask.class, it -> onAsk(it.path(), it.request(), it.replyTo()::tell))
+        .onMessage(AskOwnReplica.class, this::onAskOwnReplica)
         .onMessage(BeginWrite.class, this::onBeginWrite)
         .onMessage(BeginAppend.class, this::onBeginAppend)
         .onMessage(Truncate.class, this::onTruncate)
@@ -245,6 +253,12 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         piece,
         bytes -> replyTo.accept(StatusReply.success(bytes)),
         failure -> replyTo.accept(StatusReply.error(failure)));
+    return this;
+  }
+
+  private Behavior<Command> onAskOwnReplica(AskOwnReplica ask) {
+    reader.askOwnReplica(
+        ask.place(), ask.length(), own -> ask.replyTo().accept(StatusReply.success(own)));
     return this;
   }
 

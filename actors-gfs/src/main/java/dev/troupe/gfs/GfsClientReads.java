@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -117,6 +118,21 @@ final class GfsClientReads {
       read = read.thenCombine(readPiece(file.path(), file, piece), ByteString::concat);
     }
     return read;
+  }
+
+  CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {
+    long length = Math.min(file.chunkSize(), file.length() - chunk * file.chunkSize());
+    return askMaster(
+            file.path(), (self, id) -> new GfsMessage.Locate(self, id, file.fileId(), chunk, 1))
+        .thenCompose(
+            answer -> {
+              List<ChunkPlace> found = ((GfsMessage.Places) answer).chunks();
+              return found.isEmpty()
+                  ? CompletableFuture.completedStage(Optional.empty())
+                  : client.call(
+                      file.path(),
+                      replyTo -> new GfsClient.AskOwnReplica(found.get(0), length, replyTo));
+            });
   }
 
   private CompletionStage<GfsMessage.Answer> askMaster(

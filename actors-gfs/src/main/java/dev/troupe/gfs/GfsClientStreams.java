@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -174,6 +175,11 @@ final class GfsClientStreams extends GfsClientNames {
   @Override
   public CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
     return reads.readAt(file, offset, length);
+  }
+
+  @Override
+  public CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {
+    return reads.ownReplica(file, chunk);
   }
 
   @Override

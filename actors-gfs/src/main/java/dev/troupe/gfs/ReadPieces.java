@@ -60,6 +60,28 @@ final class ReadPieces {
     new Reading(piece, onBytes, onFailure).begin();
   }
 
+  /** Asks the chunkserver of this node for its replica's file, as for a read of its last byte. */
+  void askOwnReplica(ChunkPlace place, long length, Consumer<Optional<LocalReplica>> onAnswer) {
+    String node = calls.self().node();
+    Optional<Address> own =
+        place.replicas().stream().filter(server -> server.node().equals(node)).findAny();
+    if (own.isEmpty() || !world.settings().localReads()) {
+      onAnswer.accept(Optional.empty());
+      return;
+    }
+    calls.ask(
+        own.get(),
+        (self, id) ->
+            new GfsMessage.Read(
+                self, id, place.handle(), place.version(), length - 1, 1, true, true),
+        1,
+        answer ->
+            onAnswer.accept(
+                answer.orElse(null) instanceof GfsMessage.ReplicaFile file
+                    ? Optional.of(local.learn(own.get(), place, file))
+                    : Optional.empty()));
+  }
+
   /** The master has told where chunks are. */
   void learn(GfsMessage.Places answer) {
     answer.chunks().forEach(place -> places.putIfKnown(answer.file().fileId(), place));

@@ -11,26 +11,35 @@ import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.ReduceResult;
+import dev.troupe.mapreduce.task.ReduceRun;
 import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.ReduceTask.Segment;
+import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
+import dev.troupe.mapreduce.task.child.Folders;
+import dev.troupe.mapreduce.task.input.ReplicaRange;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import org.apache.pekko.Done;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The steps of one attempt, each of which begins when the one before it is done: input to the local
- * disk, the job's own code, output to where others can get it.
+ * The steps of one attempt: input to the local disk, the job's own code, output to where others can
+ * get it. A {@link ShortCircuit} spares most of the first, and begins the last during the second.
  */
 final class AttemptWork {
 
@@ -40,6 +49,8 @@ final class AttemptWork {
    * @param lengths of a map task: bytes for each reduce task
    */
   record Result(long[] lengths, SortedMap<String, Long> counters) {}
+
+  private static final Logger LOG = LoggerFactory.getLogger(AttemptWork.class);
 
   private final AttemptId id;
   private final WorkerSetup setup;
@@ -94,25 +105,60 @@ final class AttemptWork {
   }
 
   private CompletionStage<Result> fetchAndMap(RunMap order, Path own, byte[] head) {
-    Path input = own.resolve("input");
-    return setup
-        .files()
-        .fetch(
-            order.spec(),
-            order.split(),
-            head,
-            input,
-            bytes -> fetched(bytes, order.split().length()))
-        .thenCompose(done -> jars.of(id.job(), order.spec()))
-        .thenCombine(
-            work(own),
-            (job, work) ->
-                new MapTask(
-                    id, job.spec(), order.split(), input, head, order.skip(), work, job.jar()))
-        .thenCompose(task -> orStopped(() -> setup.runner().map(task, this::ran)))
+    Path ends = own.resolve(ReplicaRange.INPUT);
+    return shortCircuit()
+        .map(way -> way.fetchEnds(order.spec(), order.split(), head, ends))
+        .orElse(ShortCircuit.NOT_TAKEN)
+        .thenCompose(
+            taken -> taken ? mapReplica(order, own, head, ends) : mapCopy(order, own, head))
         .thenCompose(
             result ->
                 order.spec().isMapOnly() ? save(result.output(), result.counters()) : keep(result));
+  }
+
+  private Optional<ShortCircuit> shortCircuit() {
+    return setup.files() instanceof GfsJobFiles gfs && setup.runner().allowsShortCircuit()
+        ? Optional.of(gfs.shortCircuit(disk))
+        : Optional.empty();
+  }
+
+  /**
+   * A replica that is damaged or gone must not cost an attempt. The copy takes another one, and
+   * tells the chunkserver of the damage.
+   */
+  private CompletionStage<MapResult> mapReplica(RunMap order, Path own, byte[] head, Path ends) {
+    Path work = own.resolve("work-on-replica");
+    return runMap(order, head, ends, work, now -> progress.accept(part(now)))
+        .exceptionallyCompose(
+            failure -> {
+              Fault fault = fault(failure);
+              if (fault.kind() != Fault.Kind.DISK) {
+                return CompletableFuture.failedStage(failure);
+              }
+              LOG.warn("{} begins again with a copy of its input: {}", id, fault.text());
+              return disk.run(() -> Folders.delete(work))
+                  .thenCompose(done -> mapCopy(order, own, head));
+            });
+  }
+
+  private CompletionStage<MapResult> mapCopy(RunMap order, Path own, byte[] head) {
+    Path input = own.resolve("input");
+    Split split = order.split();
+    return setup
+        .files()
+        .fetch(order.spec(), split, head, input, bytes -> fetched(bytes, split.length()))
+        .thenCompose(done -> runMap(order, head, input, own.resolve("work"), this::ran));
+  }
+
+  private CompletionStage<MapResult> runMap(
+      RunMap order, byte[] head, Path input, Path work, Consumer<TaskProgress> ran) {
+    return jars.of(id.job(), order.spec())
+        .thenCombine(
+            made(work),
+            (job, empty) ->
+                new MapTask(
+                    id, job.spec(), order.split(), input, head, order.skip(), empty, job.jar()))
+        .thenCompose(task -> orStopped(() -> setup.runner().map(task, ran)));
   }
 
   /**
@@ -139,10 +185,29 @@ final class AttemptWork {
     return CompletableFuture.completedStage(order.spec())
         .thenCompose(spec -> jars.of(id.job(), inFormat(spec, order.format())))
         .thenCombine(
-            work(own),
+            made(own.resolve("work")),
             (job, work) -> new ReduceTask(id, job.spec(), segments, order.skip(), work, job.jar()))
-        .thenCompose(task -> orStopped(() -> setup.runner().reduce(task, this::ran)))
-        .thenCompose(result -> save(result.output(), result.counters()));
+        .thenCompose(this::reduceAndSave);
+  }
+
+  private CompletionStage<Result> reduceAndSave(ReduceTask task) {
+    CompletableFuture<ReduceResult> run =
+        orStopped(() -> setup.runner().reduce(task, this::ran)).toCompletableFuture();
+    Path output = task.folder().resolve(ReduceRun.OUTPUT);
+    Runnable onPiece =
+        () -> {
+          if (run.isDone()) {
+            progress.accept(1);
+          }
+        };
+    return shortCircuit()
+        .map(way -> way.saveWhileWritten(output, run, JobPaths.draft(id), onPiece))
+        .orElse(ShortCircuit.NOT_TAKEN)
+        .thenCompose(
+            saved ->
+                saved
+                    ? run.thenApply(result -> new Result(new long[0], result.counters()))
+                    : run.thenCompose(result -> save(result.output(), result.counters())));
   }
 
   /** A part of the job's output waits as a draft until the coordinator gives it its name. */
@@ -154,12 +219,16 @@ final class AttemptWork {
   }
 
   /** The runner's folder must be empty. */
-  private CompletionStage<Path> work(Path own) {
-    return disk.get(() -> Files.createDirectories(own.resolve("work")));
+  private CompletionStage<Path> made(Path work) {
+    return disk.get(() -> Files.createDirectories(work));
   }
 
   private void ran(TaskProgress now) {
-    progress.accept(0.5 + half((double) now.done() / Math.max(1, now.total())));
+    progress.accept(0.5 + half(part(now)));
+  }
+
+  private static double part(TaskProgress now) {
+    return Math.min(1, (double) now.done() / Math.max(1, now.total()));
   }
 
   private static double half(double part) {

@@ -76,6 +76,10 @@ public final class GfsJobFiles implements JobFiles {
     this.system = system;
   }
 
+  ShortCircuit shortCircuit(LocalDisk disk) {
+    return new ShortCircuit(this, gfs, system, disk);
+  }
+
   // ---- what there is
 
   @Override
@@ -245,11 +249,13 @@ public final class GfsJobFiles implements JobFiles {
       return lines(job, split, head);
     }
     SplitCut cut = Inputs.cut(job, split, head);
-    if (cut.isComplete()) {
-      return Source.empty();
-    }
+    return cut.isComplete() ? Source.empty() : taken(split, cut, cut.from());
+  }
+
+  /** What the cut takes from this offset on. */
+  Source<ByteString, NotUsed> taken(Split split, SplitCut cut, long from) {
     long beyond = Math.min(split.fileLength(), split.end() + BEYOND);
-    return gfs.read(split.path(), cut.from(), beyond - cut.from())
+    return gfs.read(split.path(), from, beyond - from)
         .concatLazy(
             Source.lazySource(() -> gfs.read(split.path(), beyond, split.fileLength() - beyond)))
         .takeWhile(bytes -> !cut.isComplete())
@@ -309,7 +315,7 @@ public final class GfsJobFiles implements JobFiles {
     return toFile(gfs.read(path), to);
   }
 
-  private CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
+  CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
     return said(bytes.runWith(FileIO.toPath(to), system).thenApply(result -> Done.getInstance()));
   }
 

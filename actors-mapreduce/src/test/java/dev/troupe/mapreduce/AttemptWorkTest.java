@@ -59,7 +59,7 @@ class AttemptWorkTest {
                           return piece;
                         }));
     JobFiles files = new GfsJobFiles(gfs, kit.system());
-    TaskRunner runner = stub(TaskRunner.class, (self, method, arguments) -> null);
+    TaskRunner runner = stub(TaskRunner.class, (self, method, arguments) -> false);
     WorkerSetup setup =
         new WorkerSetup(
             "", 1, null, null, null, null, null, files, runner, Runnable::run, folder, null);

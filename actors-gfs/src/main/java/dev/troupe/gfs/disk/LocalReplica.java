@@ -3,6 +3,7 @@ package dev.troupe.gfs.disk;
 import dev.troupe.gfs.GfsLimits;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,8 +23,10 @@ import org.apache.pekko.annotation.InternalApi;
 public record LocalReplica(String folder, long handle, long length, int[] sums) {
 
   /** Small enough to stay in the processor's cache between the read, the check and the copy. */
+  private static final int BUFFER = 4 * GfsLimits.BLOCK;
+
   private static final ThreadLocal<ByteBuffer> BLOCKS =
-      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(4 * GfsLimits.BLOCK));
+      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BUFFER));
 
   /**
    * Reads and verifies the blocks of a range below the length; blocks.
@@ -31,24 +34,73 @@ public record LocalReplica(String folder, long handle, long length, int[] sums) 
    * @throws IOException if this process cannot read them, or they do not fit their checksums
    */
   public byte[] read(long offset, int count) throws IOException {
-    Path path = Path.of(folder).resolve(FileNames.data(handle));
-    if (!Files.isRegularFile(path)) { // Opening a pipe could wait for ever.
-      throw new IOException(path + " is not a file that this process sees");
+    try (InputStream range = new Range(offset, count, BLOCKS.get())) {
+      byte[] bytes = new byte[count];
+      range.readNBytes(bytes, 0, count);
+      return bytes;
     }
-    byte[] bytes = new byte[count];
-    long end = offset + count;
-    long endOfBlocks = Math.min(length, blockStart(end + GfsLimits.BLOCK - 1));
-    ByteBuffer blocks = BLOCKS.get();
-    try (FileChannel file = FileChannel.open(path)) {
-      for (long at = blockStart(offset); at < end; at += blocks.capacity()) {
-        fill(blocks.clear().limit((int) Math.min(blocks.capacity(), endOfBlocks - at)), file, at);
-        verify(blocks.flip(), at);
-        long from = Math.max(at, offset);
-        long to = Math.min(at + blocks.limit(), end);
-        blocks.get((int) (from - at), bytes, (int) (from - offset), (int) (to - from));
+  }
+
+  /** The same as a stream, which gives no byte of a block that is wrong. */
+  public InputStream open(long offset, long count) throws IOException {
+    return new Range(offset, count, ByteBuffer.allocate(BUFFER));
+  }
+
+  private final class Range extends InputStream {
+    private final FileChannel file;
+    private final ByteBuffer blocks;
+    private final long end;
+    private long position;
+
+    /** Where the verified bytes in the buffer end. */
+    private long verified;
+
+    Range(long offset, long count, ByteBuffer blocks) throws IOException {
+      Path path = Path.of(folder).resolve(FileNames.data(handle));
+      if (offset + count > length) {
+        throw new EOFException(path + " is too short");
       }
+      if (!Files.isRegularFile(path)) { // Opening a pipe could wait for ever.
+        throw new IOException(path + " is not a file that this process sees");
+      }
+      this.file = FileChannel.open(path);
+      this.blocks = blocks;
+      this.position = offset;
+      this.end = offset + count;
     }
-    return bytes;
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int most) throws IOException {
+      if (position == end) {
+        return most == 0 ? 0 : -1;
+      }
+      if (position >= verified) {
+        readBlocks(blockStart(position));
+      }
+      int count = (int) Math.min(most, Math.min(verified, end) - position);
+      blocks.get(bytes, offset, count);
+      position += count;
+      return count;
+    }
+
+    private void readBlocks(long at) throws IOException {
+      long endOfBlocks = Math.min(length, blockStart(end + GfsLimits.BLOCK - 1));
+      fill(blocks.clear().limit((int) Math.min(BUFFER, endOfBlocks - at)), file, at);
+      verify(blocks.flip(), at);
+      blocks.position((int) (position - at));
+      verified = at + blocks.limit();
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
+    }
   }
 
   private static long blockStart(long offset) {

@@ -15,9 +15,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a reduce task in the thread that calls it (§3.1, steps 5 and 6). */
 public final class ReduceRun {
+
+  /** The name of the output in the task's folder. */
+  @InternalApi public static final String OUTPUT = "reduce-output";
 
   private final ReduceTask task;
   private final JobClasses classes;
@@ -50,7 +54,7 @@ public final class ReduceRun {
   }
 
   private ReduceResult run() throws Exception {
-    Path output = task.folder().resolve("reduce-output");
+    Path output = task.folder().resolve(OUTPUT);
     PairWriter<Object, Object> writer =
         PairWriter.of(
             task.job(),

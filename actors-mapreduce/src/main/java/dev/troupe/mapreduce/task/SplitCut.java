@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * Chooses the bytes of a file that a split needs: a record belongs to the split in which it begins,
  * so the last one may reach far into the next, and where the first one begins is seen from the byte
@@ -19,6 +21,15 @@ public interface SplitCut {
 
   /** How many bytes of this piece, which follows the one before, the split needs. */
   int take(byte[] bytes, int offset, int length);
+
+  /**
+   * Takes the bytes up to an offset before the split's end without seeing them. It may then take
+   * more behind the split than the reader needs. False if it has to see them.
+   */
+  @InternalApi
+  default boolean skipTo(long offset) {
+    return false;
+  }
 
   /** Whether nothing more is needed. True from the beginning for a split of no bytes. */
   boolean isComplete();

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task;
 
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs tasks whose input is on the local disk. No method but {@link #close} blocks. A stage fails
@@ -21,6 +22,15 @@ public interface TaskRunner extends AutoCloseable {
    * What it had on the disk may be deleted when its stage has completed.
    */
   void stop(AttemptId attempt);
+
+  /**
+   * Whether it hands its tasks to {@link MapRun} and {@link ReduceRun} as they are. Those can read
+   * a replica's file, and only append to their output.
+   */
+  @InternalApi
+  default boolean allowsShortCircuit() {
+    return false;
+  }
 
   /** The job has ended on this worker: what is kept for its next task is given back. */
   void endJob(String job);

@@ -116,6 +116,11 @@ final class MemberRunner implements TaskRunner {
     return ownJvm;
   }
 
+  @Override
+  public boolean allowsShortCircuit() {
+    return true;
+  }
+
   private List<TaskRunner> open() {
     return closed ? List.of() : Stream.of(childJvms, ownJvm).filter(Objects::nonNull).toList();
   }

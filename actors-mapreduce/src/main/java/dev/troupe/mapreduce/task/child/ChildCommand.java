@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.child;
 
+import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.kryo.KryoMessage;
 import java.io.File;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class ChildCommand {
   ChildCommand(List<Path> classPath) {
     List<String> archive = classArchive();
     List<Path> engine =
-        Stream.of(ChildMain.class, KryoMessage.class)
+        Stream.of(ChildMain.class, KryoMessage.class, LocalReplica.class)
             .flatMap(type -> ClassPath.placeOf(type).stream())
             .toList();
     // The engine is found sooner at the front, but an archive demands the node's order.

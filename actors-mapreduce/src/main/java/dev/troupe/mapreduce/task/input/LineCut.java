@@ -55,6 +55,16 @@ final class LineCut implements SplitCut {
     return taken;
   }
 
+  @Override
+  public boolean skipTo(long offset) {
+    if (encoding.unit() != 1) {
+      return false;
+    }
+    position = offset;
+    line = offset; // the latest place where the last line so far may have begun
+    return true;
+  }
+
   /** All of it lies within the split: only its last line end matters. */
   private int takeWhole(byte[] bytes, int offset, int length) {
     for (int i = length - 1; i >= 0; i--) {

@@ -56,7 +56,7 @@ public final class MapInput implements AutoCloseable {
     boolean shared = FileList.isList(task.split());
     plain = !shared && !Packing.isPacked(job, task.head());
     total = plain ? task.split().length() : Files.size(task.input());
-    local = new LocalFile(Files.newInputStream(task.input()));
+    local = new LocalFile(ReplicaRange.open(task.input()));
     bundle = shared ? new DataInputStream(new BufferedInputStream(local, BUFFER)) : null;
   }
 

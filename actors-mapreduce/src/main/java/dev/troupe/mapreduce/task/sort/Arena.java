@@ -1,6 +1,10 @@
 package dev.troupe.mapreduce.task.sort;
 
+import java.lang.ref.SoftReference;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.Objects;
 
 /**
  * Memory for many small pieces, in pages, so that it grows without a copy. A piece is known by its
@@ -13,6 +17,13 @@ final class Arena {
 
   /** A whole {@code long} can be read at every byte of a piece. */
   private static final int PADDING = Long.BYTES;
+
+  /**
+   * The pages of this thread's last buffer. New ones would be zeroed, and then copied by the
+   * collector. That takes these back if a job needs the heap.
+   */
+  private static final ThreadLocal<SoftReference<Deque<byte[]>>> SPARE =
+      ThreadLocal.withInitial(() -> new SoftReference<>(null));
 
   private final int pageBytes;
   private byte[][] pages = new byte[LEAST_PAGES][];
@@ -60,9 +71,22 @@ final class Arena {
     if (count == pages.length) {
       pages = Arrays.copyOf(pages, 2 * count);
     }
-    pages[count] = new byte[size + PADDING];
+    Deque<byte[]> spare = size == 1 << OFFSET_BITS ? SPARE.get().get() : null;
+    pages[count] = spare == null || spare.isEmpty() ? new byte[size + PADDING] : spare.pop();
     bytes += size;
     return count++ << OFFSET_BITS;
+  }
+
+  /** Leaves the pages to the thread's next arena, so a new piece may hold any bytes. */
+  void release() {
+    Deque<byte[]> spare = Objects.requireNonNullElseGet(SPARE.get().get(), ArrayDeque::new);
+    for (int page = 0; page < count; page++) {
+      if (pages[page].length == (1 << OFFSET_BITS) + PADDING) {
+        spare.push(pages[page]);
+      }
+    }
+    pages = null;
+    SPARE.set(new SoftReference<>(spare));
   }
 
   byte[] page(int place) {

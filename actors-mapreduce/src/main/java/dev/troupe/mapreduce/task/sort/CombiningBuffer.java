@@ -262,6 +262,7 @@ final class CombiningBuffer implements PairBuffer {
         write(index.place(rank), out, output);
       }
     }
+    arena.release();
   }
 
   /** Uses up the table. */

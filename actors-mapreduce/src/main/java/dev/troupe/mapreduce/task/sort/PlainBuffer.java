@@ -42,6 +42,7 @@ final class PlainBuffer implements PairBuffer {
         write(rank, out);
       }
     }
+    arena.release();
   }
 
   private void write(int rank, RunWriter out) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,6 +98,42 @@ class TextSplitTest {
         }
       }
     }
+  }
+
+  @Test
+  void aCutThatSkipsGivesTheSameLines() {
+    Random random = new Random(1);
+    for (int round = 0; round < 3_000; round++) {
+      StringBuilder text = new StringBuilder("abcd");
+      for (int line = random.nextInt(8); line > 0; line--) {
+        text.append(List.of("\n", "\r", "\r\n").get(random.nextInt(3)));
+        text.append("x".repeat(random.nextInt(random.nextBoolean() ? 3 : 2 * MOST)));
+      }
+      byte[] file = text.toString().getBytes(StandardCharsets.UTF_8);
+      int start = random.nextInt(file.length);
+      Split split = new Split("f", start, random.nextInt(start, file.length) + 1, file.length);
+      int skipped = random.nextInt(start, (int) split.end());
+      SplitCut skipping = new LineCut(split, encoding(file, Map.of()), MOST);
+      assertThat(skipping.skipTo(skipped)).isTrue();
+      int end = skipped + skipping.take(file, skipped, file.length - skipped);
+
+      byte[] seen = cut(file, new LineCut(split, encoding(file, Map.of()), MOST), 7);
+      assertThat(linesAndSkips(Arrays.copyOfRange(file, (int) skipping.from(), end), split))
+          .as("round %d", round)
+          .isEqualTo(linesAndSkips(seen, split));
+    }
+  }
+
+  private static List<String> linesAndSkips(byte[] local, Split split) {
+    BadInput lenient = new BadInput("f", true);
+    TextEncoding utf8 = encoding(new byte[0], Map.of());
+    LineReader reader = new LineReader(new ByteArrayInputStream(local), split, utf8, MOST, lenient);
+    List<String> lines = new ArrayList<>();
+    while (reader.next()) {
+      lines.add(reader.key() + " " + reader.value());
+    }
+    lines.add(lenient.skipped() + " skipped");
+    return lines;
   }
 
   @Test

@@ -1,0 +1,98 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.gfs.FileKind;
+import dev.troupe.gfs.FileStatus;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.GfsLimits;
+import dev.troupe.gfs.WriteOptions;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.SplitCut;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.ReplicaRange;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+
+/**
+ * The shorter ways between GFS and a task. Each gives false if it does not apply or fails. The
+ * caller then copies the whole file through {@link JobFiles}, which names what is wrong.
+ */
+record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
+
+  static final CompletionStage<Boolean> NOT_TAKEN = CompletableFuture.completedStage(false);
+
+  /** Makes an input of only those bytes that the task cannot read from this node's replica. */
+  CompletionStage<Boolean> fetchEnds(JobSpec job, Split split, byte[] head, Path input) {
+    if (split.length() <= GfsLimits.PIECE
+        || FileList.isList(split)
+        || !InputKinds.readsStreams(job)) {
+      return NOT_TAKEN;
+    }
+    return gfs.stat(split.path())
+        .thenCompose(
+            file ->
+                file.kind() == FileKind.PLAIN && file.length() == split.fileLength()
+                    ? fetchEnds(file, split, Inputs.cut(job, split, head), input)
+                    : NOT_TAKEN)
+        .exceptionally(failure -> false);
+  }
+
+  private CompletionStage<Boolean> fetchEnds(
+      FileStatus file, Split split, SplitCut cut, Path input) {
+    long start = split.start();
+    long offset = start % file.chunkSize();
+    long end = Math.min(split.end() - 1, start - offset + file.chunkSize());
+    // The copy of a long rest would have to report its progress.
+    if (split.end() - end > file.chunkSize() / 8 || !cut.skipTo(end)) {
+      return NOT_TAKEN;
+    }
+    int before = (int) (start - cut.from());
+    return gfs.ownReplica(file, (int) (start / file.chunkSize()))
+        .thenCompose(
+            replica -> {
+              if (replica.isEmpty()) {
+                return NOT_TAKEN;
+              }
+              ReplicaRange range = new ReplicaRange(before, replica.get(), offset, end - start);
+              return files
+                  .toFile(
+                      gfs.read(file, cut.from(), before).concat(files.taken(split, cut, end)),
+                      input)
+                  .thenCompose(done -> disk.run(() -> range.addTo(input)))
+                  .thenApply(done -> true);
+            });
+  }
+
+  /**
+   * Saves a task's output while the task writes it. It gets its path only if the task ends well.
+   */
+  CompletionStage<Boolean> saveWhileWritten(
+      Path output, CompletionStage<?> task, String path, Runnable onPiece) {
+    GrowingFile file = new GrowingFile(output, task, disk, system);
+    // A write that waits for GFS asks for no further piece, and would not notice.
+    SharedKillSwitch end = KillSwitches.shared("task");
+    task.whenComplete((result, failure) -> Optional.ofNullable(failure).ifPresent(end::abort));
+    return file.whenBegun()
+        .thenCompose(
+            now ->
+                task.toCompletableFuture().isCompletedExceptionally()
+                    ? NOT_TAKEN
+                    : file.bytes()
+                        .via(end.flow())
+                        .map(
+                            piece -> {
+                              onPiece.run();
+                              return piece;
+                            })
+                        .runWith(gfs.write(path, WriteOptions.replace()), system)
+                        .thenApply(saved -> true))
+        .exceptionally(failure -> false);
+  }
+}
