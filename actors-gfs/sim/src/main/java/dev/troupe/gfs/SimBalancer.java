@@ -54,12 +54,13 @@ final class SimBalancer {
       }
       all.stream()
           .filter(other -> other.rack().equals(server.rack()))
-          .forEach(neighbour -> mustBeEven(server, neighbour, mean));
+          .forEach(neighbour -> mustBeEven(server, neighbour, mean, replication));
     }
   }
 
   /** A move within a rack costs no chunk a rack, so none that helps may be left. */
-  private void mustBeEven(ChunkServerUsage from, ChunkServerUsage to, double mean) {
+  private void mustBeEven(
+      ChunkServerUsage from, ChunkServerUsage to, double mean, Map<Long, Integer> replication) {
     double most = mean * room(from) * (100 + PERCENT) / 100 + SLACK;
     double least = mean * room(to) * (100 - PERCENT) / 100 - SLACK;
     if (from.usedBytes() <= most && to.usedBytes() >= least) {
@@ -68,6 +69,9 @@ final class SimBalancer {
     SimFiles files = world.sim.node(from.node()).files();
     Set<Long> movable = new TreeSet<>(FoundReplica.handles(files));
     FoundReplica.handles(world.sim.node(to.node()).files()).forEach(movable::remove);
+    // A chunk that lacks a replica is copied, not moved, which Audit.awaitReplicas demands next.
+    Map<Long, List<String>> holders = holders(movable);
+    movable.removeIf(handle -> holders.get(handle).size() < replication.getOrDefault(handle, 0));
     for (long handle : movable) {
       int bytes = FoundReplica.of(files, handle).bytes().length;
       double left = (double) (from.usedBytes() - bytes - SLACK) / room(from);

@@ -22,6 +22,12 @@ class FoundSeedsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(longs = 4400854)
+  void theJudgeDemandsNoMoveOfAChunkThatLacksAReplica(long seed) throws Exception {
+    GfsSimulationTest.run(seed);
+  }
+
+  @ParameterizedTest
   @ValueSource(longs = 3701904)
   void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADeadDisk(long seed) throws Exception {
     GfsSimulationTest.run(seed);
