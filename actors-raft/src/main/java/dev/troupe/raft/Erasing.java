@@ -4,7 +4,6 @@ import dev.troupe.raft.RaftNode.Command;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -74,7 +73,7 @@ final class Erasing extends AbstractBehavior<Command> {
     } else if (!journalled) {
       throw new RaftNode.StorageFailed(setup.self());
     }
-    var blocking = getContext().getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    var blocking = DiskJobs.of(getContext().getSystem());
     getContext()
         .pipeToSelf(
             CompletableFuture.runAsync(this::deleteSnapshots, blocking),

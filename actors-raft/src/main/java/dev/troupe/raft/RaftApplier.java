@@ -90,6 +90,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private final Prefetch prefetch;
   private final SessionTable sessions;
   private final Executor blocking;
+  private final Executor diskJobs;
   private final StashBuffer<Command> later;
   private final QueryRunner queries;
   private final TimeSlice slice;
@@ -113,6 +114,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
     this.prefetch = new Prefetch(machine, context.getLog());
     this.sessions = new SessionTable(SessionLimits.of(setup.settings().sessions()));
     this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    this.diskJobs = DiskJobs.of(context.getSystem());
     this.queries = new QueryRunner(context, setup, member, machine, prefetch, blocking);
   }
 
@@ -302,7 +304,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
       member.tell(new SnapshotTaken(SnapshotMeta.NONE, Optional.of(e.toString())));
       return this;
     }
-    CompletableFuture.supplyAsync(writing, blocking)
+    CompletableFuture.supplyAsync(writing, diskJobs)
         .whenComplete(
             (meta, failure) ->
                 member.tell(
@@ -387,7 +389,7 @@ final class RaftApplier extends AbstractBehavior<RaftApplier.Command> {
   private Behavior<Command> onDelete(DeleteSnapshotsBefore before) {
     long index = before.snapshot().index();
     CompletableFuture.runAsync(
-        () -> SnapshotWriter.deleteBefore(setup.snapshots(), index), blocking);
+        () -> SnapshotWriter.deleteBefore(setup.snapshots(), index), diskJobs);
     return this;
   }
 }

@@ -147,7 +147,10 @@ public interface StateMachine {
 
   /** A state held fast; untouched by what is applied later. */
   interface Capture {
-    /** Writes the state; called once, on a thread that may block. */
+    /**
+     * Writes the state; called once, on a thread that may block. That thread is interrupted if the
+     * ActorSystem terminates meanwhile.
+     */
     void writeTo(OutputStream out) throws IOException;
   }
 }

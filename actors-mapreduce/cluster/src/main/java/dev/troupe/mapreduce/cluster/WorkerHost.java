@@ -14,6 +14,7 @@ import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
+import dev.troupe.raft.DiskJobs;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -43,7 +43,7 @@ final class WorkerHost {
       Supplier<Address> registry) {
     ActorSystem<?> system = node.system();
     Path folder = node.folder(MapReduceNode.ROLE);
-    Executor io = system.dispatchers().lookup(DispatcherSelector.blocking());
+    Executor io = DiskJobs.of(system);
     TaskLogFolder logs =
         new TaskLogFolder(
             folder.resolve("logs"),
