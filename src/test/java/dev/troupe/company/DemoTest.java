@@ -7,9 +7,15 @@ import dev.troupe.app.ops.Waits;
 import dev.troupe.company.Cli.Outcome;
 import dev.troupe.company.Cli.Running;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DemoTest {
 
   private static final Duration POLL = Duration.ofMillis(20);
+  private static final Pattern PAGE = Pattern.compile("Watch it at (\\S+)#jobs(\\S+)\\s");
 
   /** What a shell says of a process that SIGINT has ended. */
   private static final int INTERRUPTED = 130;
@@ -52,6 +59,32 @@ class DemoTest {
         .isTrue();
   }
 
+  /** Whether the printed address shows attempts of the job before the demo ends. */
+  private static boolean watch(Running demo) {
+    return Waits.until(
+            Cli.LIMIT,
+            POLL.multipliedBy(10),
+            () -> !demo.process().isAlive() || showsAttempts(demo))
+        && demo.process().isAlive();
+  }
+
+  private static boolean showsAttempts(Running demo) {
+    Matcher page = PAGE.matcher(demo.outSoFar());
+    if (!page.find()) {
+      return false;
+    }
+    try {
+      URLConnection timeLine =
+          URI.create(page.group(1) + "page/jobs/timeline" + page.group(2)).toURL().openConnection();
+      timeLine.setReadTimeout(5_000);
+      try (InputStream in = timeLine.getInputStream()) {
+        return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("\"attempt\":");
+      }
+    } catch (IOException nodeIsKilled) {
+      return false;
+    }
+  }
+
   private void nothingIsLeft() throws IOException {
     try (Stream<Path> left = Files.list(temporary)) {
       assertThat(left.filter(path -> path.getFileName().toString().startsWith("troupe-")))
@@ -64,7 +97,10 @@ class DemoTest {
 
   @Test
   void everyCountIsExactThoughTheLeaderDies() throws Exception {
-    Outcome outcome = start(6_000).await().expect(0);
+    Running demo = start(6_000);
+    boolean watched = watch(demo);
+    Outcome outcome = demo.await().expect(0);
+    assertThat(watched).as("the page's time line had attempts during the demo").isTrue();
     assertThat(outcome.out())
         .containsSubsequence(
             "SIGKILL to n", "which has the master and the coordinator", "SIGKILL to n")
