@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
+import org.slf4j.LoggerFactory;
 
 /**
  * The shorter ways between GFS and a task. Each gives false if it does not apply or fails. The
@@ -41,7 +42,7 @@ record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk
                 file.kind() == FileKind.PLAIN && file.length() == split.fileLength()
                     ? fetchEnds(file, split, Inputs.cut(job, split, head), input)
                     : NOT_TAKEN)
-        .exceptionally(failure -> false);
+        .exceptionally(failure -> notTaken(split.path(), failure));
   }
 
   private CompletionStage<Boolean> fetchEnds(
@@ -93,6 +94,11 @@ record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk
                             })
                         .runWith(gfs.write(path, WriteOptions.replace()), system)
                         .thenApply(saved -> true))
-        .exceptionally(failure -> false);
+        .exceptionally(failure -> notTaken(path, failure));
+  }
+
+  private static boolean notTaken(String path, Throwable failure) {
+    LoggerFactory.getLogger(ShortCircuit.class).debug("no short circuit for {}", path, failure);
+    return false;
   }
 }

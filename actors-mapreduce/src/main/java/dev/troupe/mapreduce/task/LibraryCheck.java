@@ -86,7 +86,7 @@ final class LibraryCheck {
   private final URLClassLoader loader;
   private final String author;
   private final Map<String, Optional<ClassNode>> classes = new HashMap<>();
-  private final Set<Code> reached = new HashSet<>();
+  private final Set<Map.Entry<MethodNode, Boolean>> reached = new HashSet<>();
   private final Deque<Code> unread = new ArrayDeque<>();
   private Optional<String> warning = Optional.empty();
 
@@ -154,9 +154,10 @@ final class LibraryCheck {
     }
     ClassNode type = found.get();
     for (MethodNode method : type.methods) {
-      Code code = new Code(type, method, sure);
-      if ((which.test(method) || method.name.equals("<clinit>")) && reached.add(code)) {
-        unread.add(code);
+      // Not a set of Code: a record's first hashCode is a noticeable part of a command's start.
+      if ((which.test(method) || method.name.equals("<clinit>"))
+          && reached.add(Map.entry(method, sure))) {
+        unread.add(new Code(type, method, sure));
       }
     }
     reach(type.superName, which, sure && type.methods.stream().noneMatch(which));
