@@ -32,6 +32,9 @@ final class ChildCommand {
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:-UsePerfData",
           "-Xshare:auto",
+          // At a random address each JVM would copy and rewrite the whole archive of classes.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0",
           // For ChildMain, which adds the job's jar to the class path.
           "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED",
           // The same bytes and letters on all nodes, whatever their users prefer.
