@@ -1,5 +1,6 @@
 package dev.troupe.cluster;
 
+import dev.troupe.journal.DiskJobs;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
@@ -9,6 +10,7 @@ import dev.troupe.replicated.ReplicatedGroup;
 import dev.troupe.replicated.ReplicatedSettings;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -101,6 +103,12 @@ public final class ClusterNode implements Extension {
   /** The folder of a system below the node's own; it is for the system to make it. */
   public Path folder(String role) {
     return settings.data().resolve(role);
+  }
+
+  /** For blocking work in a {@link #folder}, which must not outlast the ActorSystem. */
+  @InternalApi
+  public Executor diskJobs() {
+    return DiskJobs.of(system());
   }
 
   /**

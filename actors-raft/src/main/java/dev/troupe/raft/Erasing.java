@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.journal.DiskJobs;
 import dev.troupe.raft.RaftNode.Command;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;

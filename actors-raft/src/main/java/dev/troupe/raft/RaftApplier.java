@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.journal.DiskJobs;
 import dev.troupe.raft.ClientMessage.Outcome;
 import dev.troupe.raft.Proposals.Waiter;
 import java.io.DataInputStream;

@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.journal.DiskJobs;
 import dev.troupe.raft.RaftMessage.InstallSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -14,7 +14,6 @@ import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
-import dev.troupe.raft.DiskJobs;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -43,7 +42,7 @@ final class WorkerHost {
       Supplier<Address> registry) {
     ActorSystem<?> system = node.system();
     Path folder = node.folder(MapReduceNode.ROLE);
-    Executor io = DiskJobs.of(system);
+    Executor io = node.diskJobs();
     TaskLogFolder logs =
         new TaskLogFolder(
             folder.resolve("logs"),

@@ -1,15 +1,16 @@
-package dev.troupe.raft;
+package dev.troupe.journal;
 
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.Extension;
-import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
 import org.apache.pekko.annotation.InternalApi;
+import org.apache.pekko.dispatch.Dispatchers;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -23,12 +24,13 @@ public final class DiskJobs implements Executor, Extension {
   /** Less than the 10 s that a coordinated shutdown gives to termination. */
   private static final int MOST_SECONDS = 8;
 
-  private static final ExtensionId<DiskJobs> ID =
-      new ExtensionId<>() {
+  private static final AbstractExtensionId<DiskJobs> ID =
+      new AbstractExtensionId<>() {
         @Override
-        public DiskJobs createExtension(ActorSystem<?> system) {
-          var jobs = new DiskJobs(system.dispatchers().lookup(DispatcherSelector.blocking()));
-          system.classicSystem().registerOnTermination(jobs::terminate);
+        public DiskJobs createExtension(ExtendedActorSystem system) {
+          var jobs =
+              new DiskJobs(system.dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId()));
+          system.registerOnTermination(jobs::terminate);
           return jobs;
         }
       };
@@ -43,8 +45,8 @@ public final class DiskJobs implements Executor, Extension {
   }
 
   /** Those of this ActorSystem. */
-  public static DiskJobs of(ActorSystem<?> system) {
-    return ID.apply(system);
+  public static DiskJobs of(ClassicActorSystemProvider system) {
+    return ID.get(system);
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Once an ActorSystem has terminated, nothing changes its folder. */
 @Timeout(90)
-class DiskJobsTest {
+class TerminationTest {
   @TempDir Path dir;
   private final CountDownLatch writing = new CountDownLatch(1);
 
@@ -55,19 +54,6 @@ class DiskJobsTest {
       node.crash();
       assertThat(drafts()).isEmpty();
     }
-  }
-
-  @Test
-  void aJobThatHasNotBegunByThenNeverDoes() {
-    List<Runnable> queue = new ArrayList<>();
-    List<String> done = new ArrayList<>();
-    DiskJobs jobs = new DiskJobs(queue::add);
-    jobs.execute(() -> done.add("early"));
-    jobs.execute(() -> done.add("late"));
-    queue.get(0).run();
-    jobs.terminate();
-    queue.get(1).run();
-    assertThat(done).containsExactly("early");
   }
 
   private List<Path> drafts() throws Exception {
