@@ -4,11 +4,13 @@ import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -208,6 +210,16 @@ public interface Gfs extends AutoCloseable {
    */
   default CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
     return CompletableFuture.failedFuture(new UnsupportedOperationException("readAt"));
+  }
+
+  /**
+   * Shows the same bytes to a reader, in their order and in buffers that are used again. The reader
+   * must not block, and must not touch a buffer after it has returned. What it throws ends the
+   * scan.
+   */
+  default CompletionStage<Done> scan(
+      FileStatus file, long offset, long length, Consumer<ByteBuffer> reader) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("scan"));
   }
 
   /**

@@ -107,6 +107,9 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
   record ReadForCaller(ReadPieces.Piece piece, Consumer<StatusReply<GfsMessage.Bytes>> replyTo)
       implements Command {}
 
+  /** The next read of this chunk asks the master where it is. */
+  record ForgetPlace(ReadPlaces.Chunk chunk) implements Command {}
+
   /** See {@link Gfs#ownReplica}; the replica must have so many bytes. */
   record AskOwnReplica(
       ChunkPlace place, long length, Consumer<StatusReply<Optional<LocalReplica>>> replyTo)
@@ -186,6 +189,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         .onMessage(AppendForCaller.class, it -> onAppend(it.path(), it.record(), it.replyTo()))
         .onMessage(Append.class, it -> onAppend(it.path(), it.record(), it.replyTo()::tell))
         .onMessage(Ask.class, it -> onAsk(it.path(), it.request(), it.replyTo()::tell))
+        .onMessage(ForgetPlace.class, this::onForgetPlace)
         .onMessage(AskOwnReplica.class, this::onAskOwnReplica)
         .onMessage(BeginWrite.class, this::onBeginWrite)
         .onMessage(BeginAppend.class, this::onBeginAppend)
@@ -253,6 +257,11 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         piece,
         bytes -> replyTo.accept(StatusReply.success(bytes)),
         failure -> replyTo.accept(StatusReply.error(failure)));
+    return this;
+  }
+
+  private Behavior<Command> onForgetPlace(ForgetPlace forget) {
+    reader.forget(forget.chunk());
     return this;
   }
 

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
@@ -35,6 +38,8 @@ final class GfsClientReads {
   /** Up to where records are read, see {@link MasterLengths}. */
   private CompletionStage<Long> committed(String path, FileStatus file, int chunk) {
     if (file.length() >= (chunk + 1L) * file.chunkSize()) {
+      // A replica of an older version may be full too, with padding in the place of records (§4.5).
+      client.tell(new GfsClient.ForgetPlace(new ReadPlaces.Chunk(file.fileId(), chunk)));
       return end(path, file, chunk);
     }
     BiFunction<Address, Long, GfsMessage.MasterRequest> request =
@@ -118,6 +123,30 @@ final class GfsClientReads {
       read = read.thenCombine(readPiece(file.path(), file, piece), ByteString::concat);
     }
     return read;
+  }
+
+  CompletionStage<Done> scan(
+      FileStatus file, long offset, long length, Consumer<ByteBuffer> reader) {
+    if (file.kind() != FileKind.PLAIN) {
+      return CompletableFuture.failedFuture(GfsClientRules.notOfKind(file.path(), file.kind()));
+    }
+    ReadRules.check(offset, length);
+    Iterator<ReadRules.Piece> pieces = ReadRules.pieces(file, offset, length);
+    ReadRules.Piece first = pieces.hasNext() ? pieces.next() : null;
+    if (first != null && !pieces.hasNext()) {
+      return readPiece(file.path(), file, first, true).thenApply(read -> lend(read, reader));
+    }
+    return client.plain(
+        Source.fromIterator(() -> ReadRules.pieces(file, offset, length))
+            .mapAsync(
+                client.settings.readAhead(), piece -> readPiece(file.path(), file, piece, true))
+            .runForeach(read -> lend(read, reader), client.system));
+  }
+
+  private static Done lend(GfsMessage.Bytes read, Consumer<ByteBuffer> reader) {
+    reader.accept(ByteBuffer.wrap(read.bytes()));
+    PieceArrays.giveBack(read.bytes());
+    return Done.getInstance();
   }
 
   CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {

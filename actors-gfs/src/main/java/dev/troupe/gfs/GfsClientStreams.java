@@ -4,6 +4,7 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.Address;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
@@ -175,6 +177,12 @@ final class GfsClientStreams extends GfsClientNames {
   @Override
   public CompletionStage<ByteString> readAt(FileStatus file, long offset, int length) {
     return reads.readAt(file, offset, length);
+  }
+
+  @Override
+  public CompletionStage<Done> scan(
+      FileStatus file, long offset, long length, Consumer<ByteBuffer> reader) {
+    return reads.scan(file, offset, length, reader);
   }
 
   @Override

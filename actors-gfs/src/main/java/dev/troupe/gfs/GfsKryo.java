@@ -149,7 +149,7 @@ public final class GfsKryo implements KryoModule {
     table.add(70_091, Balancing.class);
     table.add(70_092, GfsMessage.Committed.class);
     table.add(70_093, GfsMessage.MeasureReplica.class);
-    table.add(70_150, GfsMessage.BytesToVerify.class);
+    table.add(70_150, GfsMessage.BytesToVerify.class, new BytesToVerifySerializer());
     table.add(70_151, GfsMessage.ReplicaFile.class);
   }
 }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -52,6 +53,11 @@ final class LocalReads {
         }
       };
 
+  private final AtomicInteger underWay = new AtomicInteger();
+
+  /** A disk that hangs may hold all threads, so no file is read until they are free again. */
+  private boolean hanging;
+
   /** Null until it is needed. */
   private Executor blocking;
 
@@ -62,7 +68,8 @@ final class LocalReads {
 
   /** Whether to read this piece from the file of that chunkserver. */
   boolean suits(Address server, ReadPieces.Piece piece) {
-    if (!world.settings().localReads() || !piece.whole() || piece.most() < LEAST) {
+    hanging &= underWay.get() > 0;
+    if (hanging || !world.settings().localReads() || !piece.whole() || piece.most() < LEAST) {
       return false;
     }
     Long until = pausedUntil.get(server.node());
@@ -90,16 +97,28 @@ final class LocalReads {
           context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
     }
     ActorRef<GfsClient.Command> self = context.getSelf();
-    blocking.execute(() -> self.tell(new GfsClient.Heard(answer(id, replica, piece))));
+    underWay.incrementAndGet();
+    blocking.execute(
+        () -> {
+          self.tell(new GfsClient.Heard(answer(id, replica, piece)));
+          underWay.decrementAndGet();
+        });
   }
 
   private static Answer answer(long id, LocalReplica replica, ReadPieces.Piece piece) {
     try {
-      return new Bytes(id, replica.read(piece.offset(), piece.most()), replica.length(), false);
+      byte[] bytes = replica.read(piece.offset(), PieceArrays.take(piece.most()));
+      return new Bytes(id, bytes, replica.length(), false);
     } catch (IOException | RuntimeException failed) {
       LOG.debug("A replica is read through its chunkserver instead of its file", failed);
       return new Refused(id, Refusal.FAILED, failed.toString());
     }
+  }
+
+  /** A file of this chunkserver has given no bytes in time. */
+  void timedOut(Address server) {
+    hanging = true;
+    pause(server);
   }
 
   /** A file of this chunkserver could not be read. */

@@ -231,7 +231,7 @@ final class ReadPieces {
 
             @Override
             public void onWaitOver() {
-              local.pause(server);
+              local.timedOut(server);
               ended(server, Optional.empty());
             }
           });

@@ -14,6 +14,8 @@ import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import dev.troupe.net.sim.WatchedNetwork;
 import java.io.IOException;
+import java.nio.BufferOverflowException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -211,12 +213,24 @@ class EmbeddedGfsTest {
     for (int length : new int[] {0, 1, 1000, GfsLimits.PIECE, bytes.length}) {
       for (int from : new int[] {0, 2 * GfsLimits.PIECE - 1, bytes.length - 5, bytes.length + 5}) {
         for (Gfs reader : readers) {
-          assertThat(await(reader.readAt(file, from, length)).toArray())
-              .isEqualTo(all.drop(from).take(length).toArray());
+          ByteString read = await(reader.readAt(file, from, length));
+          ByteBuffer scanned = ByteBuffer.allocate(length);
+          await(reader.scan(file, from, length, scanned::put));
+          // What this scan does to its buffers must not reach bytes that were read before.
+          await(reader.scan(file, 0, bytes.length, piece -> piece.put(new byte[piece.limit()])));
+
+          byte[] expected = all.drop(from).take(length).toArray();
+          assertThat(read.toArray()).isEqualTo(expected);
+          assertThat(scanned.flip()).isEqualTo(ByteBuffer.wrap(expected));
         }
       }
     }
     assertRefused(gfs.readAt(await(gfs.stat("/")), 0, 1), Refusal.IS_A_FOLDER);
+    assertRefused(gfs.scan(await(gfs.stat("/")), 0, 1, piece -> {}), Refusal.IS_A_FOLDER);
+    assertThatThrownBy(
+            gfs.scan(file, 0, bytes.length, ByteBuffer.allocate(1)::put).toCompletableFuture()
+                ::join)
+        .hasCauseInstanceOf(BufferOverflowException.class);
     assertRefused(gfs.list("/at/below"), Refusal.NOT_A_FOLDER);
   }
 

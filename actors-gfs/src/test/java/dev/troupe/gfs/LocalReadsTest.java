@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,21 @@ class LocalReadsTest {
   }
 
   @Test
+  void whileADiskHoldsAllThreadsOtherReplicasAreReadThroughTheirChunkservers() {
+    node.servers.add(new Address("n2", "127.0.0.1", 2, GfsActors.CHUNK_SERVER));
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    var threads = DispatcherSelector.fromConfig("troupe.gfs.client.file-dispatcher");
+    for (int thread = 0; thread < 4; thread++) {
+      KIT.system().dispatchers().lookup(threads).execute(disk::join);
+    }
+    try {
+      assertThat(askedByTwoReads("on, server-wait = 2s")).containsExactly("file", "bytes", "bytes");
+    } finally {
+      disk.complete(null);
+    }
+  }
+
+  @Test
   void theSettingTurnsThemOff() {
     assertThat(askedByTwoReads("off")).containsExactly("bytes", "bytes");
   }
@@ -124,6 +141,8 @@ class LocalReadsTest {
 
   private final class Node implements Network {
     final List<String> asked = new CopyOnWriteArrayList<>();
+    final List<Address> servers =
+        new CopyOnWriteArrayList<>(List.of(MASTER.of(GfsActors.CHUNK_SERVER)));
     boolean onThisMachine = true;
     private ActorRef<Object> client;
 
@@ -144,7 +163,7 @@ class LocalReadsTest {
     @Override
     public void send(Address to, KryoMessage message) {
       if (message instanceof GfsMessage.Locate ask) {
-        var place = new ChunkPlace(0, 0x46, 1, List.of(MASTER.of(GfsActors.CHUNK_SERVER)));
+        var place = new ChunkPlace(0, 0x46, 1, servers);
         client.tell(new GfsMessage.Places(ask.id(), FILE, List.of(place)));
       } else if (message instanceof GfsMessage.Read read) {
         client.tell(answer(read));

@@ -35,7 +35,7 @@ class FoundCasesTest {
 
   private static final String TEXT = "some words";
 
-  private final GfsWorld world = new GfsWorld(1, 3, List.of("user", "reader"), "");
+  private final GfsWorld world = new GfsWorld(1, 3, List.of("user", "reader", "writer"), "");
   private final Audit audit = new Audit(world, world.sim.node("user"));
 
   @AfterEach
@@ -133,6 +133,36 @@ class FoundCasesTest {
     for (int i = 0; i < 12; i++) {
       List<String> found = reader.ask(user -> SimUser.all(user, "/a"));
       assertThat(found).isEqualTo(records);
+    }
+  }
+
+  @Test
+  void aFullChunkOfRecordsIsNotReadFromAStaleReplicaThatIsPadded() {
+    Audit reader = new Audit(world, world.sim.node("reader"));
+    ByteString large = ByteString.fromString("x".repeat(900));
+    var writes = note(GfsMessage.Write.class);
+    for (int i = 0; i < 4; i++) {
+      audit.ask(user -> user.gfs().append("/a", large));
+    }
+    String primary = writes.get(writes.size() - 1).getKey().node();
+    reader.ask(user -> SimUser.all(user, "/a"));
+
+    // Only the primary pads the chunk, for a writer that does not come back.
+    world.lose((to, message) -> message instanceof GfsMessage.Apply);
+    GfsWorld.on(world.sim.node("user"), user -> user.gfs().append("/a", large));
+    runFor(100);
+    GfsWorld.on(world.sim.node("user"), user -> user.gfs().close());
+    world.switchOff(primary);
+    loseCopies();
+    Audit writer = new Audit(world, world.sim.node("writer"));
+    writer.ask(user -> user.gfs().append("/a", ByteString.fromString(TEXT)));
+    writer.ask(user -> user.gfs().append("/a", large));
+    world.switchOn(primary);
+    runFor(500);
+
+    for (int i = 0; i < 12; i++) {
+      List<String> found = reader.ask(user -> SimUser.all(user, "/a"));
+      assertThat(found).contains(TEXT);
     }
   }
 

@@ -29,14 +29,13 @@ public record LocalReplica(String folder, long handle, long length, int[] sums) 
       ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BUFFER));
 
   /**
-   * Reads and verifies the blocks of a range below the length; blocks.
+   * Reads and verifies the blocks of a range below the length, which fills the array; blocks.
    *
    * @throws IOException if this process cannot read them, or they do not fit their checksums
    */
-  public byte[] read(long offset, int count) throws IOException {
-    try (InputStream range = new Range(offset, count, BLOCKS.get())) {
-      byte[] bytes = new byte[count];
-      range.readNBytes(bytes, 0, count);
+  public byte[] read(long offset, byte[] bytes) throws IOException {
+    try (InputStream range = new Range(offset, bytes.length, BLOCKS.get())) {
+      range.readNBytes(bytes, 0, bytes.length);
       return bytes;
     }
   }

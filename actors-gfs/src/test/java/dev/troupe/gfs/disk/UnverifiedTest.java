@@ -97,12 +97,12 @@ class UnverifiedTest {
     assertThat(replica.forLocalReader(bytes.length + 1)).isNull();
     LocalReplica local = replica.forLocalReader(bytes.length);
     append(new byte[500]);
-    assertThat(local.read(0, bytes.length)).isEqualTo(bytes);
+    assertThat(local.read(0, new byte[bytes.length])).isEqualTo(bytes);
 
     try (var file = new RandomAccessFile(folder.resolve(FileNames.data(7)).toFile(), "rw")) {
       file.write(~bytes[0]);
     }
-    assertThatThrownBy(() -> local.read(5, BLOCK)).isInstanceOf(DamagedException.class);
+    assertThatThrownBy(() -> local.read(5, new byte[BLOCK])).isInstanceOf(DamagedException.class);
     assertThatThrownBy(() -> replica.read(0, 1)).isInstanceOf(DamagedException.class);
     assertThat(replica.forLocalReader(1)).isNull();
   }

@@ -106,23 +106,22 @@ final class GfsFiles implements MeasuredFiles {
 
   @Override
   public long read(int number, String name, int copy) {
-    ActorSystem<?> own = clients.get(number % clients.size()).system();
-    return GfsConnection.await(
-            reader(number).read(name).runWith(Sink.fold(new CRC32C(), GfsFiles::add), own))
-        .getValue();
+    Gfs own = reader(number);
+    FileStatus file = GfsConnection.await(own.stat(name));
+    return checksum(own, file, 0, file.length());
   }
 
-  private static CRC32C add(CRC32C sum, ByteString piece) {
-    sum.update(piece.toArrayUnsafe()); // A read-only buffer would be copied for the checksum.
-    return sum;
+  private static long checksum(Gfs gfs, FileStatus file, long offset, long length) {
+    CRC32C sum = new CRC32C();
+    GfsConnection.await(gfs.scan(file, offset, length, sum::update));
+    return sum.getValue();
   }
 
   @Override
   public OpenFile open(int number, String name) {
     Gfs own = reader(number);
     FileStatus file = GfsConnection.await(own.stat(name));
-    return (offset, length) ->
-        add(new CRC32C(), GfsConnection.await(own.readAt(file, offset, length))).getValue();
+    return (offset, length) -> checksum(own, file, offset, length);
   }
 
   @Override
