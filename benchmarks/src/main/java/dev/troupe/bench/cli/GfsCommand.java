@@ -7,6 +7,7 @@ import dev.troupe.bench.gfs.GfsPlan;
 import dev.troupe.bench.gfs.Hdfs;
 import dev.troupe.bench.gfs.PlainDisk;
 import dev.troupe.bench.gfs.TroupeGfs;
+import dev.troupe.bench.profile.Profiler;
 import dev.troupe.bench.work.Stints;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,6 +48,7 @@ final class GfsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Mixin private Reporting reporting;
+  @Mixin private Profiling profiling;
 
   @Option(
       names = "--megabytes",
@@ -146,19 +148,20 @@ final class GfsCommand implements Callable<Integer> {
     for (String system : systems) {
       measured.add(prepare(system));
     }
+    Profiler profiler = profiling.profiler(NAME, reporting);
     reporting.begin();
     Map<String, String> versions = new LinkedHashMap<>();
     for (FileSystems system : measured) {
       reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
       versions.put(system.name(), system.version());
     }
-    Stints stints = new GfsBench(plan, measured, reporting::progress).run();
+    Stints stints = new GfsBench(plan, measured, profiler, reporting::progress).run();
     Map<String, Object> figures = plan.figures();
     figures.put("systems", versions);
     List<String> names = List.copyOf(systems);
     reporting.end(
         NAME,
-        stints.table(stints.works(), names),
+        stints.table(stints.works(), names) + profiler.report(),
         figures,
         stints.summary(names),
         stints.samples());

@@ -8,6 +8,7 @@ import dev.troupe.bench.mapreduce.MapReducePlan;
 import dev.troupe.bench.mapreduce.OneThread;
 import dev.troupe.bench.mapreduce.PeerJobs;
 import dev.troupe.bench.mapreduce.TroupeJobs;
+import dev.troupe.bench.profile.Profiler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ final class MapReduceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Mixin private Reporting reporting;
+  @Mixin private Profiling profiling;
 
   @Option(
       names = "--megabytes",
@@ -94,16 +96,18 @@ final class MapReduceCommand implements Callable<Integer> {
         new MapReducePlan(
             List.copyOf(works), (long) megabytes * MEGABYTE, !cold, runs, reporting.data(NAME));
     List<JobSystem> measured = prepare(plan);
+    Profiler profiler = profiling.profiler(NAME, reporting);
     reporting.begin();
     Map<String, String> versions = new LinkedHashMap<>();
     for (JobSystem system : measured) {
       reporting.progress(system.name() + " " + system.version() + ": " + system.setup());
       versions.put(system.name(), system.version());
     }
-    JobTimes times = new MapReduceBench(plan, measured, reporting::progress).run();
+    JobTimes times = new MapReduceBench(plan, measured, profiler, reporting::progress).run();
     Map<String, Object> figures = plan.figures();
     figures.put("systems", versions);
-    reporting.end(NAME, times.table(), figures, times.summary(), times.samples());
+    reporting.end(
+        NAME, times.table() + profiler.report(), figures, times.summary(), times.samples());
     return 0;
   }
 

@@ -44,6 +44,11 @@ final class Reporting {
     return folder.toAbsolutePath().resolve("programs").resolve(benchmark);
   }
 
+  /** Where the stacks of a benchmark's last profile stay. */
+  Path profiles(String benchmark) {
+    return folder.toAbsolutePath().resolve("profiles").resolve(benchmark);
+  }
+
   /** Looks at the machine, and says what it is; for a benchmark with the default transport. */
   void begin() throws IOException {
     begin(Transport.DEFAULT);

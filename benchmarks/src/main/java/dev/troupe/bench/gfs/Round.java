@@ -1,6 +1,5 @@
 package dev.troupe.bench.gfs;
 
-import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.StopWatch;
 import dev.troupe.bench.work.Work;
 import java.io.IOException;
@@ -8,7 +7,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -17,18 +15,18 @@ import org.HdrHistogram.Histogram;
  * Each work of a plan, done once by one system. A work that the plan lacks is done too if a later
  * one needs its files.
  */
-record Round(
-    GfsPlan plan,
-    GfsPlan.Amounts amounts,
-    MeasuredFiles files,
-    StopWatch watch,
-    BiConsumer<Work, Stint> done) {
+record Round(GfsPlan plan, GfsPlan.Amounts amounts, MeasuredFiles files, Measurer measurer) {
 
   private static final double MEGABYTE = 1e6;
   private static final int NANOS_IN_MICRO = 1_000;
 
   /** Random reads of each client between two looks at the clock. */
   private static final int READS = 32;
+
+  /** Has a work done, and takes its figures. */
+  interface Measurer {
+    void measure(Work work, StopWatch.Counting counting) throws IOException, InterruptedException;
+  }
 
   /** The names of its files begin with the prefix. */
   void run(String prefix) throws IOException, InterruptedException {
@@ -51,7 +49,7 @@ record Round(
       throws IOException, InterruptedException {
     if (plan.works().contains(kind)) {
       long least = kind.repeats() ? amounts.least().toNanos() : 0;
-      done.accept(work, watch.time(latencies -> amount * repeat(doing, least, latencies)));
+      measurer.measure(work, latencies -> amount * repeat(doing, least, latencies));
     } else if (!kind.repeats()) {
       doing.run(StopWatch.latencies());
     }

@@ -3,6 +3,7 @@ package dev.troupe.bench.mapreduce;
 import dev.troupe.bench.drive.Folders;
 import dev.troupe.bench.drive.Turns;
 import dev.troupe.bench.launch.ProcessorTime;
+import dev.troupe.bench.profile.Profiler;
 import dev.troupe.bench.work.Stint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ public final class MapReduceBench {
 
   private final MapReducePlan plan;
   private final List<JobSystem> systems;
+  private final Profiler profiler;
   private final Consumer<String> progress;
   private final JobTimes times;
 
@@ -34,9 +36,11 @@ public final class MapReduceBench {
   /**
    * @param progress is told what has been done, line by line
    */
-  public MapReduceBench(MapReducePlan plan, List<JobSystem> systems, Consumer<String> progress) {
+  public MapReduceBench(
+      MapReducePlan plan, List<JobSystem> systems, Profiler profiler, Consumer<String> progress) {
     this.plan = plan;
     this.systems = systems;
+    this.profiler = profiler;
     this.progress = progress;
     this.times = new JobTimes(systems);
   }
@@ -72,21 +76,26 @@ public final class MapReduceBench {
     try (JobRunner runner = system.start(folder)) {
       for (JobKind kind : plan.works()) {
         if (plan.warmUp()) {
-          checked(kind, system, runner, smallInput(kind));
+          checked(kind, system, runner, smallInput(kind), Profiler.NONE);
         }
-        Stint stint = checked(kind, system, runner, input(kind));
+        Stint stint =
+            checked(kind, system, runner, input(kind), system.ours() ? profiler : Profiler.NONE);
         times.add(kind, system, stint);
         progress.accept(line(run, system, kind, stint));
       }
     }
   }
 
-  private Stint checked(JobKind kind, JobSystem system, JobRunner runner, Path input)
+  private Stint checked(
+      JobKind kind, JobSystem system, JobRunner runner, Path input, Profiler watching)
       throws IOException, InterruptedException {
     runner.put(input);
     settleDisk();
     awaitRest(processorTime(runner));
-    Stint stint = timed(kind, runner, Files.size(input) / MEGABYTE);
+    double megabytes = Files.size(input) / MEGABYTE;
+    Stint stint =
+        watching.during(
+            kind.work(), system.name(), runner.servers(), () -> timed(kind, runner, megabytes));
     Path output = runner.output();
     String result = Result.digest(kind, output);
     String first = results.putIfAbsent(input, result);

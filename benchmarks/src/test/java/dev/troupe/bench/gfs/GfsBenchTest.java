@@ -3,6 +3,7 @@ package dev.troupe.bench.gfs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.troupe.bench.profile.Profiler;
 import dev.troupe.bench.work.Stints;
 import dev.troupe.bench.work.Work;
 import java.io.IOException;
@@ -43,7 +44,8 @@ class GfsBenchTest {
   @Test
   void measuresEachWorkOfBothInEachRun() throws Exception {
     Stints stints =
-        new GfsBench(plan(), List.of(new Other(), new PlainDisk()), progress::add).run();
+        new GfsBench(plan(), List.of(new Other(), new PlainDisk()), Profiler.NONE, progress::add)
+            .run();
     List<String> works = stints.works().stream().map(Work::name).toList();
     assertThat(works)
         .containsExactly(
@@ -75,7 +77,8 @@ class GfsBenchTest {
   @Test
   void singleWorksGetTheFilesThatTheyNeed() throws Exception {
     GfsPlan plan = plan(EnumSet.of(FileWork.RANDOM, FileWork.DELETE));
-    Stints stints = new GfsBench(plan, List.of(new PlainDisk()), progress::add).run();
+    Stints stints =
+        new GfsBench(plan, List.of(new PlainDisk()), Profiler.NONE, progress::add).run();
     assertThat(stints.works()).map(Work::name).containsExactly("random x1", "random x3", "delete");
     assertThat(stints.table(stints.works(), List.of("plain")).lines()).hasSize(1 + 3);
   }
@@ -95,7 +98,7 @@ class GfsBenchTest {
             };
           }
         };
-    GfsBench bench = new GfsBench(plan(), List.of(damaging), progress::add);
+    GfsBench bench = new GfsBench(plan(), List.of(damaging), Profiler.NONE, progress::add);
     assertThatIllegalStateException().isThrownBy(bench::run).withMessageContaining("was written");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.troupe.bench.profile.Profiler;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
@@ -32,7 +33,8 @@ class MapReduceBenchTest {
     MapReducePlan plan =
         new MapReducePlan(List.of(JobKind.values()), BYTES, true, runs, folder.resolve("data"));
     JobSystem ours = new InThisThread(JobSources.wordCountJar(folder.resolve("jar")), stray);
-    return new MapReduceBench(plan, List.of(ours, new OneThread(BYTES)), line -> {}).run();
+    return new MapReduceBench(plan, List.of(ours, new OneThread(BYTES)), Profiler.NONE, line -> {})
+        .run();
   }
 
   @Test
