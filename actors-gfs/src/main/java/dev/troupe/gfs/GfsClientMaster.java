@@ -57,9 +57,19 @@ final class GfsClientMaster {
       BiFunction<Address, Long, ? extends MasterRequest> request,
       Consumer<Answer> onAnswer,
       Consumer<GfsException> onFailure) {
+    ask(path, world.clock().monotonicNanos(), request, onAnswer, onFailure);
+  }
+
+  /** The same for a call whose time has begun earlier. */
+  void ask(
+      String path,
+      long beganNanos,
+      BiFunction<Address, Long, ? extends MasterRequest> request,
+      Consumer<Answer> onAnswer,
+      Consumer<GfsException> onFailure) {
     long id = calls.nextId();
     Question question =
-        new Question(id, path, request.apply(calls.self(), id), onAnswer, onFailure);
+        new Question(id, path, beganNanos, request.apply(calls.self(), id), onAnswer, onFailure);
     open.put(id, question);
     if (!bundles || address == null) {
       question.send();
@@ -102,18 +112,20 @@ final class GfsClientMaster {
     private final MasterRequest request;
     private final Consumer<Answer> onAnswer;
     private final Consumer<GfsException> onFailure;
-    private long beganNanos = world.clock().monotonicNanos();
+    private long beganNanos;
     private Refused refusal;
     private boolean heard;
 
     Question(
         long id,
         String path,
+        long beganNanos,
         MasterRequest request,
         Consumer<Answer> onAnswer,
         Consumer<GfsException> onFailure) {
       this.id = id;
       this.path = path;
+      this.beganNanos = beganNanos;
       this.request = request;
       this.onAnswer = onAnswer;
       this.onFailure = onFailure;

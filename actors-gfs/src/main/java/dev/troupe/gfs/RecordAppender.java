@@ -150,6 +150,7 @@ final class RecordAppender {
   private void open() {
     master.ask(
         path,
+        batch.get(0).sinceNanos,
         (self, id) -> new GfsMessage.CreateRecords(self, id, path, 0, 0),
         answer -> {
           FileStatus found = ((GfsMessage.Status) answer).file();
@@ -161,7 +162,7 @@ final class RecordAppender {
           fill();
           write(0);
         },
-        this::fail);
+        why -> fail(why, this::open));
   }
 
   private void write(long failedVersion) {
@@ -175,24 +176,25 @@ final class RecordAppender {
     } else if (lease == null) {
       master.ask(
           path,
+          batch.get(0).sinceNanos,
           (self, id) ->
               new GfsMessage.AskLease(self, id, file.fileId(), chunk, failedVersion, file.path()),
           answer -> {
             lease = ((GfsMessage.Leased) answer).lease();
             data.meet(lease, this::push, this::again);
           },
-          this::leaseRefused);
+          why -> leaseRefused(why, failedVersion));
     } else {
       push();
     }
   }
 
-  private void leaseRefused(GfsException why) {
+  private void leaseRefused(GfsException why, long failedVersion) {
     if (why.why() == Refusal.NOT_FOUND && !isLate()) {
       // Somebody has deleted or renamed the file: the records go to the one that has the path now.
       calls.pause(this::open);
     } else {
-      fail(why);
+      fail(why, () -> write(failedVersion));
     }
   }
 
@@ -302,30 +304,50 @@ final class RecordAppender {
             write(0);
           }
         },
-        this::fail);
+        why -> fail(why, () -> lookFor(offset, scanner)));
   }
 
   private void again(Refused refusal) {
     failures++;
-    if (isLate()) {
-      fail(GfsClientRules.timeIsOver(path, refusal, world.settings().timeLimit()));
-      return;
-    }
     long failed =
         WriteRules.failedVersion(refusal == null ? null : refusal.why(), lease.version(), failures);
     lease = null;
-    calls.pause(() -> write(failed));
+    if (isLate()) {
+      fail(
+          GfsClientRules.timeIsOver(path, refusal, world.settings().timeLimit()),
+          () -> write(failed));
+    } else {
+      calls.pause(() -> write(failed));
+    }
   }
 
   private boolean isLate() {
-    long since = batch.get(0).sinceNanos;
-    return world.clock().monotonicNanos() - since >= world.settings().timeLimit().toNanos();
+    return isLate(batch.get(0));
   }
 
-  /** Gives up the batch; what waits behind it is tried. */
-  private void fail(GfsException why) {
-    batch.forEach(item -> item.replyTo.accept(StatusReply.error(why)));
-    batch.clear();
+  private boolean isLate(Item item) {
+    return world.clock().monotonicNanos() - item.sinceNanos
+        >= world.settings().timeLimit().toNanos();
+  }
+
+  /**
+   * Gives up the records whose time is over, those in the queue too. If there are none, the failure
+   * is one that does not pass, and ends the whole batch.
+   *
+   * @param retry goes on with the younger records of the batch
+   */
+  private void fail(GfsException why, Runnable retry) {
+    while (!queue.isEmpty() && isLate(queue.getFirst())) {
+      take();
+    }
+    int late = (int) batch.stream().takeWhile(this::isLate).count();
+    List<Item> failed = batch.subList(0, late > 0 ? late : batch.size());
+    failed.forEach(item -> item.replyTo.accept(StatusReply.error(why)));
+    failed.clear();
+    if (!batch.isEmpty()) {
+      calls.pause(retry);
+      return;
+    }
     file = null;
     lease = null;
     doubtful = false;
