@@ -108,11 +108,18 @@ record JournalEntry(
     if (bytes.length < count) {
       return null;
     }
-    if (Checksums.of(bytes, 0, count - CHECK) == ByteBuffer.wrap(bytes).getInt(count - CHECK)) {
+    byte[] check = ByteBuffer.allocate(CHECK).putInt(Checksums.of(bytes, 0, count - CHECK)).array();
+    int firstWrong = Arrays.mismatch(check, 0, CHECK, bytes, count - CHECK, count);
+    if (firstWrong < 0) {
       return bytes;
     }
     if (isZero(source, at + count - CHECK)) {
       return null; // A file can have got its length before its bytes.
+    }
+    if (isZero(source, at + count - CHECK + firstWrong)) {
+      // The zeros begin within the check, so all before it is there. It counts, because a flipped
+      // bit can make a confirmed entry look the same.
+      return bytes;
     }
     throw new DamagedException("the entry at " + at + " of " + segment + " fails its checksum");
   }

@@ -73,16 +73,36 @@ class JournalDamageTest {
   }
 
   @Test
+  void anEntryCountsIfZerosBeginWithinItsLastCheckAndTheRestFits() throws IOException {
+    for (int zeros = 1; zeros < Integer.BYTES; zeros++) {
+      endWithZeros(zeros);
+      assertThat(start().isTorn()).isFalse();
+      assertThat(start().read(0, 10).bytes()).containsExactly(1, 2, 3, 1, 2, 3);
+
+      endWithZeros(zeros);
+      disk.rot(SEGMENT, disk.length(SEGMENT) - Integer.BYTES);
+      assertThat(start().isTorn()).isTrue();
+    }
+  }
+
+  private void endWithZeros(int count) throws IOException {
+    losePowerAfterAnAppend();
+    cut(SEGMENT, disk.length(SEGMENT) - count);
+    disk.append(SEGMENT, new byte[count]);
+  }
+
+  @Test
   void halfAnEntryOrZerosAtTheEndAreWhatACrashLeaves() throws IOException {
     losePowerAfterAnAppend();
     byte[] entry = disk.read(SEGMENT);
-    for (int kept = 0; kept <= entry.length - Integer.BYTES; kept++) {
-      boolean zeros = kept % Integer.BYTES == 0;
-      losePowerAfterAnAppend();
-      disk.append(SEGMENT, Arrays.copyOf(Arrays.copyOf(entry, kept), zeros ? 100_000 : kept));
-      StoredReplica found = start();
-      assertThat(found.isTorn()).as("%s bytes", kept).isFalse();
-      assertThat(found.read(0, 10).bytes()).containsExactly(1, 2, 3, 1, 2, 3);
+    for (int kept = 0; kept < entry.length; kept++) {
+      for (int length : new int[] {kept, 100_000}) {
+        losePowerAfterAnAppend();
+        disk.append(SEGMENT, Arrays.copyOf(Arrays.copyOf(entry, kept), length));
+        StoredReplica found = start();
+        assertThat(found.isTorn()).as("%s bytes", kept).isFalse();
+        assertThat(found.read(0, 10).bytes()).containsExactly(1, 2, 3, 1, 2, 3);
+      }
     }
   }
 
