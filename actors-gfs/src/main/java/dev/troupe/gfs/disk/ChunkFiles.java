@@ -46,6 +46,13 @@ public interface ChunkFiles extends AutoCloseable {
     append(name, at, bytes, count);
   }
 
+  /**
+   * Writes bytes within a file once more, so that the next sync covers them; another thread may
+   * append meanwhile. Files for which a failed sync can simply be repeated need do nothing.
+   */
+  @InternalApi
+  default void overwrite(String name, long at, byte[] bytes) throws IOException {}
+
   /** Reads so many bytes; fewer only where the file ends. */
   byte[] read(String name, long offset, int count) throws IOException;
 

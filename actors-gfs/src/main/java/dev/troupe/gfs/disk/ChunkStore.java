@@ -162,6 +162,7 @@ public final class ChunkStore implements AutoCloseable {
     // Without its log the data would be worth nothing, so the log goes last.
     files.delete(replica.data());
     files.delete(replica.log());
+    journal.syncs.deleted(replica);
     if (!replica.copy) {
       tornMarks.remove(replica.handle);
     }

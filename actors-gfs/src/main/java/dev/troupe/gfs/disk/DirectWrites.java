@@ -59,13 +59,12 @@ final class DirectWrites {
     }
   }
 
-  void write(FileChannel file, long at, byte[] bytes, int count) throws IOException {
+  /** Writes once, and says how many bytes the disk has taken. */
+  int write(FileChannel file, long at, byte[] bytes, int count) throws IOException {
     ByteBuffer buffer = take();
     try {
       buffer.clear().put(bytes, 0, count).flip();
-      while (buffer.hasRemaining()) {
-        file.write(buffer, at + buffer.position());
-      }
+      return file.write(buffer, at);
     } finally {
       giveBack(buffer);
     }

@@ -195,12 +195,21 @@ public final class FolderFiles implements ChunkFiles {
         name,
         channel -> {
           checkEnd(name, at);
-          ByteBuffer rest = ByteBuffer.wrap(bytes, 0, count);
-          for (long to = at; rest.hasRemaining(); ) {
-            to += channel.write(rest, to);
-          }
-          return null;
+          return write(channel, at, ByteBuffer.wrap(bytes, 0, count));
         });
+  }
+
+  @Override
+  @InternalApi
+  public void overwrite(String name, long at, byte[] bytes) throws IOException {
+    use(name, channel -> write(channel, at, ByteBuffer.wrap(bytes)));
+  }
+
+  private static Void write(FileChannel channel, long at, ByteBuffer rest) throws IOException {
+    for (long to = at; rest.hasRemaining(); ) {
+      to += channel.write(rest, to);
+    }
+    return null;
   }
 
   @Override
@@ -212,12 +221,11 @@ public final class FolderFiles implements ChunkFiles {
     }
     checkEnd(name, at);
     try {
-      use(
-          name + FOR_DIRECT,
-          channel -> {
-            direct.write(channel, at, bytes, count);
-            return null;
-          });
+      int done = use(name + FOR_DIRECT, channel -> direct.write(channel, at, bytes, count));
+      if (done < count) {
+        // The JDK would refuse an unaligned rest, and so hide the cause, such as a full disk.
+        append(name, at + done, Arrays.copyOfRange(bytes, done, count), count - done);
+      }
     } catch (IOException failed) {
       if (ReadErrors.isExcused(failed) || length(name) != at) {
         throw failed;

@@ -23,6 +23,7 @@ final class Journal {
     void run() throws IOException;
   }
 
+  final ReplicaSyncs syncs;
   private final ChunkFiles files;
   private final JournalLimits limits;
   private final JournalSegments segments;
@@ -35,6 +36,7 @@ final class Journal {
     this.files = files;
     this.limits = limits;
     this.segments = new JournalSegments(files, limits);
+    this.syncs = new ReplicaSyncs(files, segments);
   }
 
   /**
@@ -67,8 +69,17 @@ final class Journal {
         segment.handles.add(entry.handle());
       }
     }
-    files.sync(name); // That process may have been killed between a write and its sync.
+    syncFound(name); // That process may have been killed between a write and its sync.
     segments.found(segment);
+  }
+
+  private void syncFound(String segment) throws IOException {
+    try {
+      files.sync(segment);
+    } catch (IOException failed) {
+      syncs.rewriteFromCache(segment); // The next try will not know of this failure.
+      throw failed;
+    }
   }
 
   /** The replicas that have entries to be replayed. */
@@ -137,7 +148,8 @@ final class Journal {
     unreplayed.remove(handle);
     if (holds(handle)) {
       byte[] entry = JournalEntry.bytes(Kind.RELEASED, handle, 0, new byte[0], 0, List.of());
-      commit(handle, entry, () -> segments.released(handle));
+      // The files must not be cut or replaced while a checkpoint rewrites them.
+      commit(handle, entry, () -> syncs.alone(handle, () -> segments.released(handle)));
     }
   }
 
@@ -147,12 +159,16 @@ final class Journal {
     while ((oldest = segments.due(nanos)) != null) {
       for (long handle : oldest.handles.tailSet(oldest.syncedUpTo)) {
         oldest.syncedUpTo = handle;
-        if (holds(handle)) {
-          sync(handle);
-        }
+        syncs.alone(handle, () -> syncIfHeld(handle));
       }
       files.syncFolder(); // the replicas' names
       segments.delete(oldest);
+    }
+  }
+
+  private void syncIfHeld(long handle) throws IOException {
+    if (holds(handle)) {
+      sync(handle);
     }
   }
 
@@ -160,13 +176,13 @@ final class Journal {
     if (unreplayed.containsKey(handle)) {
       throw new IOException("replica " + FileNames.of(handle) + " waits for its replay");
     }
-    syncUnlessGone(FileNames.data(handle));
-    syncUnlessGone(FileNames.log(handle));
+    syncUnlessGone(handle, FileNames.data(handle));
+    syncUnlessGone(handle, FileNames.log(handle));
   }
 
-  private void syncUnlessGone(String file) throws IOException {
+  private void syncUnlessGone(long handle, String file) throws IOException {
     try {
-      files.sync(file);
+      syncs.sync(handle, file);
     } catch (DamagedException gone) {
       // The replica is deleted, or is found damaged when it is next looked at.
     }

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Gives the files of one replica what a loss of power has taken from them, and the {@link Journal}
- * still has. It writes only where they differ, so it can be interrupted and repeated.
+ * still has. It changes them only where they differ, so it can be interrupted and repeated.
  */
 final class JournalReplay {
   private static final int MISSING = -1;
@@ -60,6 +60,22 @@ final class JournalReplay {
     } else if (!Arrays.equals(read(file, at, bytes.length), bytes)) {
       files.truncate(file, at);
       files.append(file, at, bytes, bytes.length);
+    } else {
+      writeAgain(file, at, bytes);
+    }
+  }
+
+  /**
+   * After a failed sync of the last process they may be in the cache only: {@link ReplicaSyncs}.
+   */
+  private void writeAgain(String file, long at, byte[] bytes) throws IOException {
+    try {
+      files.overwrite(file, at, bytes);
+    } catch (IOException failed) {
+      // A full disk that copies on write must still start, to serve reads and to delete.
+      if (!ReadErrors.isExcused(failed)) {
+        throw failed;
+      }
     }
   }
 

@@ -62,6 +62,11 @@ final class JournalSegments {
     return bytes;
   }
 
+  /** The segments' names with their durable bytes; the oldest comes first. */
+  synchronized List<Map.Entry<String, Long>> lengths() {
+    return segments.stream().map(segment -> Map.entry(segment.name(), segment.length)).toList();
+  }
+
   private void count() {
     bytes = segments.stream().mapToLong(segment -> segment.length).sum();
   }

@@ -83,7 +83,7 @@ final class ReplicaChanges {
   }
 
   private void syncAppend(ReplicaLog records, boolean journaled) throws IOException {
-    files.sync(replica.data()); // before the log tells of them
+    sync(replica.data()); // before the log tells of them
     if (!journaled) {
       writeDurably(records);
       return;
@@ -157,7 +157,7 @@ final class ReplicaChanges {
     writeDurably(ReplicaLog.after(replica.check, 1).cut(length, sum));
     replica.show(shorter);
     files.truncate(replica.data(), length);
-    files.sync(replica.data()); // Else the old bytes could come back behind those of a replay.
+    sync(replica.data()); // Else the old bytes could come back behind those of a replay.
     replica.unsettled = false;
   }
 
@@ -166,7 +166,7 @@ final class ReplicaChanges {
     release(); // A replay would cut off the record, or undo a cut.
     replica.unsettled = true;
     if (!sync) {
-      files.sync(replica.data()); // No append has synced them.
+      sync(replica.data()); // No append has synced them.
     }
   }
 
@@ -179,11 +179,11 @@ final class ReplicaChanges {
     if (replica.unsettled) {
       release(); // The entry of the failed write may be durable.
       files.truncate(replica.log(), replica.logLength);
-      files.sync(replica.log()); // before the data go of which it may tell
+      sync(replica.log()); // before the data go of which it may tell
       if (!replica.torn) {
         files.truncate(replica.data(), replica.length);
       }
-      files.sync(replica.data()); // Later entries of the journal build on this end.
+      sync(replica.data()); // Later entries of the journal build on this end.
       replica.unsettled = false;
     }
   }
@@ -191,10 +191,14 @@ final class ReplicaChanges {
   private void dropTornTail() throws IOException {
     if (replica.torn) {
       files.truncate(replica.data(), replica.length);
-      files.sync(replica.data()); // Else the replica could be torn again.
+      sync(replica.data()); // Else the replica could be torn again.
       replica.store.tornMarks.remove(replica.handle);
       replica.torn = false;
     }
+  }
+
+  private void sync(String file) throws IOException {
+    journal.syncs.sync(replica.handle, file);
   }
 
   private void release() throws IOException {
@@ -219,7 +223,7 @@ final class ReplicaChanges {
 
   private void writeDurably(ReplicaLog records) throws IOException {
     files.append(replica.log(), replica.logLength, records.bytes(), records.bytes().length);
-    files.sync(replica.log()); // the change's records
+    sync(replica.log()); // the change's records
     written(records);
   }
 

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,41 @@ class DirectWritesTest {
       assertThatThrownBy(() -> files.appendDirectly("f", BLOCK, second, BLOCK))
           .isInstanceOf(DamagedException.class);
     }
+  }
+
+  /** Appends more than its process may. */
+  static final class LimitedWriter {
+    private LimitedWriter() {}
+
+    public static void main(String[] args) throws IOException {
+      try (ChunkStore store =
+          new ChunkStore(FolderFiles.of(Path.of(args[0]), 16), true, JournalLimits.OFF, true)) {
+        StoredReplica replica = store.create(1, 1);
+        assertThatThrownBy(() -> replica.append(List.of(Piece.zeros(PIECE))))
+            .hasMessage("File too large");
+        replica.append(List.of(Piece.zeros(10)));
+      }
+    }
+  }
+
+  /** A limit on the size of files cuts a write short as a full disk does, and needs no mount. */
+  @Test
+  void aWriteThatEndsWithinABlockFailsWithItsCauseAndIsUndone() throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder(
+            "sh",
+            "-c",
+            "ulimit -f 129 && LC_ALL=C exec \"$@\"",
+            "sh",
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            LimitedWriter.class.getName(),
+            folder.toString());
+    Process writer = command.redirectErrorStream(true).start();
+    String output = new String(writer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(writer.waitFor()).as(output).isZero();
+    assertThat(folder.resolve(FileNames.data(1))).hasSize(10);
   }
 
   @Test
