@@ -35,13 +35,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -55,7 +51,6 @@ final class MrJobCommands {
   /** Starts a job, shows how it goes on, and prints what came out. */
   abstract static class Start extends MrBase {
 
-    private static final long KILL_LIMIT_MILLIS = 3_000;
     private static final long CHAIN_STOP_LIMIT_MILLIS = 10_000;
 
     @Option(
@@ -152,9 +147,7 @@ final class MrJobCommands {
         Optional<Chain> chain = loader.chain(request.job());
         return chain.isPresent()
             ? run(client, chain.get(), request, loader)
-            : watch(
-                client,
-                noted(new JobStart(client).submit(request, loader, sideFiles(), parameters)));
+            : run(client, request, loader);
       }
     }
 
@@ -179,7 +172,7 @@ final class MrJobCommands {
         return ExitCode.FAILED;
       } finally {
         cleanedUp.countDown();
-        callOff(stop);
+        JobGuard.callOff(stop);
       }
     }
 
@@ -202,38 +195,16 @@ final class MrJobCommands {
       }
     }
 
-    private int watch(JobClient client, JobStatus begun) throws IOException, InterruptedException {
-      sayPage(client.page().map(node -> JobsPanel.address(node, begun.job())));
-      if (background) {
-        return told(begun);
-      }
-      Thread kill = new Thread(() -> kill(client, begun.job()), "troupe-job-kill");
-      Runtime.getRuntime().addShutdownHook(kill);
-      try {
-        return told(new JobWatch(client, err()).untilEnd(begun));
-      } finally {
-        callOff(kill);
-      }
-    }
-
-    /** A command that ends by itself leaves the job alone, also if it has lost sight of it. */
-    private static void callOff(Thread kill) {
-      try {
-        Runtime.getRuntime().removeShutdownHook(kill);
-      } catch (IllegalStateException e) {
-        // No field: nodes load this class, too, before their log is open.
-        LoggerFactory.getLogger(Start.class).debug("Ctrl-C has come: the job is being ended", e);
-      }
-    }
-
-    /** Ctrl-C has come. */
-    private static void kill(JobClient client, String job) {
-      try {
-        CompletableFuture.supplyAsync(() -> client.kill(job))
-            .get(KILL_LIMIT_MILLIS, TimeUnit.MILLISECONDS);
-        System.err.println("\ntroupe: the job " + job + " was ended");
-      } catch (ExecutionException | TimeoutException | InterruptedException e) {
-        System.err.println("\ntroupe: the job " + job + " may go on: troupe mr status " + job);
+    private int run(JobClient client, JobRequest request, JobLoader loader)
+        throws IOException, InterruptedException {
+      try (JobGuard guard = new JobGuard(client::kill, System.err::println)) {
+        JobStatus begun =
+            new JobStart(client)
+                .submit(request, loader, sideFiles(), parameters, guard::submitting);
+        guard.accepted();
+        noted(begun);
+        sayPage(client.page().map(node -> JobsPanel.address(node, begun.job())));
+        return told(background ? begun : new JobWatch(client, err()).untilEnd(begun));
       }
     }
 

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Describes a job, brings its jars and side files into GFS, and has it run. */
 public final class JobStart {
@@ -69,6 +71,17 @@ public final class JobStart {
       JobLoader loader,
       Map<String, Path> sideFiles,
       Map<String, String> parameters) {
+    return submit(request, loader, sideFiles, parameters, job -> {});
+  }
+
+  /** The same, and tells the job's id before the cluster hears of it. */
+  @InternalApi
+  public JobStatus submit(
+      JobRequest request,
+      JobLoader loader,
+      Map<String, Path> sideFiles,
+      Map<String, String> parameters,
+      Consumer<String> named) {
     try {
       JobSubmission.Prepared job =
           submission(request, loader, sideFiles)
@@ -78,6 +91,7 @@ public final class JobStart {
                   request.output(),
                   parameters,
                   this::expanded);
+      named.accept(job.id());
       return client.submit(job.id(), job.spec());
     } catch (CompletionException e) {
       throw unwrapped(e);
