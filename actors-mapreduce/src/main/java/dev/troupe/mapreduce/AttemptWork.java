@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,13 +163,17 @@ final class AttemptWork {
   }
 
   /**
-   * A packed file or one of CSV comes whole, so a stopped attempt must not wait for the rest. The
-   * exception ends GFS's stream; another file system may not expect one.
+   * A stopped attempt must not hold its slot for the rest of a large file. The exception ends GFS's
+   * stream; another file system may not expect one.
    */
-  private void fetched(long bytes, long length) {
+  private void endCopyIfStopped() {
     if (stopped.get() && setup.files() instanceof GfsJobFiles) {
-      throw new CancellationException("stopped while it fetched its input");
+      throw new CancellationException("stopped while it copied a file");
     }
+  }
+
+  private void fetched(long bytes, long length) {
+    endCopyIfStopped();
     progress.accept(half((double) bytes / Math.max(1, length)));
   }
 
@@ -196,6 +201,7 @@ final class AttemptWork {
     Path output = task.folder().resolve(ReduceRun.OUTPUT);
     Runnable onPiece =
         () -> {
+          endCopyIfStopped();
           if (run.isDone()) {
             progress.accept(1);
           }
@@ -212,9 +218,12 @@ final class AttemptWork {
 
   /** A part of the job's output waits as a draft until the coordinator gives it its name. */
   private CompletionStage<Result> save(Path part, SortedMap<String, Long> counters) {
-    return setup
-        .files()
-        .save(part, JobPaths.draft(id), bytes -> progress.accept(1))
+    LongConsumer onPiece =
+        bytes -> {
+          endCopyIfStopped();
+          progress.accept(1);
+        };
+    return orStopped(() -> setup.files().save(part, JobPaths.draft(id), onPiece))
         .thenApply(done -> new Result(new long[0], counters));
   }
 

@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.RecordLines;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -39,10 +40,12 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.IOOperationIncompleteException;
 import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.StreamConverters;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
@@ -315,8 +318,17 @@ public final class GfsJobFiles implements JobFiles {
     return toFile(gfs.read(path), to);
   }
 
+  /**
+   * Not with {@code FileIO.toPath}, which drops the rest of a piece that a full disk cuts short.
+   */
   CompletionStage<Done> toFile(Source<ByteString, NotUsed> bytes, Path to) {
-    return said(bytes.runWith(FileIO.toPath(to), system).thenApply(result -> Done.getInstance()));
+    return said(
+        bytes
+            .watchTermination(Keep.right())
+            .toMat(
+                StreamConverters.fromOutputStream(() -> Files.newOutputStream(to)),
+                (read, written) -> written.thenCompose(result -> read))
+            .run(system));
   }
 
   @Override
@@ -393,7 +405,9 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   private static Throwable cause(Throwable failure) {
-    return failure instanceof CompletionException ? failure.getCause() : failure;
+    boolean wraps =
+        failure instanceof CompletionException || failure instanceof IOOperationIncompleteException;
+    return wraps && failure.getCause() != null ? cause(failure.getCause()) : failure;
   }
 
   private static <T> CompletionStage<T> orIfMissing(CompletionStage<T> stage, Supplier<T> value) {
