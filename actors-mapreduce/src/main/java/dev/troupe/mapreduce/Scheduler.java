@@ -279,7 +279,9 @@ final class Scheduler {
             waiting.get(kind),
             free,
             workers::rack,
-            number -> tasks.avoid(new TaskId(kind, number), workers.nodes()));
+            number ->
+                tasks.avoid(
+                    new TaskId(kind, number), workers.nodes(), setup.settings().patience(), now()));
     assigned.forEach(assignment -> run(new TaskId(kind, assignment.task()), assignment.worker()));
     return !assigned.isEmpty();
   }

@@ -176,14 +176,18 @@ final class TaskTable {
   }
 
   /**
-   * Nodes that do not get the task: those on which it runs, else those on which it has failed,
-   * unless no other node could run it.
+   * Nodes that do not get the task: those on which it runs or has failed. It returns to the latter
+   * only if no other node is left and no attempt moves: backups on a full disk would use up the
+   * job's attempts.
    */
-  Set<String> avoid(TaskId task, Set<String> nodes) {
+  Set<String> avoid(TaskId task, Set<String> nodes, Patience patience, long now) {
     Set<String> busy = new TreeSet<>();
     of(task).forEach(attempt -> busy.add(attempt.worker.node()));
-    Set<String> failed = failedOn.getOrDefault(task, Set.of());
-    return !busy.isEmpty() || failed.containsAll(nodes) ? busy : failed;
+    Set<String> used = new TreeSet<>(failedOn.getOrDefault(task, Set.of()));
+    used.addAll(busy);
+    long stall = patience.stallTimeout().toNanos();
+    boolean moves = of(task).stream().anyMatch(attempt -> now - attempt.movedNanos < stall);
+    return !moves && used.containsAll(nodes) ? busy : used;
   }
 
   /**

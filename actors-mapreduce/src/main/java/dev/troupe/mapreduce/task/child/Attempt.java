@@ -22,6 +22,10 @@ final class Attempt {
   private final long started;
 
   private ChildProcess child;
+
+  /** Only a JVM that has yet to start has a reason to be silent. A warm one may be frozen. */
+  private boolean awaitsJvm;
+
   private Fault verdict;
   private long signs;
   private long lastSign;
@@ -51,7 +55,9 @@ final class Attempt {
   /** It runs in this process from now on; false if it was ended before. */
   synchronized boolean runIn(ChildProcess process) {
     process.status().reset();
+    signs = process.status().signs();
     child = process;
+    awaitsJvm = !process.hasStarted();
     return verdict == null;
   }
 
@@ -85,7 +91,7 @@ final class Attempt {
       return;
     }
     boolean goesOn = running.status().signs() != signs;
-    if (goesOn || !running.status().hasBegun()) {
+    if (goesOn || (awaitsJvm && !running.status().hasBegun())) {
       progress.accept(running.status().progress()); // who hears nothing knows that it hangs
     }
     if (goesOn) {

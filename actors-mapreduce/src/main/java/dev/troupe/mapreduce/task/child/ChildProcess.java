@@ -100,7 +100,7 @@ final class ChildProcess {
 
   /** Sends this order if the JVM has started and has never got it. Does not wait. */
   void rehearseOnce(ChildOrder order) {
-    if (!rehearsed && connection.isDone()) {
+    if (!rehearsed && hasStarted()) {
       rehearsed = true;
       try {
         send(order);
@@ -141,6 +141,10 @@ final class ChildProcess {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  boolean hasStarted() {
+    return connection.isDone();
   }
 
   boolean isAlive() {

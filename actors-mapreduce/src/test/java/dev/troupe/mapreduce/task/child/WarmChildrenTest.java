@@ -27,6 +27,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -92,14 +94,16 @@ class WarmChildrenTest {
   }
 
   private MapResult run(String id, Job job, Optional<Path> jar) throws Exception {
+    return SplitRun.await(runner.map(task(id, job, jar), progress -> {}));
+  }
+
+  private MapTask task(String id, Job job, Optional<Path> jar) throws Exception {
     Path input = Files.writeString(folder.resolve("input"), "word");
     JobSpec spec = TestJobs.spec(job, input, folder.resolve("out"), Map.of());
     MapTask like = files.mapTask(spec, 0, LocalFiles.splits(spec, 1 << 20).get(0));
     AttemptId attempt = new AttemptId(id, like.id().task(), 0);
-    MapTask task =
-        new MapTask(
-            attempt, spec, like.split(), like.input(), like.head(), List.of(), like.folder(), jar);
-    return SplitRun.await(runner.map(task, progress -> {}));
+    return new MapTask(
+        attempt, spec, like.split(), like.input(), like.head(), List.of(), like.folder(), jar);
   }
 
   private Map<String, Long> runFromJar(String id, Class<? extends Mapper<?, ?, ?, ?>> mapper)
@@ -204,5 +208,18 @@ class WarmChildrenTest {
     run("count", new WordCount(), Optional.empty());
     Scripts.await("its end", () -> folder.resolve("children").toFile().list().length == 0);
     assertThat(jvms()).isEmpty();
+  }
+
+  @Test
+  void aFrozenJvmShowsNoProgressSoThatItsTaskGetsABackup() throws Exception {
+    start(LONG);
+    run("count", new WordCount(), Optional.empty());
+    assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + jvms().get(0)).start().waitFor())
+        .isZero();
+    CountDownLatch moved = new CountDownLatch(1);
+    runner.map(task("next", new WordCount(), Optional.empty()), progress -> moved.countDown());
+    assertThat(moved.await(1, TimeUnit.SECONDS)).isFalse();
+    runner.close();
+    Scripts.await("its end", () -> folder.resolve("children").toFile().list().length == 0);
   }
 }
