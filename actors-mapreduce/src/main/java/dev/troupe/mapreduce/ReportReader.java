@@ -150,16 +150,21 @@ final class ReportReader {
     events.add(failure);
     bytes += 100L + fault.text().length() + fault.trace().length();
     lose(outputs.damagedFor(attempt));
-    int failures = state.trouble(id.task()).and(failure).count(setup.spec().skipBadRecords());
+    TaskTrouble trouble = state.trouble(id.task()).and(failure);
+    int failures = trouble.count(setup.spec().skipBadRecords());
     if (fault.kind().isLasting() || failures >= setup.spec().attempts()) {
-      events.add(new JobFinished(error(id, failures, fault), setup.clock().wallMillis()));
+      events.add(new JobFinished(error(trouble, failures, fault), setup.clock().wallMillis()));
     }
   }
 
-  private static String error(AttemptId id, int failures, Fault fault) {
+  private static String error(TaskTrouble trouble, int failures, Fault fault) {
     String times = failures == 1 ? "" : " " + failures + " times";
     String trace = fault.trace().isBlank() ? "" : "\n" + fault.trace().stripTrailing();
-    return id.task() + " has failed" + times + ": " + fault.text() + trace;
+    String limit =
+        trouble.deadly().size() < TaskTrouble.MOST_DEADLY
+            ? ""
+            : ", and skips no more than " + TaskTrouble.MOST_DEADLY + " records";
+    return trouble.task() + " has failed" + times + limit + ": " + fault.text() + trace;
   }
 
   /** What workers have done that do not come back is to be done again (§3.3). */

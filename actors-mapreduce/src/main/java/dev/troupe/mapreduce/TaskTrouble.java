@@ -17,13 +17,16 @@ import java.util.stream.Stream;
 public record TaskTrouble(TaskId task, List<Integer> failed, long lastRecord, List<Long> deadly)
     implements KryoMessage {
 
+  /** Each takes two attempts, of {@link Scheduler#NUMBERS_OF_A_LIFE}. */
+  static final int MOST_DEADLY = 4_000;
+
   static TaskTrouble none(TaskId task) {
     return new TaskTrouble(task, List.of(), -1, List.of());
   }
 
   TaskTrouble and(AttemptFailed failure) {
     long record = failure.fault().record();
-    boolean again = record >= 0 && record == lastRecord;
+    boolean again = record >= 0 && record == lastRecord && deadly.size() < MOST_DEADLY;
     return new TaskTrouble(
         task,
         append(failed, failure.attempt()),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.mapreduce.MapReduceEvent.AttemptFailed;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskId;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class TaskTroubleTest {
@@ -38,5 +39,13 @@ class TaskTroubleTest {
   void failuresThatAreMendedDoNotEndTheJob() {
     assertThat(after(7, 7, 2).count(true)).isEqualTo(1);
     assertThat(after(7, 7, 2).count(false)).isEqualTo(3);
+  }
+
+  @Test
+  void codeThatFailsOnEveryRecordEndsTheJobBeforeAttemptsRunOutOfNumbers() {
+    long[] eachTwice =
+        LongStream.range(0, 2L * TaskTrouble.MOST_DEADLY + 4).map(n -> n / 2).toArray();
+    assertThat(after(eachTwice).count(true)).isEqualTo(4);
+    assertThat(eachTwice).hasSizeLessThan(Scheduler.NUMBERS_OF_A_LIFE);
   }
 }

@@ -16,6 +16,7 @@ final class CombinerCalls implements Combiner {
   private final Codec<Object> keys;
   private final Codec<Object> values;
   private final Tally tally;
+  private final TaskStatus status;
   private final TaskContext context;
   private final ByteSource keySource = new ByteSource();
   private final ByteSink keyBytes;
@@ -40,6 +41,7 @@ final class CombinerCalls implements Combiner {
       int maxRecord) {
     this.combiner = combiner;
     this.tally = tally;
+    this.status = status;
     keys = classes.keys();
     values = classes.values();
     keyBytes = new ByteSink(maxRecord);
@@ -66,6 +68,9 @@ final class CombinerCalls implements Combiner {
     keySource.set(array, offset, length);
     key = keys.read(keySource);
     ValueStream stream = new ValueStream(values, bytes);
+    // The record that has filled the buffer must not be skipped for a combiner's failure (§4.6).
+    long record = status.record();
+    status.record(-1);
     try {
       combiner.reduce(key, stream, context);
     } catch (FaultException e) {
@@ -73,6 +78,7 @@ final class CombinerCalls implements Combiner {
     } catch (Exception e) {
       throw new UserCodeException(e);
     }
+    status.record(record);
     taken += stream.count();
   }
 

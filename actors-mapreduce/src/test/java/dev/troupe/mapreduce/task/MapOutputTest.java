@@ -1,16 +1,20 @@
 package dev.troupe.mapreduce.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.mapreduce.api.Context;
 import dev.troupe.mapreduce.api.Job;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.jobs.Same;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,5 +66,28 @@ class MapOutputTest {
     EngineSettings settings = new EngineSettings(bufferBytes, 8, false);
     return new SplitRun(
         new InProcessRunner(Runnable::run, settings), folder.resolve(name), 1 << 20);
+  }
+
+  /** Fails at its first call. */
+  public static final class Fails implements Reducer<String, Long, String, Long> {
+    @Override
+    public void reduce(String key, Iterable<Long> values, Context<String, Long> context) {
+      throw new IllegalStateException("cannot combine");
+    }
+  }
+
+  @Test
+  void aCombinersFailureIsNotBlamedOnTheRecordThatFilledTheBuffer() throws Exception {
+    StringBuilder text = new StringBuilder();
+    for (int line = 0; line < 20_000; line++) {
+      text.append(line % 9).append('\t').append(line).append('\n');
+    }
+    Path input = Files.writeString(folder.resolve("input"), text);
+    Job failing = job -> TestJobs.of(Pairs.class).define(job.combiner(Fails.class));
+    JobSpec spec = TestJobs.spec(failing, input, folder.resolve("unused"), Map.of());
+    assertThatThrownBy(() -> runIn("run", 20_000).run(spec))
+        .hasMessageContaining("cannot combine")
+        .isInstanceOfSatisfying(
+            TaskFailure.class, failure -> assertThat(failure.fault().record()).isEqualTo(-1));
   }
 }
