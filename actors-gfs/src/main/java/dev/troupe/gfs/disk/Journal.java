@@ -69,17 +69,21 @@ final class Journal {
         segment.handles.add(entry.handle());
       }
     }
-    syncFound(name); // That process may have been killed between a write and its sync.
+    syncFound(segment); // That process may have been killed between a write and its sync.
     segments.found(segment);
   }
 
-  private void syncFound(String segment) throws IOException {
+  private void syncFound(JournalSegment segment) throws IOException {
     try {
-      files.sync(segment);
+      // Only the earlier process has heard of a failed sync.
+      syncs.rewriteFromCache(segment.name(), segment.length);
     } catch (IOException failed) {
-      syncs.rewriteFromCache(segment); // The next try will not know of this failure.
-      throw failed;
+      // A full disk that copies on write must still start, to serve reads and to delete.
+      if (!ReadErrors.isExcused(failed)) {
+        throw failed;
+      }
     }
+    files.sync(segment.name());
   }
 
   /** The replicas that have entries to be replayed. */

@@ -46,7 +46,7 @@ final class ReplicaSyncs {
 
   private void syncAlone(long handle, String file) throws IOException {
     if (doubted.contains(file)) {
-      rewriteFromCache(file);
+      rewriteFromCache(file, files.length(file));
       rewriteFromJournal(handle, file);
     }
     try {
@@ -65,9 +65,8 @@ final class ReplicaSyncs {
     doubted.remove(replica.log());
   }
 
-  /** Makes the next sync write the whole file. */
-  void rewriteFromCache(String file) throws IOException {
-    long length = files.length(file);
+  /** Makes the next sync write the file up to that length. */
+  void rewriteFromCache(String file, long length) throws IOException {
     for (long at = 0; at < length; at += GfsLimits.PIECE) {
       files.overwrite(file, at, files.read(file, at, (int) Math.min(GfsLimits.PIECE, length - at)));
     }

@@ -141,11 +141,14 @@ class FailedSyncTest {
     assertDurableWithoutJournal(BYTES);
   }
 
-  @Test
-  void theEntriesOnWhichAStartBuildsAreDurable() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theEntriesOnWhichAStartBuildsAreDurable(boolean firstStartFails) throws IOException {
     StoredReplica replica = replica(FileNames.SEGMENT, true);
     failSyncOf(() -> replica.takeVersion(2));
-    failSyncOf(store::open);
+    if (firstStartFails) {
+      failSyncOf(store::open);
+    }
     store.open().get(0).cut(1);
     dropCache();
     assertThat(onlyCached.isEmpty()).isTrue();
