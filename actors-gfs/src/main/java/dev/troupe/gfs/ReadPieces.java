@@ -57,7 +57,13 @@ final class ReadPieces {
 
   /** Reads one piece. */
   void read(Piece piece, Consumer<Bytes> onBytes, Consumer<GfsException> onFailure) {
-    new Reading(piece, onBytes, onFailure).begin();
+    read(piece, world.clock().monotonicNanos(), onBytes, onFailure);
+  }
+
+  /** The same for a call whose time has begun earlier. */
+  void read(
+      Piece piece, long beganNanos, Consumer<Bytes> onBytes, Consumer<GfsException> onFailure) {
+    new Reading(piece, beganNanos, onBytes, onFailure).begin();
   }
 
   /** Asks the chunkserver of this node for its replica's file, as for a read of its last byte. */
@@ -95,7 +101,8 @@ final class ReadPieces {
 
   private void locate(Reading reading) {
     List<Reading> waiting = locating.get(reading.chunk);
-    if (waiting != null) {
+    // A question lasts until the time of its first reader is over: too long for an older one.
+    if (waiting != null && reading.beganNanos - waiting.get(0).beganNanos >= 0) {
       waiting.add(reading);
       return;
     }
@@ -105,6 +112,7 @@ final class ReadPieces {
     int first = reading.chunk.index();
     master.ask(
         reading.piece.path(),
+        reading.beganNanos,
         (self, id) -> new GfsMessage.Locate(self, id, fileId, first, PLACES),
         answer -> {
           List<ChunkPlace> found = ((GfsMessage.Places) answer).chunks();
@@ -117,7 +125,13 @@ final class ReadPieces {
         },
         failure -> {
           locating.remove(reading.chunk, all);
-          all.forEach(waiter -> waiter.fail(failure));
+          for (Reading waiter : all) {
+            if (reading.isLate() && !waiter.isLate()) {
+              locate(waiter);
+            } else {
+              waiter.fail(failure);
+            }
+          }
         });
   }
 
@@ -131,7 +145,7 @@ final class ReadPieces {
     private final ReadPlaces.Chunk chunk;
     private final Consumer<Bytes> onBytes;
     private final Consumer<GfsException> onFailure;
-    private final long beganNanos = world.clock().monotonicNanos();
+    private final long beganNanos;
     private final Deque<Address> untried = new ArrayDeque<>();
 
     /** Answers of this round that may end too soon; they count only if no replica knows better. */
@@ -142,8 +156,10 @@ final class ReadPieces {
     private int damaged;
     private int damagedRounds;
 
-    Reading(Piece piece, Consumer<Bytes> onBytes, Consumer<GfsException> onFailure) {
+    Reading(
+        Piece piece, long beganNanos, Consumer<Bytes> onBytes, Consumer<GfsException> onFailure) {
       this.piece = piece;
+      this.beganNanos = beganNanos;
       this.chunk = piece.chunk();
       this.onBytes = onBytes;
       this.onFailure = onFailure;
@@ -307,12 +323,15 @@ final class ReadPieces {
       if (damaged > 0 && damaged == place.replicas().size()) {
         damagedRounds++;
       }
-      long passed = world.clock().monotonicNanos() - beganNanos;
-      if (damagedRounds >= DAMAGED_ROUNDS || passed >= world.settings().timeLimit().toNanos()) {
+      if (damagedRounds >= DAMAGED_ROUNDS || isLate()) {
         fail(GfsClientRules.unreadable(piece.path(), place, refusal));
       } else {
         calls.pause(this::begin);
       }
+    }
+
+    boolean isLate() {
+      return world.clock().monotonicNanos() - beganNanos >= world.settings().timeLimit().toNanos();
     }
 
     void fail(GfsException failure) {

@@ -286,6 +286,7 @@ final class RecordAppender {
     ReadPlaces.Chunk place = new ReadPlaces.Chunk(file.fileId(), chunk);
     reader.read(
         new ReadPieces.Piece(path, place, offset, GfsLimits.PIECE, false),
+        batch.get(0).sinceNanos,
         piece -> {
           scanner.add(piece.bytes());
           long end = offset + piece.bytes().length;

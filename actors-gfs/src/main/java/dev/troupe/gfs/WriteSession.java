@@ -226,6 +226,7 @@ final class WriteSession {
     int chunk = parts.getFirst().data.chunk();
     master.ask(
         path,
+        progressNanos,
         (self, id) -> new GfsMessage.AskLease(self, id, file.fileId(), chunk, failedVersion),
         this::leased,
         this::fail);
