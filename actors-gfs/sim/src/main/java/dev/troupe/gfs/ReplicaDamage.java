@@ -226,8 +226,11 @@ final class ReplicaDamage {
     victim.restart();
   }
 
+  /** A disk that works again counts only when its chunkserver has taken it back. */
   private boolean hasAllDisks(String server) {
-    return world.chunkServers.disks(server).stream().allMatch(disk -> disk.health == Health.GOOD);
+    ChunkServerStatus status = world.chunkServers.status(server);
+    return status.disks().stream().noneMatch(disk -> disk.failed())
+        && world.chunkServers.disks(server).stream().allMatch(disk -> disk.health == Health.GOOD);
   }
 
   Counts exercised() {

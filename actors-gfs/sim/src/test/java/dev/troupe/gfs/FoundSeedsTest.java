@@ -32,4 +32,11 @@ class FoundSeedsTest {
   void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADeadDisk(long seed) throws Exception {
     GfsSimulationTest.run(seed);
   }
+
+  @ParameterizedTest
+  @ValueSource(longs = 4700809)
+  void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADiskThatIsNotTakenBackYet(long seed)
+      throws Exception {
+    GfsSimulationTest.run(seed);
+  }
 }
