@@ -72,6 +72,8 @@ final class SimBalancer {
     // A chunk that lacks a replica is copied, not moved, which Audit.awaitReplicas demands next.
     Map<Long, List<String>> holders = holders(movable);
     movable.removeIf(handle -> holders.get(handle).size() < replication.getOrDefault(handle, 0));
+    // With an empty replica nothing was acknowledged, and a move would copy nothing.
+    movable.removeIf(handle -> holders.get(handle).stream().anyMatch(at -> isEmpty(at, handle)));
     for (long handle : movable) {
       int bytes = FoundReplica.of(files, handle).bytes().length;
       double left = (double) (from.usedBytes() - bytes - SLACK) / room(from);
@@ -79,6 +81,14 @@ final class SimBalancer {
         throw world.sim.failure(Rule.BALANCED, from + " could give " + handle + " to " + to);
       }
     }
+  }
+
+  private boolean isEmpty(String server, long handle) {
+    FoundReplica replica = FoundReplica.of(world.sim.node(server).files(), handle);
+    return replica != null
+        && replica.intact()
+        && replica.bytes().length == 0
+        && world.watch.acknowledged(handle).isEmpty();
   }
 
   private static long room(ChunkServerUsage server) {

@@ -39,4 +39,10 @@ class FoundSeedsTest {
       throws Exception {
     GfsSimulationTest.run(seed);
   }
+
+  @ParameterizedTest
+  @ValueSource(longs = 4700900)
+  void theJudgeDemandsNoMoveOfAChunkWhoseOnlyAppendWasInterrupted(long seed) throws Exception {
+    GfsSimulationTest.run(seed);
+  }
 }
