@@ -6,8 +6,9 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import dev.troupe.gfs.GfsMessage.BytesToVerify;
 import dev.troupe.kryo.KryoLengths;
+import dev.troupe.net.LentBytes;
 
-/** Reads into one of the {@link PieceArrays}. The bytes come last, to be sent from their file. */
+/** The bytes come last, to be sent from their file, and are received without a copy. */
 final class BytesToVerifySerializer extends Serializer<BytesToVerify> {
   @Override
   public void write(Kryo kryo, Output output, BytesToVerify message) {
@@ -18,7 +19,7 @@ final class BytesToVerifySerializer extends Serializer<BytesToVerify> {
     for (int sum : message.sums()) {
       output.writeInt(sum);
     }
-    KryoLengths.writeBytes(output, message.bytes());
+    KryoLengths.writeBytes(output, message.bytes().toArray());
   }
 
   @Override
@@ -30,8 +31,9 @@ final class BytesToVerifySerializer extends Serializer<BytesToVerify> {
     for (int block = 0; block < sums.length; block++) {
       sums[block] = input.readInt();
     }
-    byte[] bytes = PieceArrays.take(KryoLengths.check(input, input.readVarInt(true) - 1, 1));
-    input.readBytes(bytes);
+    LentBytes bytes =
+        LentBytes.read(input, KryoLengths.check(input, input.readVarInt(true) - 1, 1));
+
     return new BytesToVerify(id, length, torn, sums, bytes);
   }
 }

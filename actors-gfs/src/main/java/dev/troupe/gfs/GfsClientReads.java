@@ -56,9 +56,14 @@ final class GfsClientReads {
 
   private CompletionStage<GfsMessage.Bytes> readPiece(
       String path, FileStatus file, ReadRules.Piece piece, boolean whole) {
+    return readPiece(path, file, piece, whole, null);
+  }
+
+  private CompletionStage<GfsMessage.Bytes> readPiece(
+      String path, FileStatus file, ReadRules.Piece piece, boolean whole, ScanPiece scan) {
     ReadPlaces.Chunk chunk = new ReadPlaces.Chunk(file.fileId(), piece.chunk());
     ReadPieces.Piece wanted =
-        new ReadPieces.Piece(path, chunk, piece.offset(), piece.most(), whole);
+        new ReadPieces.Piece(path, chunk, piece.offset(), piece.most(), whole, scan);
     return client.call(path, replyTo -> new GfsClient.ReadForCaller(wanted, replyTo));
   }
 
@@ -131,22 +136,49 @@ final class GfsClientReads {
       return CompletableFuture.failedFuture(GfsClientRules.notOfKind(file.path(), file.kind()));
     }
     ReadRules.check(offset, length);
-    Iterator<ReadRules.Piece> pieces = ReadRules.pieces(file, offset, length);
-    ReadRules.Piece first = pieces.hasNext() ? pieces.next() : null;
-    if (first != null && !pieces.hasNext()) {
-      return readPiece(file.path(), file, first, true).thenApply(read -> lend(read, reader));
-    }
-    return client.plain(
-        Source.fromIterator(() -> ReadRules.pieces(file, offset, length))
-            .mapAsync(
-                client.settings.readAhead(), piece -> readPiece(file.path(), file, piece, true))
-            .runForeach(read -> lend(read, reader), client.system));
+    CompletableFuture<Done> result = new CompletableFuture<>();
+    scanNext(file, new FileScan(file, offset, length, reader), result);
+    return result;
   }
 
-  private static Done lend(GfsMessage.Bytes read, Consumer<ByteBuffer> reader) {
-    reader.accept(ByteBuffer.wrap(read.bytes()));
-    PieceArrays.giveBack(read.bytes());
-    return Done.getInstance();
+  /** Asks for one piece at a time, for as long as the bytes come from files on this machine. */
+  private void scanNext(FileStatus file, FileScan scan, CompletableFuture<Done> result) {
+    Iterator<ReadRules.Piece> rest = scan.rest();
+    if (!rest.hasNext()) {
+      scan.end(null, result);
+      return;
+    }
+    ScanPiece piece = new ScanPiece(scan, rest.next(), true);
+    readPiece(file.path(), file, piece.range, true, piece)
+        .thenAccept(
+            read -> {
+              if (!piece.show(read) || !scan.rest().hasNext()) {
+                scan.end(null, result);
+              } else if (piece.suggestsFile(read)) {
+                // Not on this stack, which would grow with each answer that is there at once.
+                client.system.executionContext().execute(() -> scanNext(file, scan, result));
+              } else {
+                scanAhead(file, scan).whenComplete((done, failed) -> scan.end(failed, result));
+              }
+            })
+        .exceptionally(
+            failure -> {
+              scan.end(failure, result);
+              return null;
+            });
+  }
+
+  private CompletionStage<Done> scanAhead(FileStatus file, FileScan scan) {
+    return client.plain(
+        Source.fromIterator(scan::rest)
+            .map(range -> new ScanPiece(scan, range, false))
+            .mapAsync(
+                client.settings.readAhead(),
+                piece ->
+                    readPiece(file.path(), file, piece.range, true, piece)
+                        .thenApply(read -> Pair.create(piece, read)))
+            .takeWhile(read -> read.first().show(read.second()))
+            .run(client.system));
   }
 
   CompletionStage<Optional<LocalReplica>> ownReplica(FileStatus file, int chunk) {

@@ -4,6 +4,7 @@ import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
+import dev.troupe.net.LentBytes;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -449,7 +450,7 @@ public sealed interface GfsMessage extends KryoMessage {
    * @param bytes must stay the last component, see {@link dev.troupe.net.Network#sendFromFile}
    */
   @InternalApi
-  record BytesToVerify(long id, long length, boolean torn, int[] sums, byte[] bytes)
+  record BytesToVerify(long id, long length, boolean torn, int[] sums, LentBytes bytes)
       implements Answer, Bulk {}
 
   /**

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class LocalReads {
 
   /** For fewer bytes, the checksums of a whole chunk are not worth fetching. */
-  private static final int LEAST = 4 * GfsLimits.BLOCK;
+  static final int LEAST = 4 * GfsLimits.BLOCK;
 
   /** With chunks of 64 MiB, their checksums take 1 MiB. */
   private static final int MOST_KNOWN = 256;
@@ -107,6 +107,10 @@ final class LocalReads {
 
   private static Answer answer(long id, LocalReplica replica, ReadPieces.Piece piece) {
     try {
+      if (piece.scan() != null && piece.scan().isNext) {
+        piece.scan().showFrom(replica);
+        return new Bytes(id, new byte[0], replica.length(), false);
+      }
       byte[] bytes = replica.read(piece.offset(), PieceArrays.take(piece.most()));
       return new Bytes(id, bytes, replica.length(), false);
     } catch (IOException | RuntimeException failed) {

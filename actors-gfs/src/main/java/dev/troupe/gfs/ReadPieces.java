@@ -7,6 +7,7 @@ import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.gfs.disk.Unverified;
 import dev.troupe.net.Address;
+import dev.troupe.net.LentBytes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,8 +53,14 @@ final class ReadPieces {
    * @param path for the message of a failure
    * @param most bytes at most; 0 to learn the chunk's length alone
    * @param whole whether all these bytes must be there: a replica that ends sooner is damaged
+   * @param scan null unless the piece is read for a scan
    */
-  record Piece(String path, ReadPlaces.Chunk chunk, long offset, int most, boolean whole) {}
+  record Piece(
+      String path, ReadPlaces.Chunk chunk, long offset, int most, boolean whole, ScanPiece scan) {
+    Piece(String path, ReadPlaces.Chunk chunk, long offset, int most, boolean whole) {
+      this(path, chunk, offset, most, whole, null);
+    }
+  }
 
   /** Reads one piece. */
   void read(Piece piece, Consumer<Bytes> onBytes, Consumer<GfsException> onFailure) {
@@ -237,8 +244,8 @@ final class ReadPieces {
           new GfsClientCalls.Call() {
             @Override
             public void onAnswer(Answer answer) {
-              if (answer instanceof Bytes) {
-                ended(server, Optional.of(answer));
+              if (answer instanceof Bytes bytes) {
+                succeeded(server, bytes);
               } else {
                 local.pause(server);
                 ask(server, false); // So the chunkserver learns of any damage (§5.2).
@@ -289,11 +296,23 @@ final class ReadPieces {
      * which by verifying them itself, and so it learns of the damage (§5.2).
      */
     private void verify(Address server, BytesToVerify got) {
-      if (Unverified.fit(piece.offset(), got.bytes(), got.sums())) {
-        ended(server, Optional.of(new Bytes(got.id(), got.bytes(), got.length(), got.torn())));
-      } else {
+      LentBytes lent = got.bytes();
+      if (!Unverified.fit(piece.offset(), lent.buffer(), got.sums())) {
+        lent.close();
         ask(server, false);
+      } else if (piece.scan() != null && lent.buffer().limit() == piece.most()) {
+        piece.scan().keep(lent);
+        succeeded(server, new Bytes(got.id(), new byte[0], got.length(), false));
+      } else {
+        byte[] bytes = lent.toArray();
+        lent.close();
+        ended(server, Optional.of(new Bytes(got.id(), bytes, got.length(), got.torn())));
       }
+    }
+
+    private void succeeded(Address server, Bytes answer) {
+      silent.remove(server.node());
+      onBytes.accept(answer);
     }
 
     private void ended(Address server, Optional<Answer> answer) {

@@ -9,6 +9,7 @@ import dev.troupe.gfs.disk.StoredReplica;
 import dev.troupe.gfs.disk.StoredReplica.Found;
 import dev.troupe.gfs.disk.Unverified;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.net.LentBytes;
 import java.util.function.Function;
 
 /** Answers those who read a replica: clients, and chunkservers that copy it. */
@@ -97,7 +98,8 @@ final class ReplicaReads {
   private void answer(Read read, Unverified part, boolean torn) {
     count(part.count());
     Function<byte[], KryoMessage> answer =
-        bytes -> new BytesToVerify(read.id(), part.length(), torn, part.sums(), bytes);
+        bytes ->
+            new BytesToVerify(read.id(), part.length(), torn, part.sums(), new LentBytes(bytes));
     if (part.inFile() == null) {
       world.send(read.replyTo(), answer.apply(part.bytes()));
     } else {

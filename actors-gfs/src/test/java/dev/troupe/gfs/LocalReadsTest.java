@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.disk.Checksums;
@@ -9,6 +10,8 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.io.IOException;
+import java.nio.BufferOverflowException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -112,6 +115,47 @@ class LocalReadsTest {
   @Test
   void theSettingTurnsThemOff() {
     assertThat(askedByTwoReads("off")).containsExactly("bytes", "bytes");
+  }
+
+  @Test
+  void aScanTakesAllFromTheFileWithoutACopy() {
+    try (Gfs gfs = connect("on")) {
+      assertScan(gfs);
+      gfs.scan(FILE, 0, LENGTH, bytes -> assertThat(bytes.isDirect()).isTrue())
+          .toCompletableFuture()
+          .join();
+    }
+    assertThat(node.asked).containsExactly("file");
+  }
+
+  @Test
+  void aScanThatMeetsABadBlockGoesOnThroughTheChunkserver_5_2() throws IOException {
+    for (int at = 0; at < LENGTH; at += 6 * GfsLimits.BLOCK) {
+      byte[] rotten = content.clone();
+      rotten[at] ^= 1;
+      Files.write(replica, rotten);
+      node.asked.clear();
+      try (Gfs gfs = connect("on")) {
+        assertScan(gfs);
+      }
+      assertThat(node.asked).startsWith("file", "verified bytes");
+    }
+  }
+
+  @Test
+  void whatAScansReaderThrowsIsNotBlamedOnTheFile() {
+    try (Gfs gfs = connect("on")) {
+      var scan = gfs.scan(FILE, 0, LENGTH, ByteBuffer.allocate(1)::put).toCompletableFuture();
+      assertThatThrownBy(scan::join).hasCauseInstanceOf(BufferOverflowException.class);
+      assertScan(gfs);
+    }
+    assertThat(node.asked).containsExactly("file");
+  }
+
+  private void assertScan(Gfs gfs) {
+    ByteBuffer seen = ByteBuffer.allocate(LENGTH);
+    gfs.scan(FILE, 5, LENGTH, seen::put).toCompletableFuture().join();
+    assertThat(seen.flip()).isEqualTo(ByteBuffer.wrap(content, 5, LENGTH - 5));
   }
 
   private List<String> askedByTwoReads(String setting) {

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -37,6 +38,15 @@ public record LocalReplica(String folder, long handle, long length, int[] sums) 
     try (InputStream range = new Range(offset, bytes.length, BLOCKS.get())) {
       range.readNBytes(bytes, 0, bytes.length);
       return bytes;
+    }
+  }
+
+  /**
+   * The same without a copy: the reader gets the verified parts with their offsets, in one buffer.
+   */
+  public void show(long offset, long count, ObjLongConsumer<ByteBuffer> reader) throws IOException {
+    try (Range range = new Range(offset, count, BLOCKS.get())) {
+      range.show(reader);
     }
   }
 
@@ -86,6 +96,14 @@ public record LocalReplica(String folder, long handle, long length, int[] sums) 
       blocks.get(bytes, offset, count);
       position += count;
       return count;
+    }
+
+    void show(ObjLongConsumer<ByteBuffer> reader) throws IOException {
+      for (; position < end; position = verified) {
+        readBlocks(blockStart(position));
+        int count = (int) (Math.min(verified, end) - position);
+        reader.accept(blocks.slice(blocks.position(), count), position);
+      }
     }
 
     private void readBlocks(long at) throws IOException {

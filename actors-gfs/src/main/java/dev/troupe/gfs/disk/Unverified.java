@@ -2,6 +2,8 @@ package dev.troupe.gfs.disk;
 
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.net.FileBytes;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -21,16 +23,18 @@ public record Unverified(byte[] bytes, FileBytes inFile, int[] sums, long length
   }
 
   /** Whether bytes that stand at this offset of a replica fit such sums, and none is missing. */
-  public static boolean fit(long offset, byte[] bytes, int[] sums) {
+  public static boolean fit(long offset, ByteBuffer bytes, int[] sums) {
     int from = 0;
     for (int sum : sums) {
       int room = GfsLimits.BLOCK - (int) ((offset + from) % GfsLimits.BLOCK);
-      int count = Math.min(room, bytes.length - from);
-      if (count == 0 || Checksums.of(bytes, from, count) != sum) {
+      int count = Math.min(room, bytes.limit() - from);
+      CRC32C found = new CRC32C();
+      found.update(bytes.slice(from, count));
+      if (count == 0 || (int) found.getValue() != sum) {
         return false;
       }
       from += count;
     }
-    return from == bytes.length;
+    return from == bytes.limit();
   }
 }

@@ -9,6 +9,7 @@ import dev.troupe.net.FileBytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -70,12 +71,12 @@ class UnverifiedTest {
       byte[] got = sent(part);
       assertThat(got)
           .isEqualTo(Arrays.copyOfRange(bytes, offset, Math.min(bytes.length, offset + most)));
-      assertThat(Unverified.fit(offset, got, part.sums())).isTrue();
+      assertThat(fit(offset, got, part.sums())).isTrue();
       for (int other : new int[] {0, BLOCK - offset % BLOCK, got.length - 1, got.length + 1}) {
-        assertThat(Unverified.fit(offset, Arrays.copyOf(got, other), part.sums())).isFalse();
+        assertThat(fit(offset, Arrays.copyOf(got, other), part.sums())).isFalse();
       }
       got[random.nextInt(got.length)] ^= 1;
-      assertThat(Unverified.fit(offset, got, part.sums())).isFalse();
+      assertThat(fit(offset, got, part.sums())).isFalse();
     }
     assertThat(replica.readUnverified(1, BLOCK)).isNull();
     assertThat(replica.readUnverified(bytes.length, BLOCK)).isNull();
@@ -87,7 +88,7 @@ class UnverifiedTest {
       file.write(~bytes[0]);
     }
     Unverified part = replica.readUnverified(0, PIECE);
-    assertThat(Unverified.fit(0, sent(part), part.sums())).isFalse();
+    assertThat(fit(0, sent(part), part.sums())).isFalse();
     assertThatThrownBy(() -> replica.readUnverified(5, PIECE)).isInstanceOf(DamagedException.class);
     assertThat(replica.readUnverified(BLOCK, PIECE)).as("of a damaged replica").isNull();
   }
@@ -115,7 +116,7 @@ class UnverifiedTest {
     append(new byte[500]);
     store.delete(replica);
     assertThat(sent(part)).isEqualTo(bytes);
-    assertThat(Unverified.fit(0, bytes, part.sums())).isTrue();
+    assertThat(fit(0, bytes, part.sums())).isTrue();
     store.checkFolder();
     assertThat(((CachedBytes) part.inFile()).file().isOpen()).isFalse();
   }
@@ -128,7 +129,11 @@ class UnverifiedTest {
     replica.cut(bytes.length - 10);
     assertThatThrownBy(() -> sent(cut)).hasMessage("the file was cut");
     append(new byte[10]);
-    assertThat(Unverified.fit(0, sent(replaced), replaced.sums())).isFalse();
+    assertThat(fit(0, sent(replaced), replaced.sums())).isFalse();
     assertThat(replica.damage()).isNull();
+  }
+
+  private static boolean fit(long offset, byte[] bytes, int[] sums) {
+    return Unverified.fit(offset, ByteBuffer.wrap(bytes), sums);
   }
 }

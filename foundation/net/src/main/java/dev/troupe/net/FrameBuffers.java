@@ -23,9 +23,13 @@ final class FrameBuffers {
   /** Two windows of a writer of GFS. */
   static final int MOST_KEPT = 16;
 
+  /** So many more may be held as {@link LentBytes}, so slow readers leave the others free. */
+  static final int MOST_LENT = 16;
+
   // Guarded by this. The last one released is the likeliest to be in the processor's cache.
   private final Deque<ByteBuffer> idle = new ArrayDeque<>();
   private int made;
+  private int lent;
 
   /** An empty buffer for exactly so many bytes. */
   ByteBuf take(int size) {
@@ -35,7 +39,7 @@ final class FrameBuffers {
 
   /** An empty one of the kept buffers, for up to {@link #LARGE} bytes; null if all are in use. */
   synchronized ByteBuf kept(int size) {
-    if (idle.isEmpty() && made < MOST_KEPT) {
+    if (idle.isEmpty() && made < MOST_KEPT + lent) {
       idle.push(ByteBuffer.allocateDirect(LARGE));
       made++;
     }
@@ -46,12 +50,31 @@ final class FrameBuffers {
     idle.push(memory);
   }
 
-  private final class Kept extends UnpooledDirectByteBuf {
+  final class Kept extends UnpooledDirectByteBuf {
     private final ByteBuffer memory;
 
     Kept(ByteBuffer memory, int size) {
       super(PooledByteBufAllocator.DEFAULT, memory.slice(0, size), size);
       this.memory = memory;
+    }
+
+    /** Keeps the memory until {@link #endLoan}; false if too much is lent. */
+    boolean lend() {
+      synchronized (FrameBuffers.this) {
+        if (lent == MOST_LENT) {
+          return false;
+        }
+        lent++;
+      }
+      retain();
+      return true;
+    }
+
+    void endLoan() {
+      release();
+      synchronized (FrameBuffers.this) {
+        lent--;
+      }
     }
 
     @Override

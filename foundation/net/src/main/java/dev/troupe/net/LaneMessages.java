@@ -101,6 +101,8 @@ record LaneMessages(KryoCodec codec, FrameBuffers buffers, int mostBytes) {
    * @throws KryoFormatException if there is none
    */
   Object decode(ByteBuf frame) {
-    return codec.read(frame.nioBuffer());
+    return frame instanceof FrameBuffers.Kept
+        ? LentBytes.decode(frame, () -> codec.read(frame.nioBuffer()))
+        : codec.read(frame.nioBuffer());
   }
 }
