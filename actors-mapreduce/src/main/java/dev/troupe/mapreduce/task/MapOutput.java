@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.task.sort.Run;
 import dev.troupe.mapreduce.task.sort.SortSettings;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
+import java.util.function.IntSupplier;
 
 /** What a mapper emits, on its way into the sorter. */
 final class MapOutput implements MapSink {
@@ -22,7 +23,7 @@ final class MapOutput implements MapSink {
   private final Partitioner<Object> partitioner;
 
   /** Null if the key's hash decides. */
-  private final PairSorter.KeyPartition partition;
+  private final IntSupplier partition;
 
   private final CombinerCalls combiner;
   private final PairSorter sorter;
@@ -56,7 +57,7 @@ final class MapOutput implements MapSink {
     partitions = task.job().reducers();
     partitioner = classes.partitioner().orElse(null);
     if (partitioner instanceof RangePartitioner<?> ranges) {
-      partition = hash -> ranges.partitionOfBytes(keyBytes, partitions);
+      partition = () -> ranges.partitionOfBytes(keyBytes, partitions);
     } else {
       partition = partitioner == null ? null : this::byPartitioner;
     }
@@ -141,7 +142,7 @@ final class MapOutput implements MapSink {
       if (partition == null) {
         counts = sorter.add(keyBytes, valueBytes);
       } else {
-        sorter.add(keyBytes, valueBytes, partition);
+        sorter.addTo(partition.getAsInt(), keyBytes, valueBytes);
       }
     } catch (RuntimeException e) {
       throw lost(e);
@@ -164,7 +165,7 @@ final class MapOutput implements MapSink {
     }
   }
 
-  private int byPartitioner(int hash) {
+  private int byPartitioner() {
     int chosen = partitioner.partition(key, partitions);
     if (chosen < 0 || chosen >= partitions) {
       throw new IllegalArgumentException(

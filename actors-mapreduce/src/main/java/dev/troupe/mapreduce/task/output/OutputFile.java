@@ -1,10 +1,10 @@
 package dev.troupe.mapreduce.task.output;
 
+import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A file that is written from its beginning to its end, in large pieces. */
@@ -15,7 +15,7 @@ final class OutputFile implements AutoCloseable {
 
   OutputFile(Path file, OutputPacking packing) {
     try {
-      out = packing.around(Files.newOutputStream(file));
+      out = packing.around(new AlignedOutput(file));
     } catch (IOException e) {
       throw FaultException.disk(e);
     }

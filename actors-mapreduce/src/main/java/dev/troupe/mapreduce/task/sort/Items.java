@@ -45,6 +45,16 @@ final class Items {
 
   /** The length of the item that begins at this place. */
   static int length(byte[] items, int place) {
+    // Most heads have one or two bytes, for which entering a loop costs more than running it.
+    int first = items[place];
+    if (first >= 0) {
+      return first >>> 1;
+    }
+    int second = items[place + 1];
+    return second >= 0 ? (second << 6) | ((first & 0x7f) >>> 1) : lengthOfLarge(items, place);
+  }
+
+  private static int lengthOfLarge(byte[] items, int place) {
     int at = place;
     int part = items[at];
     int head = part & 0x7f;

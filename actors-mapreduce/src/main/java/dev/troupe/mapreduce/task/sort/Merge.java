@@ -93,13 +93,25 @@ final class Merge implements Values {
     advance(best);
     for (int node = (segments.length + best) >>> 1; node > 0; node >>>= 1) {
       int other = losers[node];
-      if (isBefore(other, best)) {
-        losers[node] = best;
-        best = other;
-      }
+      // Without a branch, which the processor would guess wrong every other time.
+      int swap = (other ^ best) & winsMask(other, best);
+      losers[node] = other ^ swap;
+      best ^= swap;
     }
     winner = best;
     withinKey = prefixes[best] == keyPrefix && !ended[best] && winnerHasKey();
+  }
+
+  /** All ones if {@link #isBefore}, else 0. */
+  private int winsMask(int one, int other) {
+    long a = prefixes[one];
+    long b = prefixes[other];
+    if (a == b) {
+      return isBefore(one, other) ? -1 : 0;
+    }
+    long difference = a - b;
+    // The sign of the difference, inverted if that has overflowed.
+    return (int) ((difference ^ ((a ^ b) & (difference ^ a))) >> (Long.SIZE - 1));
   }
 
   private boolean winnerHasKey() {

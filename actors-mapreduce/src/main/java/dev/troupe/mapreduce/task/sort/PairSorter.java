@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Takes pairs in any order and leaves one sorted run: in memory as long as they fit, else by way of
@@ -64,7 +65,20 @@ public final class PairSorter {
   /** Takes a pair, of which it copies the bytes. */
   public void add(ByteSink key, ByteSink value, KeyPartition partition) {
     int hash = KeyHash.of(key.array(), key.length());
-    int chosen = partition.of(hash);
+    addHashed(key, value, hash, partition.of(hash));
+  }
+
+  /** The same if the partition needs no hash, which is then made only for a combiner. */
+  @InternalApi
+  public void addTo(int partition, ByteSink key, ByteSink value) {
+    if (combiner == null) {
+      store(key, value, 0, partition);
+    } else {
+      addHashed(key, value, KeyHash.of(key.array(), key.length()), partition);
+    }
+  }
+
+  private void addHashed(ByteSink key, ByteSink value, int hash, int chosen) {
     if (combiner != null && PairBatch.takes(key, value)) {
       batch.add(key, value, hash, chosen);
       if (batch.isFull()) {

@@ -1,10 +1,9 @@
 package dev.troupe.mapreduce.task.sort;
 
+import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.FaultException;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ final class RunWriter implements AutoCloseable {
   RunWriter(Path file, boolean deflate) {
     this.file = file;
     try {
-      out = new BufferedOutputStream(Files.newOutputStream(file), 2 * SegmentWriter.BLOCK);
+      out = new AlignedOutput(file);
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
