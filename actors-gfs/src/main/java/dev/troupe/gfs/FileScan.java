@@ -1,8 +1,12 @@
 package dev.troupe.gfs;
 
+import dev.troupe.net.LentBytes;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
@@ -11,17 +15,35 @@ import org.apache.pekko.Done;
  * replica fails halfway, or a disk gives bytes after another replica has stood in for it.
  */
 final class FileScan {
+  /** At most. */
+  final long bytesPerChunk;
+
   private final long chunkSize;
   private final long end;
   private final Consumer<ByteBuffer> reader;
+  private final Set<LentBytes> held = ConcurrentHashMap.newKeySet();
   private long position;
-  private Throwable failure;
+  private volatile Throwable failure;
 
   FileScan(FileStatus file, long offset, long length, Consumer<ByteBuffer> reader) {
     this.chunkSize = file.chunkSize();
     this.position = Math.min(offset, file.length());
     this.end = position + Math.min(length, file.length() - position);
     this.reader = reader;
+    this.bytesPerChunk = Math.min(chunkSize, end - position);
+  }
+
+  /** These bytes go back to the lane if the scan fails before their turn. */
+  void hold(LentBytes bytes) {
+    held.add(bytes);
+    if (failure != null) {
+      release(bytes);
+    }
+  }
+
+  void release(LentBytes bytes) {
+    held.remove(bytes);
+    bytes.close();
   }
 
   /** The pieces that the reader has not seen; none after a failure. */
@@ -67,7 +89,9 @@ final class FileScan {
     if (first == null) {
       result.complete(Done.getInstance());
     } else {
-      result.completeExceptionally(first);
+      held.forEach(this::release);
+      boolean wrapped = first instanceof CompletionException && first.getCause() != null;
+      result.completeExceptionally(wrapped ? first.getCause() : first);
     }
   }
 }

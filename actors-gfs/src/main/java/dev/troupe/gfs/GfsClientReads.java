@@ -154,7 +154,7 @@ final class GfsClientReads {
             read -> {
               if (!piece.show(read) || !scan.rest().hasNext()) {
                 scan.end(null, result);
-              } else if (piece.suggestsFile(read)) {
+              } else if (piece.cameFromFile(read)) {
                 // Not on this stack, which would grow with each answer that is there at once.
                 client.system.executionContext().execute(() -> scanNext(file, scan, result));
               } else {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class LocalReads {
 
   /** For fewer bytes, the checksums of a whole chunk are not worth fetching. */
-  static final int LEAST = 4 * GfsLimits.BLOCK;
+  private static final int LEAST = 4 * GfsLimits.BLOCK;
 
   /** With chunks of 64 MiB, their checksums take 1 MiB. */
   private static final int MOST_KNOWN = 256;
@@ -68,8 +68,9 @@ final class LocalReads {
 
   /** Whether to read this piece from the file of that chunkserver. */
   boolean suits(Address server, ReadPieces.Piece piece) {
+    long wanted = piece.scan() == null ? piece.most() : piece.scan().wanted();
     hanging &= underWay.get() > 0;
-    if (hanging || !world.settings().localReads() || !piece.whole() || piece.most() < LEAST) {
+    if (hanging || !world.settings().localReads() || !piece.whole() || wanted < LEAST) {
       return false;
     }
     Long until = pausedUntil.get(server.node());
@@ -105,10 +106,10 @@ final class LocalReads {
         });
   }
 
-  private static Answer answer(long id, LocalReplica replica, ReadPieces.Piece piece) {
+  private Answer answer(long id, LocalReplica replica, ReadPieces.Piece piece) {
     try {
       if (piece.scan() != null && piece.scan().isNext) {
-        piece.scan().showFrom(replica);
+        piece.scan().showFrom(replica, world.clock());
         return new Bytes(id, new byte[0], replica.length(), false);
       }
       byte[] bytes = replica.read(piece.offset(), PieceArrays.take(piece.most()));

@@ -2,6 +2,7 @@ package dev.troupe.gfs;
 
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.net.LentBytes;
+import dev.troupe.net.NodeClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -10,8 +11,10 @@ import java.nio.ByteBuffer;
  * the lane, and the read is then answered with no bytes.
  */
 final class ScanPiece {
-  /** A scan keeps a file's thread for so many bytes, as many as other readers have under way. */
-  private static final int FROM_FILE = 8 * GfsLimits.PIECE;
+  /**
+   * A scan then leaves a file's thread to others. A slow reader must not look like a hanging disk.
+   */
+  private static final long TURN_NANOS = 5_000_000;
 
   final ReadRules.Piece range;
 
@@ -27,31 +30,43 @@ final class ScanPiece {
     this.isNext = isNext;
   }
 
-  /** Shows the next piece, and some after it, while their blocks are in the processor's cache. */
-  void showFrom(LocalReplica replica) throws IOException {
+  /** The size of the read, as far as the choice between file and socket goes. */
+  long wanted() {
+    return isNext ? scan.bytesPerChunk : range.most();
+  }
+
+  /** Shows bytes from this piece on, while their blocks are in the processor's cache. */
+  void showFrom(LocalReplica replica, NodeClock clock) throws IOException {
     // The replica may have grown since its checksums came.
     long known = Math.min(replica.length(), scan.endIn(range.chunk())) - range.offset();
-    long count = Math.max(range.most(), Math.min(FROM_FILE, known));
-    replica.show(range.offset(), count, (bytes, at) -> scan.show(range.chunk(), at, bytes));
+    long began = clock.monotonicNanos();
+    replica.show(
+        range.offset(),
+        Math.max(range.most(), known),
+        (bytes, at) ->
+            scan.show(range.chunk(), at, bytes) && clock.monotonicNanos() - began < TURN_NANOS);
   }
 
   /** Holds the bytes until it is their turn. */
   void keep(LentBytes bytes) {
     kept = bytes;
+    scan.hold(bytes);
   }
 
-  /** Whether the next piece may come from a file. A short one within a chunk never does itself. */
-  boolean suggestsFile(GfsMessage.Bytes answer) {
-    boolean fromFile = kept == null && answer.bytes().length == 0;
-    return fromFile || (range.offset() > 0 && range.most() < LocalReads.LEAST);
+  boolean cameFromFile(GfsMessage.Bytes answer) {
+    return kept == null && answer.bytes().length == 0;
   }
 
   /** Shows what the read has brought; false if the scan has failed. */
   boolean show(GfsMessage.Bytes answer) {
-    try (LentBytes lent = kept) {
+    LentBytes lent = kept;
+    try {
       ByteBuffer bytes = lent == null ? ByteBuffer.wrap(answer.bytes()) : lent.buffer();
       return scan.show(range.chunk(), range.offset(), bytes);
     } finally {
+      if (lent != null) {
+        scan.release(lent);
+      }
       PieceArrays.giveBack(answer.bytes());
     }
   }

@@ -2,10 +2,10 @@ package dev.troupe.gfs;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Test;
 
@@ -30,10 +30,11 @@ class FileScanTest {
   @Test
   void aDiskThatAnswersAfterTheFailureDoesNotReachTheReader() {
     CompletableFuture<Done> result = new CompletableFuture<>();
-    scan.end(new IOException("late"), result);
+    IOException cause = new IOException("late");
+    scan.end(new CompletionException(cause), result);
 
     assertThat(scan.show(0, 1, US_ASCII.encode("b"))).isFalse();
     assertThat(seen).isEmpty();
-    assertThatThrownBy(result::join).hasRootCauseMessage("late");
+    assertThat(result.handle((done, failure) -> failure)).isCompletedWithValue(cause);
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -148,6 +149,16 @@ class LocalReadsTest {
       var scan = gfs.scan(FILE, 0, LENGTH, ByteBuffer.allocate(1)::put).toCompletableFuture();
       assertThatThrownBy(scan::join).hasCauseInstanceOf(BufferOverflowException.class);
       assertScan(gfs);
+    }
+    assertThat(node.asked).containsExactly("file");
+  }
+
+  @Test
+  void aSlowReaderIsNotTakenForAHangingDisk() {
+    try (Gfs gfs = connect("on, server-wait = 2s")) {
+      gfs.scan(FILE, 0, LENGTH, bytes -> LockSupport.parkNanos(bytes.remaining() * 800L))
+          .toCompletableFuture()
+          .join();
     }
     assertThat(node.asked).containsExactly("file");
   }

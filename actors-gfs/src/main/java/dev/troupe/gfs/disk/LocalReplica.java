@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.ObjLongConsumer;
+import java.util.function.BiPredicate;
 import java.util.zip.CRC32C;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -42,9 +42,11 @@ public record LocalReplica(String folder, long handle, long length, int[] sums) 
   }
 
   /**
-   * The same without a copy: the reader gets the verified parts with their offsets, in one buffer.
+   * The same without a copy: the reader gets the verified parts with their offsets, in one buffer,
+   * until it answers false.
    */
-  public void show(long offset, long count, ObjLongConsumer<ByteBuffer> reader) throws IOException {
+  public void show(long offset, long count, BiPredicate<ByteBuffer, Long> reader)
+      throws IOException {
     try (Range range = new Range(offset, count, BLOCKS.get())) {
       range.show(reader);
     }
@@ -98,11 +100,13 @@ public record LocalReplica(String folder, long handle, long length, int[] sums) 
       return count;
     }
 
-    void show(ObjLongConsumer<ByteBuffer> reader) throws IOException {
+    void show(BiPredicate<ByteBuffer, Long> reader) throws IOException {
       for (; position < end; position = verified) {
         readBlocks(blockStart(position));
         int count = (int) (Math.min(verified, end) - position);
-        reader.accept(blocks.slice(blocks.position(), count), position);
+        if (!reader.test(blocks.slice(blocks.position(), count), position)) {
+          return;
+        }
       }
     }
 
