@@ -68,16 +68,22 @@ public final class LentBytes implements AutoCloseable {
       return bytes.array();
     }
     byte[] copy = new byte[bytes.limit()];
-    bytes.get(0, copy);
-    Reference.reachabilityFence(this);
+    try {
+      bytes.get(0, copy);
+    } finally {
+      Reference.reachabilityFence(this);
+    }
     return copy;
   }
 
   @Override
   public void close() {
-    if (loan != null) {
-      loan.clean();
+    try {
+      if (loan != null) {
+        loan.clean();
+      }
+    } finally {
+      Reference.reachabilityFence(this);
     }
-    Reference.reachabilityFence(this);
   }
 }
