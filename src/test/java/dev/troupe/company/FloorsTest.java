@@ -92,6 +92,10 @@ class FloorsTest {
   private static final DescribedPredicate<JavaClass> SHARED_WITH_A_WRITING_THREAD =
       simpleName("DirectorySnapshotFiles").or(simpleName("TaskLogFolder"));
 
+  /** Orders the calls of a reader between file threads and streams. */
+  private static final DescribedPredicate<JavaClass> SHARED_WITH_A_READING_THREAD =
+      simpleName("FileScan");
+
   /**
    * A module.
    *
@@ -359,7 +363,8 @@ class FloorsTest {
   void behavioursAndTheirRulesLockNothing() {
     noMethods()
         .that()
-        .areDeclaredInClassesThat(PLAYED.and(not(SHARED_WITH_A_WRITING_THREAD)))
+        .areDeclaredInClassesThat(
+            PLAYED.and(not(SHARED_WITH_A_WRITING_THREAD)).and(not(SHARED_WITH_A_READING_THREAD)))
         .should()
         .haveModifier(JavaModifier.SYNCHRONIZED)
         .check(HOUSE);
