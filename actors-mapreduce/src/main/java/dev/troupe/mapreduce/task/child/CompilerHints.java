@@ -12,10 +12,13 @@ final class CompilerHints {
 
   static final List<String> NOT_INLINED =
       Stream.of(
+              "MapOutput::emit",
               "MapOutput::emitAsBytes",
               "ReduceRun$Emitter::emit",
               "CombinerCalls::combine",
               "input.LineReader::next",
+              "input.LineScanner::fill",
+              "input.LineScanner::skipLine",
               "sort.PairSorter::addByHash",
               "sort.PairSorter::storeBatch",
               "sort.RepeatCounts::countWaiting",

@@ -12,6 +12,9 @@ import java.util.Arrays;
  * memory, and its value is not stored at all. The first other value ends the counting, so a key's
  * values keep their order.
  *
+ * <p>The table's frequent keys lie far apart, each in a page of its own. So they get a second entry
+ * in a small table, which stays in the processor's cache and is asked first.
+ *
  * <pre>
  * entry:  the key's first 8 bytes | count, 12 bits | length + 1, 4 bits | 6 more bytes of the key
  * </pre>
@@ -34,8 +37,14 @@ final class RepeatCounts {
   private static final int REST_SHIFT = 16;
   private static final int FIRST_ENTRIES = 16;
 
-  /** So many keys wait, so that the processor fetches their entries side by side. */
-  private static final int BATCH = 256;
+  /** Up to so many keys wait, so that the processor fetches their entries side by side. */
+  private static final int BATCH = 1024;
+
+  /** They take 128 KiB. */
+  private static final int MOST_FREQUENT = 1 << 13;
+
+  /** When the large table has counted a key so often, the count moves to the small one. */
+  private static final int FREQUENT_AFTER = 128;
 
   /** At index n, the lowest n bytes. A table spares a branch that depends on the key. */
   private static final long[] LOW_BYTES = new long[2 * Long.BYTES];
@@ -46,12 +55,13 @@ final class RepeatCounts {
 
   private final Repeats repeats;
   private final int mostEntries;
-  private final long[] waiting = new long[2 * BATCH];
-  private final int[] homes = new int[BATCH];
+  private final long[] waiting;
+
   private final ByteSink key = new ByteSink(ENTRY_BYTES);
   private final ByteSink value = new ByteSink(Long.BYTES);
   private long valueBits;
   private long[] table = new long[2 * FIRST_ENTRIES];
+  private long[] frequent;
   private int waitingLongs;
   private int keys;
   private boolean begun;
@@ -60,10 +70,11 @@ final class RepeatCounts {
   @SuppressWarnings("UnusedVariable") // Keeps the compiler from dropping the reads of fetchHomes.
   private long touched;
 
-  /** The limit in bytes includes the copy that is made while the table grows. */
+  /** The limit in bytes is for the large table, with the copy that is made while it grows. */
   RepeatCounts(int limit, Repeats repeats) {
     this.repeats = repeats;
     mostEntries = Integer.highestOneBit(limit / 3 * 2 / ENTRY_BYTES);
+    waiting = new long[2 * Math.max(1, Math.min(BATCH, mostEntries / 4))];
   }
 
   /** Whether it may need its memory. */
@@ -132,17 +143,18 @@ final class RepeatCounts {
     }
     value.put(first.array(), 0, first.length());
     valueBits = KeyHash.rest(first.array(), 0, first.length());
+    frequent = new long[2 * Math.max(2, Math.min(MOST_FREQUENT, mostEntries / 8))];
     begun = true;
     return true;
   }
 
   private void countWaiting() {
-    fetchHomes();
-    int left = countAtHome();
+    int left = countFrequent();
+    fetchHomes(left);
     for (int i = 0; i < left; i += 2) {
       int at = find(waiting[i], waiting[i + 1]);
       long entry = table[at + 1];
-      if (entry != 0 && (entry & MOST_TIMES) != MOST_TIMES) {
+      if (entry != 0 && ((entry + 1) & (FREQUENT_AFTER - 1)) != 0) {
         table[at + 1] = entry + 1;
       } else {
         countAnew(at, waiting[i], waiting[i + 1]);
@@ -151,36 +163,42 @@ final class RepeatCounts {
     waitingLongs = 0;
   }
 
-  private void fetchHomes() {
+  private void fetchHomes(int longs) {
     long sum = 0;
-    for (int i = 0; i < waitingLongs; i += 2) {
-      int at = home(waiting[i], waiting[i + 1]);
-      homes[i >> 1] = at;
-      sum += table[at + 1];
+    for (int i = 0; i < longs; i += 2) {
+      sum += table[home(waiting[i], waiting[i + 1]) + 1];
     }
     touched = sum;
   }
 
   /**
-   * Counts the keys that are in the first entry that they may take, without a branch that could be
-   * mispredicted. Moves the others to the front, and returns where they end.
+   * Counts the frequent keys, without a branch that could be mispredicted. Moves the others to the
+   * front, and returns where they end.
    */
-  private int countAtHome() {
+  private int countFrequent() {
     int left = 0;
     for (int i = 0; i < waitingLongs; i += 2) {
       long first = waiting[i];
       long second = waiting[i + 1];
-      int at = homes[i >> 1];
-      long entry = table[at + 1];
-      long full = ((entry & MOST_TIMES) + 1) >>> LENGTH_SHIFT;
-      long differs = (table[at] ^ first) | ((entry ^ second) >>> LENGTH_SHIFT) | full;
+      int at = frequentPlace(first, second);
+      long entry = frequent[at + 1];
+      // A count that is full carries into the length, so it differs too.
+      long differs =
+          (frequent[at] ^ first) | (((entry ^ second) | ((entry + 1) ^ second)) >>> LENGTH_SHIFT);
       int missed = (int) ((differs | -differs) >>> 63);
-      table[at + 1] = entry + 1 - missed;
+      frequent[at + 1] = entry + 1 - missed;
       waiting[left] = first;
       waiting[left + 1] = second;
       left += 2 * missed;
     }
     return left;
+  }
+
+  /** A key has only this one, and takes it from the key that was there. */
+  private int frequentPlace(long first, long second) {
+    long hash = (first + second) * 0x9e3779b97f4a7c15L;
+    return (int) (hash >>> Long.numberOfLeadingZeros(2L * MOST_FREQUENT - 1))
+        & (frequent.length - 2);
   }
 
   /** The index of the key's entry, or of the free one that it would take. */
@@ -200,13 +218,30 @@ final class RepeatCounts {
     return (int) (hash >>> Long.numberOfLeadingZeros(table.length - 1L)) & ~1;
   }
 
-  /** For a new key, or one whose count is at its highest. */
+  /** For a new key, or one that turns out to be frequent. */
   private void countAnew(int at, long first, long second) {
     if (table[at + 1] == 0) {
-      keys++;
+      enter(at, first, second);
     } else {
-      handOver(at);
+      table[at + 1] = second;
+      makeFrequent(first, second);
     }
+  }
+
+  private void makeFrequent(long first, long second) {
+    int at = frequentPlace(first, second);
+    // It may have become one earlier in this batch.
+    long times = frequent[at + 1] ^ second;
+    if (frequent[at] != first || times < 0 || times > MOST_TIMES - FREQUENT_AFTER) {
+      handOver(frequent, at);
+      frequent[at] = first;
+      frequent[at + 1] = second;
+    }
+    frequent[at + 1] += FREQUENT_AFTER;
+  }
+
+  private void enter(int at, long first, long second) {
+    keys++;
     table[at] = first;
     table[at + 1] = second + 1;
     int entries = table.length / 2;
@@ -214,8 +249,9 @@ final class RepeatCounts {
       if (entries < mostEntries) {
         grow();
       } else {
-        handOverAll();
+        handOverAll(table);
         Arrays.fill(table, 0);
+        keys = 0;
       }
     }
   }
@@ -232,20 +268,20 @@ final class RepeatCounts {
     }
   }
 
-  private void handOverAll() {
-    for (int at = 0; at < table.length; at += 2) {
-      if (table[at + 1] != 0) {
-        handOver(at);
-      }
+  private void handOverAll(long[] entries) {
+    for (int at = 0; at < entries.length; at += 2) {
+      handOver(entries, at);
     }
-    keys = 0;
   }
 
-  private void handOver(int at) {
-    long entry = table[at + 1];
+  private void handOver(long[] entries, int at) {
+    long entry = entries[at + 1];
+    if ((entry & MOST_TIMES) == 0) {
+      return;
+    }
     key.clear();
     key.reserve(ENTRY_BYTES);
-    LONG.set(key.array(), 0, table[at]);
+    LONG.set(key.array(), 0, entries[at]);
     LONG.set(key.array(), Long.BYTES, entry >>> REST_SHIFT);
     key.cutTo((int) ((entry >>> LENGTH_SHIFT) & 0xf) - 1);
     repeats.accept(key, value, (int) (entry & MOST_TIMES));
@@ -253,11 +289,12 @@ final class RepeatCounts {
 
   /** Hands over all that is counted, and takes no more. */
   void end() {
-    if (!ended) {
+    if (isCounting()) {
       countWaiting();
-      handOverAll();
-      table = null;
-      ended = true;
+      handOverAll(frequent);
+      handOverAll(table);
     }
+    table = null;
+    ended = true;
   }
 }

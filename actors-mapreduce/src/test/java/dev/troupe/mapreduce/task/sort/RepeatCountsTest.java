@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.task.type.ByteSink;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,14 +75,44 @@ class RepeatCountsTest {
 
   @Test
   void aFrequentKeyIsHandedOverInFewPieces() {
-    Map<Integer, Integer> pieces = new HashMap<>();
-    RepeatCounts counts =
-        new RepeatCounts(1 << 20, (key, value, times) -> pieces.merge(times, 1, Integer::sum));
+    List<Integer> pieces = new ArrayList<>();
+    RepeatCounts counts = new RepeatCounts(1 << 20, (key, value, times) -> pieces.add(times));
     for (int i = 0; i < 3 * RepeatCounts.MOST_TIMES + 5; i++) {
       assertThat(counts.add(sink("fourteen bytes"), sink("1"))).isTrue();
     }
     counts.end();
-    assertThat(pieces).isEqualTo(Map.of(RepeatCounts.MOST_TIMES, 3, 5, 1));
+    assertThat(pieces).hasSize(4).startsWith(RepeatCounts.MOST_TIMES, RepeatCounts.MOST_TIMES);
+    assertThat(pieces.stream().mapToInt(times -> times).sum())
+        .isEqualTo(3 * RepeatCounts.MOST_TIMES + 5);
+  }
+
+  /** The keys differ only in their length or their last byte, which lie beside the count. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void frequentKeysThatDisplaceEachOtherKeepTheirCounts(int seed) {
+    Random random = new Random(seed);
+    Map<String, Integer> expected = new HashMap<>();
+    Map<String, Integer> found = new HashMap<>();
+    RepeatCounts counts =
+        new RepeatCounts(
+            400 << seed,
+            (key, value, times) -> {
+              assertThat(times).isBetween(1, RepeatCounts.MOST_TIMES);
+              found.merge(new String(key.toBytes(), UTF_8), times, Integer::sum);
+            });
+    for (int burst = 0; burst < 300; burst++) {
+      String key =
+          "\0".repeat(random.nextInt(9, 13))
+              + List.of("", "\0\0", "\1", "é", "ê").get(random.nextInt(5));
+      ByteSink bytes = sink(key);
+      ByteSink one = sink("1");
+      int times = 1 + random.nextInt(1 << random.nextInt(15));
+      expected.merge(key, times, Integer::sum);
+      IntStream.range(0, times).forEach(time -> counts.add(bytes, one));
+    }
+    counts.end();
+
+    assertThat(found).isEqualTo(expected);
   }
 
   @Test
