@@ -35,7 +35,7 @@ final class MapOutput implements MapSink {
   private Object counted;
 
   private int countedBytes;
-  private RuntimeException broken;
+  private Throwable broken;
   private long records;
   private long bytes;
 
@@ -101,8 +101,9 @@ final class MapOutput implements MapSink {
       if (!sorter.addWithSameValue(text)) {
         return false;
       }
-    } catch (RuntimeException e) {
-      throw lost(e);
+    } catch (RuntimeException | Error e) {
+      lost(e);
+      throw e;
     }
     records++;
     bytes += text.length() + countedBytes;
@@ -144,24 +145,31 @@ final class MapOutput implements MapSink {
       } else {
         sorter.addTo(partition.getAsInt(), keyBytes, valueBytes);
       }
-    } catch (RuntimeException e) {
-      throw lost(e);
+    } catch (RuntimeException | Error e) {
+      lost(e);
+      throw e;
     }
     records++;
     bytes += keyBytes.length() + valueBytes.length();
     return counts;
   }
 
-  /** Pairs may be lost by now, and a mapper may catch what it likes. */
-  private RuntimeException lost(RuntimeException failure) {
-    broken = failure;
-    return failure;
+  /**
+   * Pairs may be lost by now, and a mapper may catch what it likes. Later failures only follow from
+   * the first.
+   */
+  private void lost(Throwable failure) {
+    if (broken == null) {
+      broken = failure;
+    }
   }
 
   @Override
   public void check() {
-    if (broken != null) {
-      throw broken;
+    if (broken instanceof Error error) {
+      throw error;
+    } else if (broken instanceof RuntimeException failure) {
+      throw failure;
     }
   }
 

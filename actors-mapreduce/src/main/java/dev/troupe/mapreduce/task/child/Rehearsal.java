@@ -71,7 +71,8 @@ final class Rehearsal {
     for (int map = 0; map < MAPS && goesOn.getAsBoolean(); map++) {
       Path file = folder.resolve("input-" + map);
       long length = Files.size(Files.writeString(file, RehearsalJobs.text(INPUT_BYTES, map)));
-      // Most real splits begin within a line. The input of such a task begins a byte earlier.
+      // Most real splits begin and end within a line. A task's input begins one byte before its
+      // split, so a whole file can only serve a start of 0 or 1.
       inputs.add(new Split(file.toString(), Math.min(map, 1), length - map * 1_000L, length));
     }
     for (int round = 0; round < ROUNDS && goesOn.getAsBoolean(); round++) {

@@ -8,9 +8,9 @@ import java.util.Arrays;
 
 /**
  * Counts how often each short key came, as long as all came with the same value. That is the case
- * of §4.3, in which a task emits {@code <the, 1>} thousands of times. A pair then costs one look at
- * memory, and its value is not stored at all. The first other value ends the counting, so a key's
- * values keep their order.
+ * of §4.3, in which a task emits {@code <the, 1>} thousands of times. A pair then costs one or two
+ * looks at memory, and its value is not stored at all. The first other value ends the counting, so
+ * a key's values keep their order.
  *
  * <p>The table's frequent keys lie far apart, each in a page of its own. So they get a second entry
  * in a small table, which stays in the processor's cache and is asked first.
@@ -40,7 +40,7 @@ final class RepeatCounts {
   /** Up to so many keys wait, so that the processor fetches their entries side by side. */
   private static final int BATCH = 1024;
 
-  /** They take 128 KiB. */
+  /** So many take 128 KiB. */
   private static final int MOST_FREQUENT = 1 << 13;
 
   /** When the large table has counted a key so often, the count moves to the small one. */
@@ -295,6 +295,7 @@ final class RepeatCounts {
       handOverAll(table);
     }
     table = null;
+    frequent = null;
     ended = true;
   }
 }

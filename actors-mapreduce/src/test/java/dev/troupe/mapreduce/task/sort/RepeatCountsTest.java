@@ -86,7 +86,7 @@ class RepeatCountsTest {
         .isEqualTo(3 * RepeatCounts.MOST_TIMES + 5);
   }
 
-  /** The keys differ only in their length or their last byte, which lie beside the count. */
+  /** Some keys differ only in their length, and others only in the first or second long. */
   @ParameterizedTest
   @MethodSource("seeds")
   void frequentKeysThatDisplaceEachOtherKeepTheirCounts(int seed) {
@@ -102,7 +102,7 @@ class RepeatCountsTest {
             });
     for (int burst = 0; burst < 300; burst++) {
       String key =
-          "\0".repeat(random.nextInt(9, 13))
+          "\0".repeat(List.of(0, 2, 11, 12).get(random.nextInt(4)))
               + List.of("", "\0\0", "\1", "é", "ê").get(random.nextInt(5));
       ByteSink bytes = sink(key);
       ByteSink one = sink("1");

@@ -1,0 +1,13 @@
+package dev.troupe.mapreduce.task.child;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import org.junit.jupiter.api.Test;
+
+/** A child JVM ignores a failed rehearsal, and would only be slower for it. */
+class RehearsalTest {
+  @Test
+  void allItsTasksSucceed() {
+    assertThatNoException().isThrownBy(() -> Rehearsal.run(() -> true));
+  }
+}
