@@ -16,7 +16,12 @@ final class ValueStream implements Iterable<Object> {
   private final Values.Repeated same;
 
   private boolean taken;
+
+  /** With the repeats, which are counted all at once. */
   private long count;
+
+  /** How many more times the last number comes. */
+  private int repeats;
 
   ValueStream(Codec<Object> codec, Values values) {
     this.codec = codec;
@@ -36,17 +41,15 @@ final class ValueStream implements Iterable<Object> {
 
   /** How many were taken. */
   long count() {
-    return count;
+    return count - repeats;
   }
 
   private final class Once implements Iterator<Object> {
     private final ByteSource source = new ByteSource();
     private boolean ahead;
 
-    /** A number that comes so many more times. It cannot change, so it is made only once. */
+    /** A number cannot change, so it is made only once. */
     private Object repeated;
-
-    private int repeats;
 
     @Override
     public boolean hasNext() {
@@ -63,7 +66,6 @@ final class ValueStream implements Iterable<Object> {
         return read();
       }
       repeats--;
-      count++;
       return repeated;
     }
 
@@ -78,6 +80,7 @@ final class ValueStream implements Iterable<Object> {
       if (same != null && (value instanceof Long || value instanceof Integer)) {
         repeated = value;
         repeats = same.skipRest();
+        count += repeats;
       }
       return value;
     }

@@ -21,6 +21,7 @@ final class CompilerHints {
               "input.LineScanner::skipLine",
               "sort.PairSorter::addByHash",
               "sort.PairSorter::storeBatch",
+              "sort.PairSorter::storeLast",
               "sort.RepeatCounts::countWaiting",
               "sort.RepeatCounts::countAnew",
               "sort.CombiningBuffer::addGroup",

@@ -40,10 +40,12 @@ final class CombiningBuffer implements PairBuffer {
 
   private static final int FIRST_SLOTS = 8;
 
-  private final SortSettings settings;
   private final Combiner combiner;
   private final IntSupplier limit;
   private final Arena arena;
+
+  /** Until the sort, it has only the groups that are not in the table. */
+  private final KeyIndex index;
 
   /** A group that outgrows this is spilled, as combining it takes a copy beside the buffer. */
   private final int largestGroup;
@@ -64,9 +66,9 @@ final class CombiningBuffer implements PairBuffer {
   /** The limit says how many bytes it may take at the moment. */
   CombiningBuffer(SortSettings settings, Combiner combiner, IntSupplier limit) {
     this.limit = limit;
-    this.settings = settings;
     this.combiner = combiner;
     arena = new Arena(settings.bufferBytes());
+    index = new KeyIndex(arena, settings.partitions());
     largestGroup = Math.max(SegmentWriter.BLOCK, settings.bufferBytes() / 8);
   }
 
@@ -109,6 +111,25 @@ final class CombiningBuffer implements PairBuffer {
     return addGroup(key, value, hash, partition);
   }
 
+  @Override
+  public boolean addLast(ByteSink key, ByteSink value, int hash, int partition) {
+    if (firstWith(hash) != 0) {
+      return add(key, value, hash, partition);
+    }
+    int room = Items.size(value.length());
+    if (!takesGroup(key, room)) {
+      return false;
+    }
+    int place = newGroup(partition, key.array(), 0, key.length(), room);
+    index.add(partition, place);
+    return append(place, value);
+  }
+
+  private boolean takesGroup(ByteSink key, int room) {
+    return groups + index.size() == 0
+        || fits(Math.addExact(HEADER + Items.size(key.length()), room));
+  }
+
   /** By the upper bits, so that a table that grows is written from its beginning to its end. */
   private int home(int hash) {
     return hash >>> Integer.numberOfLeadingZeros(slots.length - 1);
@@ -144,8 +165,7 @@ final class CombiningBuffer implements PairBuffer {
 
   private boolean addGroup(ByteSink key, ByteSink value, int hash, int partition) {
     int room = Math.max(FIRST_ROOM, Items.size(value.length()));
-    int size = Math.addExact(HEADER + Items.size(key.length()), room);
-    if (groups > 0 && !fits(size)) {
+    if (!takesGroup(key, room)) {
       return false;
     }
     int place = newGroup(partition, key.array(), 0, key.length(), room);
@@ -172,8 +192,8 @@ final class CombiningBuffer implements PairBuffer {
    */
   private boolean fits(int size) {
     long table = (long) Long.BYTES * slots.length * (isCrowded() ? 3 : 1);
-    long index = (groups + 1L) * KeyIndex.ENTRY_BYTES;
-    return arena.bytesWith(size) + table + index <= limit.getAsInt();
+    long sorted = (long) groups * KeyIndex.ENTRY_BYTES + index.bytesWithAnother();
+    return arena.bytesWith(size) + table + sorted <= limit.getAsInt();
   }
 
   private static long entry(int hash, int place) {
@@ -251,11 +271,11 @@ final class CombiningBuffer implements PairBuffer {
 
   @Override
   public void writeTo(RunWriter out) {
-    KeyIndex index = index();
+    indexTable();
     slots = null;
     index.sort();
     CombinedOutput output = new CombinedOutput(combiner, out);
-    for (int from = 0; from < groups; from += KeyIndex.PREFETCHED) {
+    for (int from = 0; from < index.size(); from += KeyIndex.PREFETCHED) {
       int to = index.prefetch(from, -HEADER, 2 * USUAL_BYTES);
       for (int rank = from; rank < to; rank++) {
         out.skipTo(index.partition(rank));
@@ -266,20 +286,19 @@ final class CombiningBuffer implements PairBuffer {
   }
 
   /** Uses up the table. */
-  private KeyIndex index() {
+  private void indexTable() {
     int count = 0;
     for (long entry : slots) {
       slots[count] = entry;
       count += entry == 0 ? 0 : 1;
     }
-    KeyIndex index = new KeyIndex(arena, settings.partitions(), groups);
+    index.reserve(groups);
     for (int from = 0; from < groups; from += KeyIndex.PREFETCHED) {
-      enterInto(index, from, Math.min(groups, from + KeyIndex.PREFETCHED));
+      indexSlots(from, Math.min(groups, from + KeyIndex.PREFETCHED));
     }
-    return index;
   }
 
-  private void enterInto(KeyIndex index, int from, int to) {
+  private void indexSlots(int from, int to) {
     for (int i = from; i < to; i++) {
       arena.touch((int) slots[i] - HEADER, USUAL_BYTES);
     }

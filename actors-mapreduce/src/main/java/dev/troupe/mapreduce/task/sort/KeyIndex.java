@@ -38,15 +38,13 @@ final class KeyIndex {
   /** How many bytes of the key there is room for beside the partition. */
   private final int firstWidth;
 
-  private long[] prefixes;
-  private int[] places;
+  private long[] prefixes = {};
+  private int[] places = {};
   private int size;
 
-  KeyIndex(Arena arena, int partitions, int capacity) {
+  KeyIndex(Arena arena, int partitions) {
     this.arena = arena;
     firstWidth = WIDTH - (39 - Integer.numberOfLeadingZeros(partitions - 1)) / 8;
-    prefixes = new long[capacity];
-    places = new int[capacity];
   }
 
   int size() {
@@ -63,11 +61,16 @@ final class KeyIndex {
     return size + size / 2 + 1;
   }
 
+  /** Makes room for just so many more keys. */
+  void reserve(int more) {
+    prefixes = Arrays.copyOf(prefixes, size + more);
+    places = Arrays.copyOf(places, size + more);
+  }
+
   /** Takes the key whose item is at this place. */
   void add(int partition, int place) {
     if (size == places.length) {
-      prefixes = Arrays.copyOf(prefixes, grown());
-      places = Arrays.copyOf(places, grown());
+      reserve(grown() - size);
     }
     prefixes[size] = ((long) partition << 8 << (8 * firstWidth)) | prefix(place, 0, firstWidth);
     places[size++] = place;

@@ -13,6 +13,11 @@ interface PairBuffer {
    */
   boolean add(ByteSink key, ByteSink value, int hash, int partition);
 
+  /** The same for a pair after which no other has its key, so the key need not be found again. */
+  default boolean addLast(ByteSink key, ByteSink value, int hash, int partition) {
+    return add(key, value, hash, partition);
+  }
+
   /** Brings into the processor's cache what adding these pairs will read. */
   default void prefetch(PairBatch batch) {}
 

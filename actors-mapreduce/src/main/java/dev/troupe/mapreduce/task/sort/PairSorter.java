@@ -13,7 +13,7 @@ import org.apache.pekko.annotation.InternalApi;
 public final class PairSorter {
 
   /** The counts may take one part in so many of the memory. */
-  private static final int COUNTS_SHARE = 4;
+  private static final int COUNTS_SHARE = 3;
 
   private final SortSettings settings;
   private final Combiner combiner;
@@ -31,7 +31,8 @@ public final class PairSorter {
     byHash = hash -> KeyHash.partition(hash, settings.partitions());
     counts =
         new RepeatCounts(
-            settings.bufferBytes() / COUNTS_SHARE, new RepeatCombiner(combiner, this::addByHash));
+            settings.bufferBytes() / COUNTS_SHARE,
+            new RepeatCombiner(combiner, this::addByHash, this::addByHash));
     buffer = newBuffer();
   }
 
@@ -105,6 +106,17 @@ public final class PairSorter {
     }
   }
 
+  private void storeLast(ByteSink key, ByteSink value) {
+    if (batch.size() > 0) {
+      storeBatch(); // it may have earlier values of this key
+    }
+    int hash = KeyHash.of(key.array(), key.length());
+    while (!buffer.addLast(key, value, hash, byHash.of(hash))) {
+      spill();
+      buffer = newBuffer();
+    }
+  }
+
   private PairBuffer newBuffer() {
     return combiner == null
         ? new PlainBuffer(settings)
@@ -133,7 +145,7 @@ public final class PairSorter {
 
   /** Writes all pairs to this file, sorted by partition and key. */
   public Run finish(Path output) {
-    counts.end();
+    counts.end(new RepeatCombiner(combiner, this::addByHash, this::storeLast));
     storeBatch();
     if (runs.isEmpty()) {
       return write(output);

@@ -15,7 +15,7 @@ final class PlainBuffer implements PairBuffer {
   PlainBuffer(SortSettings settings) {
     limit = settings.bufferBytes();
     arena = new Arena(limit);
-    index = new KeyIndex(arena, settings.partitions(), 0);
+    index = new KeyIndex(arena, settings.partitions());
   }
 
   @Override

@@ -8,13 +8,21 @@ final class RepeatCombiner implements RepeatCounts.Repeats, Values.Repeated {
 
   private final Combiner combiner;
   private final BiConsumer<ByteSink, ByteSink> pairs;
+  private final BiConsumer<ByteSink, ByteSink> onlyPairs;
   private final ByteSink combined = new ByteSink(Integer.MAX_VALUE - 8);
   private final Combiner.ValueSink intoCombined = this::keep;
   private final ByteSink one = new ByteSink(Integer.MAX_VALUE - 8);
   private ByteSink value;
   private int left;
 
-  RepeatCombiner(Combiner combiner, BiConsumer<ByteSink, ByteSink> pairs) {
+  /**
+   * @param onlyPairs takes the pair instead where a count makes just one
+   */
+  RepeatCombiner(
+      Combiner combiner,
+      BiConsumer<ByteSink, ByteSink> pairs,
+      BiConsumer<ByteSink, ByteSink> onlyPairs) {
+    this.onlyPairs = onlyPairs;
     this.combiner = combiner;
     this.pairs = pairs;
   }
@@ -23,7 +31,7 @@ final class RepeatCombiner implements RepeatCounts.Repeats, Values.Repeated {
   @Override
   public void accept(ByteSink key, ByteSink repeated, int times) {
     if (times == 1) {
-      pairs.accept(key, repeated);
+      onlyPairs.accept(key, repeated);
       return;
     }
     value = repeated;
@@ -34,7 +42,7 @@ final class RepeatCombiner implements RepeatCounts.Repeats, Values.Repeated {
       int length = Items.length(combined.array(), at);
       one.clear();
       one.put(combined.array(), at + Items.headSize(length), length);
-      pairs.accept(key, one);
+      (Items.size(length) == combined.length() ? onlyPairs : pairs).accept(key, one);
     }
   }
 

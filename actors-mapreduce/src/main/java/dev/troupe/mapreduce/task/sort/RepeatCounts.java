@@ -37,7 +37,7 @@ final class RepeatCounts {
   private static final int REST_SHIFT = 16;
   private static final int FIRST_ENTRIES = 16;
 
-  /** Up to so many keys wait, so that the processor fetches their entries side by side. */
+  /** Up to so many other keys wait, so that the processor fetches their entries side by side. */
   private static final int BATCH = 1024;
 
   /** So many take 128 KiB. */
@@ -122,8 +122,17 @@ final class RepeatCounts {
   }
 
   private void count(long first, long rest, int length) {
+    long second = (rest << REST_SHIFT) | ((length + 1L) << LENGTH_SHIFT);
+    int at = frequentPlace(first, second);
+    long entry = frequent[at + 1];
+    // A count that is full carries into the length, so it differs too.
+    long differs = ((entry ^ second) | ((entry + 1) ^ second)) >>> LENGTH_SHIFT;
+    if (((frequent[at] ^ first) | differs) == 0) {
+      frequent[at + 1] = entry + 1;
+      return;
+    }
     waiting[waitingLongs] = first;
-    waiting[waitingLongs + 1] = (rest << REST_SHIFT) | ((length + 1L) << LENGTH_SHIFT);
+    waiting[waitingLongs + 1] = second;
     waitingLongs += 2;
     if (waitingLongs == waiting.length) {
       countWaiting();
@@ -149,9 +158,8 @@ final class RepeatCounts {
   }
 
   private void countWaiting() {
-    int left = countFrequent();
-    fetchHomes(left);
-    for (int i = 0; i < left; i += 2) {
+    fetchHomes();
+    for (int i = 0; i < waitingLongs; i += 2) {
       int at = find(waiting[i], waiting[i + 1]);
       long entry = table[at + 1];
       if (entry != 0 && ((entry + 1) & (FREQUENT_AFTER - 1)) != 0) {
@@ -163,35 +171,12 @@ final class RepeatCounts {
     waitingLongs = 0;
   }
 
-  private void fetchHomes(int longs) {
+  private void fetchHomes() {
     long sum = 0;
-    for (int i = 0; i < longs; i += 2) {
+    for (int i = 0; i < waitingLongs; i += 2) {
       sum += table[home(waiting[i], waiting[i + 1]) + 1];
     }
     touched = sum;
-  }
-
-  /**
-   * Counts the frequent keys, without a branch that could be mispredicted. Moves the others to the
-   * front, and returns where they end.
-   */
-  private int countFrequent() {
-    int left = 0;
-    for (int i = 0; i < waitingLongs; i += 2) {
-      long first = waiting[i];
-      long second = waiting[i + 1];
-      int at = frequentPlace(first, second);
-      long entry = frequent[at + 1];
-      // A count that is full carries into the length, so it differs too.
-      long differs =
-          (frequent[at] ^ first) | (((entry ^ second) | ((entry + 1) ^ second)) >>> LENGTH_SHIFT);
-      int missed = (int) ((differs | -differs) >>> 63);
-      frequent[at + 1] = entry + 1 - missed;
-      waiting[left] = first;
-      waiting[left + 1] = second;
-      left += 2 * missed;
-    }
-    return left;
   }
 
   /** A key has only this one, and takes it from the key that was there. */
@@ -233,7 +218,7 @@ final class RepeatCounts {
     // It may have become one earlier in this batch.
     long times = frequent[at + 1] ^ second;
     if (frequent[at] != first || times < 0 || times > MOST_TIMES - FREQUENT_AFTER) {
-      handOver(frequent, at);
+      handOver(frequent, at, repeats);
       frequent[at] = first;
       frequent[at + 1] = second;
     }
@@ -249,7 +234,7 @@ final class RepeatCounts {
       if (entries < mostEntries) {
         grow();
       } else {
-        handOverAll(table);
+        handOverAll(table, repeats);
         Arrays.fill(table, 0);
         keys = 0;
       }
@@ -268,13 +253,13 @@ final class RepeatCounts {
     }
   }
 
-  private void handOverAll(long[] entries) {
+  private void handOverAll(long[] entries, Repeats to) {
     for (int at = 0; at < entries.length; at += 2) {
-      handOver(entries, at);
+      handOver(entries, at, to);
     }
   }
 
-  private void handOver(long[] entries, int at) {
+  private void handOver(long[] entries, int at, Repeats to) {
     long entry = entries[at + 1];
     if ((entry & MOST_TIMES) == 0) {
       return;
@@ -284,15 +269,20 @@ final class RepeatCounts {
     LONG.set(key.array(), 0, entries[at]);
     LONG.set(key.array(), Long.BYTES, entry >>> REST_SHIFT);
     key.cutTo((int) ((entry >>> LENGTH_SHIFT) & 0xf) - 1);
-    repeats.accept(key, value, (int) (entry & MOST_TIMES));
+    to.accept(key, value, (int) (entry & MOST_TIMES));
   }
 
   /** Hands over all that is counted, and takes no more. */
   void end() {
+    end(repeats);
+  }
+
+  /** The same, but nothing follows for a key whose count goes to {@code last}. */
+  void end(Repeats last) {
     if (isCounting()) {
       countWaiting();
-      handOverAll(frequent);
-      handOverAll(table);
+      handOverAll(frequent, repeats);
+      handOverAll(table, last);
     }
     table = null;
     frequent = null;

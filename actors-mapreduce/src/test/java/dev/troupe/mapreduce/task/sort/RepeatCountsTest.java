@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.task.type.ByteSink;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +74,49 @@ class RepeatCountsTest {
           random.nextInt(30) == 0 ? "éšक".charAt(random.nextInt(3)) : "\0a".charAt(left % 2));
     }
     return random.nextBoolean() ? key.toString() : key.reverse().toString();
+  }
+
+  /**
+   * The last counts bypass the buffer's table. Some of their keys are in it already, some wait in a
+   * batch, and with the smaller buffers some no longer fit.
+   */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theRunHasEachKeyOnceAndInThePartitionOfItsHash(int seed) throws IOException {
+    Random random = new Random(seed);
+    int bufferBytes = List.of(30_000, 150_000, 8 << 20).get(seed % 3);
+    PairSorter sorter =
+        new PairSorter(
+            new SortSettings(folder, 3, bufferBytes, 8, false, read -> {}),
+            seed % 2 == 0 ? COPIES : JOINS);
+    Map<String, Integer> expected = new TreeMap<>();
+    for (int i = 0; i < 60_000; i++) {
+      String key = Integer.toString(random.nextInt(1 << random.nextInt(1, 15)));
+      sorter.add(sink(key), sink("1"));
+      int hash = KeyHash.of(key.getBytes(UTF_8), key.length());
+      expected.merge(KeyHash.partition(hash, 3) + " " + key, 1, Integer::sum);
+    }
+
+    assertThat(keysWithCounts(sorter.finish(folder.resolve("run"))))
+        .containsExactlyElementsOf(expected.entrySet());
+  }
+
+  /** Without a merge, which would join a key that the run has twice. */
+  private static List<Map.Entry<String, Integer>> keysWithCounts(Run run) throws IOException {
+    List<Map.Entry<String, Integer>> all = new ArrayList<>();
+    try (FileChannel file = FileChannel.open(run.file())) {
+      long offset = 0;
+      for (int partition = 0; partition < run.lengths().size(); partition++) {
+        long length = run.lengths().get(partition);
+        SegmentReader segment = new SegmentReader(file, offset, length, 0, read -> {});
+        while (segment.nextKey()) {
+          String key = new String(segment.array(), segment.offset(), segment.length(), UTF_8);
+          all.add(Map.entry(partition + " " + key, joined(segment).length()));
+        }
+        offset += length;
+      }
+    }
+    return all;
   }
 
   @Test
