@@ -15,7 +15,7 @@ import java.util.function.IntSupplier;
  * group:  partition 4 | end of the values 4 | end of the room 4 | key | values | room
  * </pre>
  *
- * <p>A group's place is that of its key.
+ * <p>A group's place is that of its key. One that {@link #addLast} begins is not in the table.
  */
 final class CombiningBuffer implements PairBuffer {
 
@@ -188,7 +188,8 @@ final class CombiningBuffer implements PairBuffer {
   }
 
   /**
-   * The table is gone before the sort takes its spare arrays, and is never the smaller of the two.
+   * The table is gone before the sort takes the spare arrays for its groups, and is never the
+   * smaller of the two. The index counts those for the other groups itself.
    */
   private boolean fits(int size) {
     long table = (long) Long.BYTES * slots.length * (isCrowded() ? 3 : 1);

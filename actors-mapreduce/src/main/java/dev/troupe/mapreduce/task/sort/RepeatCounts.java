@@ -37,7 +37,7 @@ final class RepeatCounts {
   private static final int REST_SHIFT = 16;
   private static final int FIRST_ENTRIES = 16;
 
-  /** Up to so many other keys wait, so that the processor fetches their entries side by side. */
+  /** Up to so many rare keys wait, so that the processor fetches their entries side by side. */
   private static final int BATCH = 1024;
 
   /** So many take 128 KiB. */
