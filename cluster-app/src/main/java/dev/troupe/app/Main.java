@@ -22,7 +22,8 @@ public final class Main {
       System.setProperty("logback.configurationFile", "troupe-logback-silent.xml");
       if (args.length > 0 && List.of("gfs", "mr").contains(args[0])) {
         CommandLane.prepare();
-        if (args[0].equals("mr") && args.length > 1 && !ASKING.contains(args[1])) {
+        int word = TroupeCommand.secondWord(args);
+        if (args[0].equals("mr") && word < args.length && !ASKING.contains(args[word])) {
           JobClient.prepare(); // a command that runs a job mostly opens no lane
         } else {
           CommandLane.readDefaults();

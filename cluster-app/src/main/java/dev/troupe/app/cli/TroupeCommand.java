@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -44,6 +45,9 @@ import picocli.CommandLine.Spec;
     })
 public final class TroupeCommand extends RootCommand implements Runnable {
 
+  private static final Set<String> CLUSTER_OPTIONS =
+      Set.of("--data", "--base-port", "--config", "--node");
+
   @Spec private CommandSpec spec;
 
   /** The command line with all its commands; safe to execute once. */
@@ -65,13 +69,26 @@ public final class TroupeCommand extends RootCommand implements Runnable {
     CommandLine named =
         command
             .filter(MrCommand.All.class::equals)
-            .flatMap(mr -> below(mr, args, 1))
+            .flatMap(mr -> below(mr, args, secondWord(args)))
             .map(one -> new CommandLine(new MrCommand()).addSubcommand(new CommandLine(one)))
             .orElseGet(() -> new CommandLine(command.get()));
     return configured(new CommandLine(new RootCommand()).addSubcommand(named));
   }
 
+  /** Where the command's second word stands, behind the options that say which cluster is meant. */
+  @InternalApi
+  public static int secondWord(String... args) {
+    int at = 1;
+    while (at < args.length && CLUSTER_OPTIONS.contains(args[at].split("=", 2)[0])) {
+      at += args[at].contains("=") ? 1 : 2;
+    }
+    return at;
+  }
+
   private static Optional<Class<?>> below(Class<?> parent, String[] args, int at) {
+    if (at == 0 && args.length > 0 && args[0].equals("mr")) {
+      return Optional.of(MrCommand.All.class); // spares loading all commands that stand before it
+    }
     return Arrays.stream(parent.getAnnotation(Command.class).subcommands())
         .filter(one -> at < args.length && one.getAnnotation(Command.class).name().equals(args[at]))
         .findFirst();

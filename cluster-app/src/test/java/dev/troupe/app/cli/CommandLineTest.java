@@ -78,6 +78,17 @@ class CommandLineTest {
     assertThat(alone.getUsageMessage()).isEqualTo(amongAll.getUsageMessage());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--data grep", "--data=grep", "--base-port 7400 --node=localhost:7411"})
+  void aJobsCommandIsReadAloneAlsoBehindOptions(String options) {
+    String[] args = ("mr " + options + " sort /in /out").split(" ", -1);
+    CommandLine line = TroupeCommand.commandLineFor(args);
+
+    assertThat(line.getSubcommands().get("mr").getSubcommands()).containsOnlyKeys("sort");
+    assertThat(line.parseArgs(args).subcommand().subcommand().commandSpec().name())
+        .isEqualTo("sort");
+  }
+
   @Test
   void withoutArgumentsEachCommandIsListedInOneLine() {
     assertThat(run()).isEqualTo(ExitCode.USAGE);
