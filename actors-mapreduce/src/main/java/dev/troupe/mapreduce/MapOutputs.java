@@ -63,6 +63,10 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
   private final LocalDisk disk;
   private final long life;
   private final String node;
+
+  /** As {@link OutputBatch#folder}. */
+  private final String offered;
+
   private final Map<String, List<AttemptId>> committed = new HashMap<>();
   private final Set<AttemptId> unsettled = new HashSet<>();
   private final ArrayDeque<ToOutputs> waiting = new ArrayDeque<>();
@@ -76,6 +80,7 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
     this.folder = new WorkerFolder(setup.folder());
     this.disk = new LocalDisk(setup.io());
     this.life = life;
+    this.offered = settings.localReads() ? setup.folder().toAbsolutePath().toString() : "";
     found.forEach(this::list);
     this.node =
         setup
@@ -188,8 +193,9 @@ final class MapOutputs extends AbstractBehavior<MapOutputs.Command> {
           OutputCursor to = read(next, fetch.reduce().task().number(), from, parts, bytes);
           byte[] read =
               bytes.hasRemaining() ? Arrays.copyOf(bytes.array(), bytes.position()) : bytes.array();
+          boolean more = to.index() < listed;
           return new OutputBatch(
-              node, fetch.request(), parts, read, sum(read), to, to.index() < listed, expectsMore);
+              node, fetch.request(), parts, read, sum(read), to, more, expectsMore, offered);
         });
   }
 

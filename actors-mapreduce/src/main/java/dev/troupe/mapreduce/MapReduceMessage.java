@@ -277,6 +277,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param sum their CRC-32C
    * @param more whether the list goes on at the next cursor
    * @param unsettled whether the node has output on which its coordinator's word has not come yet
+   * @param folder the worker's, for a reduce task on its machine; empty if it is not to be used
    */
   @InternalApi
   record OutputBatch(
@@ -287,7 +288,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
       int sum,
       OutputCursor next,
       boolean more,
-      boolean unsettled)
+      boolean unsettled,
+      String folder)
       implements ToReducer, Bulk {
 
     @Override

@@ -37,7 +37,20 @@ public record MapReduceSettings(
       Duration repeatAfter,
       Duration giveUpAfter,
       int reads,
-      int waitingReads) {}
+      int waitingReads,
+      boolean localReads) {
+
+    /** Without local reads. */
+    public Shuffle(
+        int piece,
+        int window,
+        Duration repeatAfter,
+        Duration giveUpAfter,
+        int reads,
+        int waitingReads) {
+      this(piece, window, repeatAfter, giveUpAfter, reads, waitingReads, false);
+    }
+  }
 
   /** {@code troupe.mapreduce.client}. */
   public record Client(Duration repeatAfter, Duration timeout) {}
@@ -74,7 +87,8 @@ public record MapReduceSettings(
             repeat,
             duration(config, "shuffle.give-up-after", repeat),
             count(config, "shuffle.reads", 1, 256),
-            count(config, "shuffle.waiting-reads", 1, 1_000_000)),
+            count(config, "shuffle.waiting-reads", 1, 1_000_000),
+            config.getBoolean(PATH + "shuffle.local-reads")),
         new Client(
             duration(config, "client.repeat-after", TICK),
             duration(config, "client.timeout", TICK)));

@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -36,7 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Brings the input of one reduce task to the local disk (§3.1, step 5). It asks each node that the
  * coordinator names for all that is new there, a batch at a time. A batch is asked for when another
  * one has been written, so memory is bounded, and the disk sets the pace. Of its own node it asks
- * only where the output is.
+ * only where the output is, and likewise of one to whose files it can make hard links.
  */
 final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
 
@@ -56,10 +57,20 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
 
   private record Written(Throwable failure) implements Command {}
 
+  private record Linked(Source source, OutputBatch batch, List<OutputPart> parts, Throwable failure)
+      implements Command {}
+
   private record Resume(Source source) implements Command {}
 
   private enum Look implements Command {
     INSTANCE
+  }
+
+  /** Whether hard links can be made to a node's files. The first that is needed decides. */
+  private enum Links {
+    UNTRIED,
+    POSSIBLE,
+    IMPOSSIBLE
   }
 
   /** A node with map output. */
@@ -73,6 +84,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     /** The node's version when this request was first sent: an answer covers no later one. */
     long versionAsked;
 
+    Links links = Links.UNTRIED;
     int unanswered;
     long askedNanos;
     Duration pause = FIRST_PAUSE;
@@ -92,9 +104,10 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
   private final ReduceInput input;
   private final Map<String, Source> sources = new HashMap<>();
 
-  // A source that may have more is in one of these three.
+  // A source that may have more is in one of these four.
   private final Set<Source> queued = new LinkedHashSet<>();
   private final Set<Source> asked = new LinkedHashSet<>();
+  private final Set<Source> linking = new LinkedHashSet<>();
   private final Set<Source> paused = new LinkedHashSet<>();
 
   private int writing;
@@ -152,6 +165,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
         .onMessage(Announced.class, announced -> onNews(announced.news()))
         .onMessage(Came.class, came -> onBatch(came.batch()))
         .onMessage(Written.class, this::onWritten)
+        .onMessage(Linked.class, this::onLinked)
         .onMessage(Resume.class, resume -> onResume(resume.source()))
         .onMessageEquals(Look.INSTANCE, this::onLook)
         .onSignal(PostStop.class, stop -> onStop())
@@ -183,7 +197,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     if (node.maps() == 0) {
       queued.remove(source);
       asked.remove(source);
-    } else if (!asked.contains(source)) {
+    } else if (!asked.contains(source) && !linking.contains(source)) {
       queued.add(source);
     }
   }
@@ -191,17 +205,17 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
   /** Asks for as many batches as there is room for. */
   private Behavior<Command> goOn() {
     if (input.isWhole()) {
-      if (writing == 0) {
+      if (writing == 0 && linking.isEmpty()) {
         owner.tell(input.complete());
       }
       return this;
     }
-    while (asked.size() + writing < settings.window() && !queued.isEmpty()) {
+    while (asked.size() + linking.size() + writing < settings.window() && !queued.isEmpty()) {
       Source source = queued.iterator().next();
       queued.remove(source);
       ask(source);
     }
-    if (expectsAll && queued.isEmpty() && asked.isEmpty() && paused.isEmpty()) {
+    if (expectsAll && Stream.of(queued, asked, linking, paused).allMatch(Set::isEmpty)) {
       expectsAll = false;
       owner.tell(new FetchNews.Missing(input.missing(MOST_MISSING), known));
     }
@@ -216,7 +230,8 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     source.askedNanos = setup.clock().monotonicNanos();
     asked.add(source);
     Address node = source.node.outputs();
-    int most = node.node().equals(self.node()) ? 0 : settings.piece();
+    boolean inPlace = node.node().equals(self.node()) || source.links == Links.POSSIBLE;
+    int most = inPlace ? 0 : settings.piece();
     setup.network().send(node, new FetchOutputs(self, source.request, reduce, source.cursor, most));
   }
 
@@ -225,13 +240,61 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     if (source == null
         || source.unanswered == 0
         || source.request != batch.request()
-        || (!asked.contains(source) && writing >= settings.window())
+        || (!asked.contains(source) && linking.size() + writing >= settings.window())
         || MapOutputs.sum(batch.bytes()) != batch.sum()) {
       return this; // is asked for again, if it is needed
     }
     asked.remove(source);
     queued.remove(source);
     source.unanswered = 0;
+    List<OutputPart> linkable = linkable(source, batch);
+    if (source.links == Links.POSSIBLE && batch.folder().isEmpty()) {
+      source.links = Links.IMPOSSIBLE; // the node has started again with other settings
+      queued.add(source);
+    } else if (linkable.isEmpty()) {
+      take(source, batch);
+    } else {
+      linking.add(source);
+      getContext()
+          .pipeToSelf(
+              disk.run(() -> link(batch.folder(), linkable)),
+              (done, why) -> new Linked(source, batch, linkable, why));
+    }
+    return goOn();
+  }
+
+  private List<OutputPart> linkable(Source source, OutputBatch batch) {
+    boolean offered = !batch.folder().isEmpty() && !batch.node().equals(self.node());
+    return offered && settings.localReads() && source.links != Links.IMPOSSIBLE
+        ? batch.parts().stream().filter(part -> part.length() > 0 && input.needs(part)).toList()
+        : List.of();
+  }
+
+  private void link(String other, List<OutputPart> parts) throws IOException {
+    WorkerFolder outputs = new WorkerFolder(Path.of(other));
+    for (OutputPart part : parts) {
+      outputs.link(attempt(part), input.link(part));
+    }
+  }
+
+  private Behavior<Command> onLinked(Linked linked) {
+    Source source = linked.source();
+    linking.remove(source);
+    if (linked.failure() == null) {
+      source.links = Links.POSSIBLE;
+      linked.parts().forEach(part -> input.takeInPlace(part, input.link(part)));
+    } else {
+      source.links = Links.IMPOSSIBLE;
+    }
+    if (linked.failure() == null || linked.batch().carriesData()) {
+      take(source, linked.batch());
+    } else {
+      queued.add(source); // for the same parts, with their bytes
+    }
+    return goOn();
+  }
+
+  private void take(Source source, OutputBatch batch) {
     source.cursor = batch.next();
     take(batch);
     if (batch.more() || source.versionAsked != source.node.version()) {
@@ -241,7 +304,6 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     } else {
       source.pause = FIRST_PAUSE;
     }
-    return goOn();
   }
 
   private void pause(Source source) {
@@ -262,8 +324,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     int from = 0;
     for (OutputPart part : batch.parts()) {
       if (batch.node().equals(self.node())) {
-        AttemptId map = new AttemptId(reduce.job(), TaskId.map(part.map()), part.attempt());
-        input.takeInPlace(part, folder.output(map));
+        input.takeInPlace(part, folder.output(attempt(part)));
       } else {
         ByteBuffer bytes = ByteBuffer.wrap(batch.bytes(), from, part.bytes()).slice();
         input.take(batch.node(), part).ifPresent(at -> writes.add(new Write(bytes, at)));
@@ -277,6 +338,10 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     if (!batch.parts().isEmpty()) {
       owner.tell(new FetchNews.Progress(input.part()));
     }
+  }
+
+  private AttemptId attempt(OutputPart part) {
+    return new AttemptId(reduce.job(), TaskId.map(part.map()), part.attempt());
   }
 
   private void write(List<Write> writes) throws IOException {

@@ -52,17 +52,22 @@ final class ReduceInput {
     damaged = Set.copyOf(outputs);
   }
 
-  private boolean needs(OutputPart part) {
+  boolean needs(OutputPart part) {
     return part.map() < attempts.length
         && attempts[part.map()] == NONE
         && !damaged.contains(new MissingOutput(part.map(), part.attempt(), true));
   }
 
-  /** Takes a partition that stays where it is, in a file of this node. */
+  /** Takes a partition that stays where it is, in a file of this machine. */
   void takeInPlace(OutputPart part, Path output) {
     if (needs(part)) {
       add(part, output, part.start());
     }
+  }
+
+  /** The name for a link to the file that has this part. */
+  Path link(OutputPart part) {
+    return file.resolveSibling("output-" + part.map() + "-" + part.attempt());
   }
 
   /** Takes bytes that a node has sent, and tells where in the file they belong, if anywhere. */

@@ -100,6 +100,19 @@ final class WorkerFolder {
   }
 
   /**
+   * Gives a map task's output a second name, under which it stays whatever becomes of this folder.
+   * A folder of the same path on another machine lacks the file, as an attempt runs on one node.
+   *
+   * @throws IOException if it is missing, on another file system, or not this user's to read
+   */
+  void link(AttemptId attempt, Path link) throws IOException {
+    if (!Files.isReadable(output(attempt))) {
+      throw new IOException(output(attempt) + " cannot be read");
+    }
+    Files.createLink(link, output(attempt));
+  }
+
+  /**
    * Where one partition of a map task's output is.
    *
    * @throws IOException if this worker does not have it, or not whole

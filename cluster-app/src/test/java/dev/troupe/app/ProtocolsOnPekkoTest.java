@@ -45,7 +45,7 @@ class ProtocolsOnPekkoTest {
   private static final String SETTINGS =
       """
       troupe.tx { tables = [orders, stock], time-limit = 60s }
-      troupe.mapreduce.slots = 1
+      troupe.mapreduce { slots = 1, shuffle.local-reads = off }
       troupe.net.between-members = %s
       """;
 

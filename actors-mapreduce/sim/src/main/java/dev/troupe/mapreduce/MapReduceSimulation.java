@@ -99,15 +99,16 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
 
   @Override
   public CountedReport run(long seed) {
-    // Of one process alone. Messages about broken disks name it, and longer ones take longer: so
-    // its
-    // length is always the same.
+    // Of one process alone. Messages name it, and longer ones take longer, so its length is
+    // always the same.
     Path disks =
         Path.of(
             System.getProperty("java.io.tmpdir"),
             String.format(
                 Locale.ROOT, "troupe-sim-mapreduce-%010d-%d", ProcessHandle.current().pid(), seed));
-    try (MapReduceWorld world = new MapReduceWorld(seed, workers, OWNERS, disks, replay)) {
+    String settings = seed % 4 == 1 ? MapReduceWorld.ONE_MACHINE : MapReduceWorld.SHORT_TIMES;
+    try (MapReduceWorld world =
+        new MapReduceWorld(seed, workers, OWNERS, disks, replay, settings)) {
       world.withDurations(MapReduceSimulation::duration);
       if (trace != null) {
         world.sim.traceTo(trace);

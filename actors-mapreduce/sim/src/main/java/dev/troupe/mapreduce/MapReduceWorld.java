@@ -56,6 +56,7 @@ final class MapReduceWorld implements AutoCloseable {
         simulated-delay-min = 50 us
         simulated-delay-max = 400 us
       }
+      troupe.mapreduce.shuffle.local-reads = off
       """;
 
   /** Times are short and pieces small, so that a run of some seconds has much of everything. */
@@ -74,6 +75,9 @@ final class MapReduceWorld implements AutoCloseable {
         client { repeat-after = 200 ms, timeout = 5 s }
       }
       """;
+
+  /** The same for workers that share a file system, and so link to each other's map output. */
+  static final String ONE_MACHINE = SHORT_TIMES + "troupe.mapreduce.shuffle.local-reads = on\n";
 
   private record Work(Consumer<MapReduceClient> work) {}
 

@@ -45,6 +45,8 @@ final class MessageWatch {
   private long oldFormat;
   private long early;
   private long inPlace;
+  private long linked;
+  private long shuffled;
   private long declined;
 
   /**
@@ -83,6 +85,10 @@ final class MessageWatch {
       if (batch.carriesData()) {
         sim.found(Rule.IN_PLACE, to + " sends itself " + batch.bytes().length + " bytes");
       }
+    } else if (message instanceof OutputBatch batch) {
+      shuffled += batch.bytes().length;
+      linked +=
+          batch.carriesData() ? 0 : batch.parts().stream().filter(p -> p.length() > 0).count();
     }
   }
 
@@ -141,6 +147,11 @@ final class MessageWatch {
     return fetched.size() + read.size();
   }
 
+  /** How many bytes of map output have gone from node to node. */
+  long shuffled() {
+    return shuffled;
+  }
+
   Counts exercised() {
     return Counts.NONE
         .with("attempts", attempts)
@@ -153,6 +164,7 @@ final class MessageWatch {
         .with("attempts in the format of fd3f04f6", oldFormat)
         .with("fetches while map tasks run", early)
         .with("outputs read in place", inPlace)
+        .with("outputs offered for links", linked)
         .with("orders declined", declined);
   }
 }

@@ -1,0 +1,77 @@
+package dev.troupe.mapreduce;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Workers on one file system link to each other's map output, and all others fetch it. */
+class LinkedOutputTest {
+
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Path OTHER_FILE_SYSTEM = Path.of("/dev/shm");
+
+  private record Outcome(List<String> parts, long shuffled) {}
+
+  @TempDir Path disks;
+
+  @Test
+  void onlyEachNodesFirstBatchCarriesBytes() {
+    Outcome fetched = run(MapReduceWorld.SHORT_TIMES);
+    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
+
+    assertThat(linked.parts()).hasSize(3).isEqualTo(fetched.parts());
+    long firstBatches = 3 * 2 * 1_024;
+    assertThat(linked.shuffled()).isLessThanOrEqualTo(firstBatches);
+    assertThat(fetched.shuffled()).isGreaterThan(5 * firstBatches);
+  }
+
+  @Test
+  @EnabledIf("hasOtherFileSystem")
+  void outputOnAnotherFileSystemIsFetched() throws IOException {
+    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
+    Path elsewhere = Files.createTempDirectory(OTHER_FILE_SYSTEM, "troupe-test-");
+    try {
+      Files.createSymbolicLink(Files.createDirectories(disks).resolve("n2"), elsewhere);
+      Outcome mixed = run(MapReduceWorld.ONE_MACHINE);
+
+      assertThat(mixed.parts()).isEqualTo(linked.parts());
+      assertThat(mixed.shuffled()).isGreaterThan(3 * linked.shuffled());
+    } finally {
+      MapReduceWorld.delete(elsewhere);
+    }
+  }
+
+  static boolean hasOtherFileSystem() throws IOException {
+    Path own = Path.of(System.getProperty("java.io.tmpdir"));
+    return Files.isWritable(OTHER_FILE_SYSTEM)
+        && !Files.getFileStore(OTHER_FILE_SYSTEM).equals(Files.getFileStore(own));
+  }
+
+  private Outcome run(String settings) {
+    try (OneOwner jobs = new OneOwner(disks, "LinkedOutputTest", settings)) {
+      jobs.world.withDurations(random -> Duration.ofMillis(100));
+      jobs.world.sim.runFor(Duration.ofSeconds(1));
+      jobs.putText("/text", 10_000);
+      JobSpec spec = OneOwner.spec("/text", "/out");
+      jobs.ask(client -> client.submit("job", spec));
+
+      JobStatus end = jobs.awaitEnd("job", LIMIT);
+      assertThat(end.error()).isEmpty();
+      assertThat(end.failures()).isZero();
+      List<String> parts =
+          jobs.world.store.below("/out").values().stream()
+              .map(bytes -> new String(bytes, UTF_8))
+              .toList();
+      return new Outcome(parts, jobs.world.watch.shuffled());
+    }
+  }
+}
