@@ -86,6 +86,7 @@ public final class JobRegistry
   private final JobFiles files;
   private final Consumer<RegistryStatus> watch;
   private final JobStatuses standing = new JobStatuses();
+  private final Askers askers = new Askers();
   private final KnownWorkers workers;
   private final Admission admission;
   private final Coordinators coordinators;
@@ -162,6 +163,7 @@ public final class JobRegistry
   /** Not with {@link Recovered}: the commands that have waited come first, and may spawn. */
   private void beginAnew(RegistryState state) {
     standing.clear();
+    askers.clear();
     admission.forgetPlans();
     resumed = state.jobs().keySet().stream().filter(job -> !state.jobs().get(job).waits()).toList();
     coordinators.beginAnew(resumed);
@@ -293,6 +295,7 @@ public final class JobRegistry
         .thenRun(
             after -> {
               standing.remove(status.job());
+              tellEnd(after, status.job());
               context.getSelf().tell(TidyUp.INSTANCE);
               coordinators.stop(job);
             });
@@ -360,6 +363,13 @@ public final class JobRegistry
     } else {
       answer(state, ask, ask.job());
     }
+    if (state.jobs().containsKey(ask.job())) {
+      askers.add(ask);
+    }
+  }
+
+  private void tellEnd(RegistryState state, String job) {
+    askers.take(job).forEach(ask -> answer(state, ask, job));
   }
 
   private Effect<OfRegistry, RegistryState> onKill(RegistryState state, KillJob kill) {
@@ -381,6 +391,9 @@ public final class JobRegistry
               context.getSelf().tell(TidyUp.INSTANCE);
               context.getSelf().tell(StartNext.INSTANCE);
               answer(after, kill, kill.job());
+              if (job.waits()) {
+                tellEnd(after, kill.job());
+              }
             });
   }
 

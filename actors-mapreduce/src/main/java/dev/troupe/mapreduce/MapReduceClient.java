@@ -54,11 +54,11 @@ public final class MapReduceClient {
 
   /**
    * Completes when a job has ended, well or not. It waits as long as the job's own limits allow,
-   * but fails if the registry is silent for {@code troupe.mapreduce.client.timeout}.
+   * but fails if the registry is silent for {@code troupe.mapreduce.client.timeout}. Cancelling the
+   * stage ends the waiting, and not the job.
    */
   public CompletionStage<JobStatus> whenEnded(String job) {
-    return ask((replyTo, id) -> new AskJob(replyTo, id, job), MapReduceClient::hasEnded)
-        .thenApply(answer -> ((Job) answer).status());
+    return statusIn(ask((replyTo, id) -> new AskJob(replyTo, id, job), MapReduceClient::hasEnded));
   }
 
   private static boolean hasEnded(ToClient answer) {
@@ -83,7 +83,11 @@ public final class MapReduceClient {
   }
 
   private CompletionStage<JobStatus> one(RequestRepeater.Question question) {
-    CompletableFuture<ToClient> answer = ask(question).toCompletableFuture();
+    return statusIn(ask(question));
+  }
+
+  private static CompletionStage<JobStatus> statusIn(CompletionStage<ToClient> asked) {
+    CompletableFuture<ToClient> answer = asked.toCompletableFuture();
     CompletableFuture<JobStatus> status = answer.thenApply(job -> ((Job) job).status());
     var unused =
         status.whenComplete(

@@ -24,7 +24,7 @@ public final class Main {
         CommandLane.prepare();
         int word = TroupeCommand.secondWord(args);
         if (args[0].equals("mr") && word < args.length && !ASKING.contains(args[word])) {
-          JobClient.prepare(); // a command that runs a job mostly opens no lane
+          JobClient.prepare(args[word].equals("run")); // such a command mostly opens no lane
         } else {
           CommandLane.readDefaults();
         }

@@ -51,6 +51,19 @@ class JobEndsTest {
   }
 
   @Test
+  void whoWaitsForAnEndHearsOfItWithoutAskingAgain() {
+    String seldom = "troupe.mapreduce.client { repeat-after = 30 s, timeout = 60 s }";
+    try (OneOwner jobs = new OneOwner(disks, "JobEndsTest", MapReduceWorld.SHORT_TIMES + seldom)) {
+      jobs.world.sim.runFor(Duration.ofSeconds(1));
+      jobs.putText("/text", 100);
+      assertThat(jobs.ask(client -> client.submit("job", SPEC)).phase().isLast()).isFalse();
+
+      assertThat(jobs.ask(client -> client.whenEnded("job")).phase()).isEqualTo(JobPhase.DONE);
+      assertThat(jobs.world.sim.now()).isLessThan(Duration.ofSeconds(10));
+    }
+  }
+
+  @Test
   void aMissingInputIsRefusedBeforeAnythingRuns() {
     try (OneOwner jobs = world()) {
       refused(jobs, "job", SPEC, "/text: there is no such file");

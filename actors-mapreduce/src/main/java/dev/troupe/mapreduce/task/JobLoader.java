@@ -57,6 +57,12 @@ public final class JobLoader implements AutoCloseable {
     return new JobLoader(new URLClassLoader(new URL[0], application));
   }
 
+  /** Loads what checking a job's jar needs, for a thread that has time before the jar is known. */
+  @InternalApi
+  public static void prepareForJars() throws IOException {
+    LibraryCheck.loadParser();
+  }
+
   /** Says who is told of a class that a task may miss; without this, the log is. */
   @InternalApi
   public JobLoader warningsTo(Consumer<String> reader) {

@@ -117,6 +117,13 @@ final class LibraryCheck {
     return warning;
   }
 
+  /** Loads the parser's classes. They are too old for Java 17's archive of classes. */
+  static void loadParser() throws IOException {
+    try (InputStream in = LibraryCheck.class.getResourceAsStream("Libraries.class")) {
+      new ClassReader(in).accept(new ClassNode(), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    }
+  }
+
   private Optional<String> follow(String name) {
     reach(name, named("<init>", "()V"), true);
     for (Method entry : ENTRIES) {

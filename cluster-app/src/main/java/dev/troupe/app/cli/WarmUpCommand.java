@@ -61,7 +61,7 @@ final class WarmUpCommand implements Callable<Integer> {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @Override
-  public Integer call() throws IOException, TaskFailure {
+  public Integer call() throws IOException, InterruptedException, TaskFailure {
     Path data = Files.createTempDirectory("troupe-warm-up-");
     ClusterFile file = new ClusterFile(data, 1, Ports.freeBase(1), Optional.empty());
     Place place = file.places().get(0);

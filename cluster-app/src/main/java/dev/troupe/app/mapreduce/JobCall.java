@@ -30,6 +30,7 @@ record JobCall(
     WRITE,
     SUBMIT,
     STATUS,
+    WHEN_ENDED,
     KILL
   }
 

@@ -42,9 +42,13 @@ import org.slf4j.LoggerFactory;
  */
 final class JobSocket implements AutoCloseable {
 
-  static final int MOST_COMMANDS = 4;
+  /** A command that follows its job has two. */
+  static final int MOST_CONNECTIONS = 8;
 
   private static final long HEARTBEAT_MILLIS = 50;
+
+  /** While a command only waits for its job's end, which may take hours. */
+  private static final long WAITING_HEARTBEAT_MILLIS = 1_000;
 
   /** Takes the calls that are about a job. */
   interface Registry {
@@ -56,6 +60,7 @@ final class JobSocket implements AutoCloseable {
         return switch (call.kind()) {
           case SUBMIT -> jobs.get().submit(job, call.spec().orElseThrow());
           case KILL -> jobs.get().kill(job);
+          case WHEN_ENDED -> jobs.get().whenEnded(job);
           default -> jobs.get().status(job);
         };
       };
@@ -69,7 +74,12 @@ final class JobSocket implements AutoCloseable {
   private final Registry registry;
   private final ExecutorService threads =
       new ThreadPoolExecutor(
-          0, 1 + MOST_COMMANDS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), JobSocket::daemon);
+          0,
+          1 + MOST_CONNECTIONS,
+          1,
+          TimeUnit.MINUTES,
+          new SynchronousQueue<>(),
+          JobSocket::daemon);
 
   private JobSocket(Path folder, JobFiles files, Registry registry) {
     this.folder = folder;
@@ -191,7 +201,7 @@ final class JobSocket implements AutoCloseable {
         await(files.write(names.get(0), call.bytes()));
         yield Answer.of(JobCall.NO_BYTES);
       }
-      case SUBMIT, STATUS, KILL -> askRegistry(call, link);
+      case SUBMIT, STATUS, WHEN_ENDED, KILL -> askRegistry(call, link);
     };
   }
 
@@ -212,10 +222,12 @@ final class JobSocket implements AutoCloseable {
   private Answer askRegistry(JobCall call, JobLink link)
       throws IOException, ExecutionException, InterruptedException {
     CompletableFuture<JobStatus> job = registry.ask(call).toCompletableFuture();
+    long millis =
+        call.kind() == JobCall.Kind.WHEN_ENDED ? WAITING_HEARTBEAT_MILLIS : HEARTBEAT_MILLIS;
     try {
       while (true) {
         try {
-          return Answer.of(job.get(HEARTBEAT_MILLIS, TimeUnit.MILLISECONDS));
+          return Answer.of(job.get(millis, TimeUnit.MILLISECONDS));
         } catch (TimeoutException notYet) {
           link.heartbeat();
         }

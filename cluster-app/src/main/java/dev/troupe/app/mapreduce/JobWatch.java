@@ -12,6 +12,9 @@ import dev.troupe.mapreduce.TaskCount;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -19,9 +22,6 @@ import java.util.function.Function;
 public final class JobWatch {
 
   private static final long INTERVAL_MILLIS = 200;
-
-  /** Once the last tasks run: the command ends half of this after its job, on average. */
-  private static final long LAST_INTERVAL_MILLIS = 40;
 
   private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(2);
 
@@ -32,25 +32,45 @@ public final class JobWatch {
   private static final int BAR = 10;
 
   private final Function<String, JobStatus> statusOf;
+  private final Function<String, CompletableFuture<JobStatus>> endOf;
   private final Screen screen;
 
   /** Shows jobs of this cluster. */
   public JobWatch(MapReduceClient jobs, PrintWriter err) {
-    this(err, job -> GfsConnection.await(jobs.status(job)));
+    this(
+        err,
+        job -> GfsConnection.await(jobs.status(job)),
+        job -> jobs.whenEnded(job).toCompletableFuture());
   }
 
   /** The same, through a command's client. */
   public JobWatch(JobClient jobs, PrintWriter err) {
-    this(err, jobs::status);
+    this(err, jobs::status, jobs::whenEnded);
   }
 
-  private JobWatch(PrintWriter err, Function<String, JobStatus> statusOf) {
+  JobWatch(
+      PrintWriter err,
+      Function<String, JobStatus> statusOf,
+      Function<String, CompletableFuture<JobStatus>> endOf) {
+    this.endOf = endOf;
     this.statusOf = statusOf;
     this.screen = new Screen(err, Progress.isTerminal(), PLAIN_INTERVAL);
   }
 
   /** Returns how the job has ended. */
   public JobStatus untilEnd(JobStatus first) throws InterruptedException {
+    CompletableFuture<JobStatus> end = endOf.apply(first.job());
+    try {
+      BlockingQueue<JobStatus> told = new ArrayBlockingQueue<>(1);
+      var unused = end.thenAccept(told::add);
+      return untilEnd(first, told);
+    } finally {
+      end.cancel(false);
+    }
+  }
+
+  private JobStatus untilEnd(JobStatus first, BlockingQueue<JobStatus> told)
+      throws InterruptedException {
     JobStatus now = first;
     JobPhase shown = null;
     while (!now.phase().isLast()) {
@@ -59,16 +79,11 @@ public final class JobWatch {
         screen.line(now.job() + " is " + shown.name().toLowerCase(Locale.ROOT));
       }
       screen.progress(bars(now), text(now));
-      TimeUnit.MILLISECONDS.sleep(isNearEnd(now) ? LAST_INTERVAL_MILLIS : INTERVAL_MILLIS);
-      now = next(now);
+      JobStatus ended = told.poll(INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+      now = ended == null ? next(now) : ended;
     }
     screen.clear();
     return now;
-  }
-
-  private static boolean isNearEnd(JobStatus job) {
-    TaskCount last = job.reduces().total() == 0 ? job.maps() : job.reduces();
-    return last.done() + last.running() >= last.total() && last.part() >= 0.5;
   }
 
   /** The job goes on, or waits, while the node that coordinates it starts again. */

@@ -106,8 +106,9 @@ class JobSocketTest {
         (JobFiles) Proxy.newProxyInstance(getClass().getClassLoader(), types, this::inGfs);
     JobSocket.Registry registry =
         call -> {
+          CompletableFuture<JobStatus> now = answer;
           asked.add(call);
-          return answer;
+          return now;
         };
     JobSocket socket = JobSocket.open(node.data(), node.name(), node.http(), files, registry);
     opened.add(socket);
@@ -235,6 +236,32 @@ class JobSocketTest {
   }
 
   @Test
+  void otherCallsGoOnWhileACommandWaitsForItsJobsEnd() throws Exception {
+    open();
+    JobClient client = command();
+    CompletableFuture<JobStatus> atNode = new CompletableFuture<>();
+    answer = atNode;
+    CompletableFuture<JobStatus> end = client.whenEnded("job");
+    assertThat(asked.take().kind()).isEqualTo(Kind.WHEN_ENDED);
+
+    answer = completedFuture(STATUS);
+    assertThat(client.kill("job")).isEqualTo(STATUS);
+    assertThat(end).isNotDone();
+    atNode.complete(STATUS);
+    assertThat(end.get()).isEqualTo(STATUS);
+  }
+
+  @Test
+  void aNodeStopsWaitingForAnEndWhenItsCommandDoes() throws Exception {
+    open();
+    answer = new CompletableFuture<>();
+    CompletableFuture<JobStatus> end = command().whenEnded("job");
+    asked.take();
+    end.cancel(false);
+    assertThatThrownBy(answer::get).isInstanceOf(CancellationException.class);
+  }
+
+  @Test
   void aFrozenNodeIsPassedOver() throws IOException {
     bound();
     assertThat(command(node, new JobLink.Limits(SHORT, LONG))).isEmpty();
@@ -258,7 +285,7 @@ class JobSocketTest {
   @Test
   void aCommandBeyondTheLimitIsTurnedAway() {
     open();
-    for (int i = 0; i < JobSocket.MOST_COMMANDS; i++) {
+    for (int i = 0; i < JobSocket.MOST_CONNECTIONS; i++) {
       assertThat(command().status("job")).isEqualTo(STATUS);
     }
     assertThat(command(node, PATIENT)).isEmpty();
