@@ -28,6 +28,8 @@ final class CompilerHints {
               "sort.CombiningBuffer::makeRoom",
               "sort.KeyIndex::sort",
               "sort.RadixSort::sort",
+              "sort.Merge::nextKey",
+              "sort.Merge::leaveWinner",
               "sort.SegmentWriter::endBlock",
               "sort.SegmentReader::readBlock")
           .map("dev.troupe.mapreduce.task."::concat)
