@@ -110,6 +110,9 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
   private final Set<Source> linking = new LinkedHashSet<>();
   private final Set<Source> paused = new LinkedHashSet<>();
 
+  /** Read by the thread that links: the attempt's folder is about to be deleted. */
+  private volatile boolean stopped;
+
   private int writing;
   private long known;
 
@@ -272,8 +275,8 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
 
   private void link(String other, List<OutputPart> parts) throws IOException {
     WorkerFolder outputs = new WorkerFolder(Path.of(other));
-    for (OutputPart part : parts) {
-      outputs.link(attempt(part), input.link(part));
+    for (int i = 0; i < parts.size() && !stopped; i++) {
+      outputs.link(attempt(parts.get(i)), input.link(parts.get(i)));
     }
   }
 
@@ -290,6 +293,9 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
       take(source, linked.batch());
     } else {
       queued.add(source); // for the same parts, with their bytes
+    }
+    if (source.node.maps() == 0) {
+      queued.remove(source); // it was given up meanwhile
     }
     return goOn();
   }
@@ -381,6 +387,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
   }
 
   private Behavior<Command> onStop() {
+    stopped = true;
     setup.network().unregister(MapReduceActors.attempt(reduce));
     disk.run(file::close);
     return this;

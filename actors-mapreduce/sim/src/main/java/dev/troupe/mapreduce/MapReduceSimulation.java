@@ -33,6 +33,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
 
   private static final int LEAST_WORKERS = 2;
   private static final int MOST_WORKERS = 100;
+  private static final int PATH_LENGTH = 120;
   private static final List<JobKind> KINDS = List.of(JobKind.values());
   private static final List<String> OWNERS = List.of("owner1", "owner2");
   private static final Duration JOB_EVERY = Duration.ofMillis(1_300);
@@ -106,7 +107,12 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
             System.getProperty("java.io.tmpdir"),
             String.format(
                 Locale.ROOT, "troupe-sim-mapreduce-%010d-%d", ProcessHandle.current().pid(), seed));
-    String settings = seed % 4 == 1 ? MapReduceWorld.ONE_MACHINE : MapReduceWorld.SHORT_TIMES;
+    boolean oneMachine = seed % 4 == 1;
+    if (oneMachine) {
+      // Every batch names it then, so the length must not depend on the temporary folder either.
+      disks = Path.of(disks + "-".repeat(Math.max(0, PATH_LENGTH - disks.toString().length())));
+    }
+    String settings = oneMachine ? MapReduceWorld.ONE_MACHINE : MapReduceWorld.SHORT_TIMES;
     try (MapReduceWorld world =
         new MapReduceWorld(seed, workers, OWNERS, disks, replay, settings)) {
       world.withDurations(MapReduceSimulation::duration);

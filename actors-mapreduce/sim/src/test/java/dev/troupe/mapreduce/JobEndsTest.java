@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -26,6 +27,10 @@ class JobEndsTest {
 
   private static final JobSpec SPEC = OneOwner.spec("/text", "/out");
   private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  private static final String SELDOM_ASKED =
+      MapReduceWorld.SHORT_TIMES
+          + "troupe.mapreduce.client { repeat-after = 30 s, timeout = 60 s }\n";
 
   @TempDir Path disks;
 
@@ -52,13 +57,37 @@ class JobEndsTest {
 
   @Test
   void whoWaitsForAnEndHearsOfItWithoutAskingAgain() {
-    String seldom = "troupe.mapreduce.client { repeat-after = 30 s, timeout = 60 s }";
-    try (OneOwner jobs = new OneOwner(disks, "JobEndsTest", MapReduceWorld.SHORT_TIMES + seldom)) {
+    try (OneOwner jobs = new OneOwner(disks, "JobEndsTest", SELDOM_ASKED)) {
       jobs.world.sim.runFor(Duration.ofSeconds(1));
       jobs.putText("/text", 100);
       assertThat(jobs.ask(client -> client.submit("job", SPEC)).phase().isLast()).isFalse();
 
       assertThat(jobs.ask(client -> client.whenEnded("job")).phase()).isEqualTo(JobPhase.DONE);
+      assertThat(jobs.world.sim.now()).isLessThan(Duration.ofSeconds(10));
+    }
+  }
+
+  @Test
+  void soDoesWhoWaitsForAJobThatIsKilledInTheQueue() {
+    String settings = SELDOM_ASKED + "troupe.mapreduce.jobs-at-once = 1";
+    try (OneOwner jobs = new OneOwner(disks, "JobEndsTest", settings)) {
+      jobs.world.delay(attempt -> Duration.ofSeconds(20));
+      jobs.world.sim.runFor(Duration.ofSeconds(1));
+      jobs.putText("/text", 100);
+      jobs.ask(client -> client.submit("first", OneOwner.spec("/text", "/first")));
+      assertThat(jobs.ask(client -> client.submit("job", SPEC)).phase())
+          .isEqualTo(JobPhase.WAITING);
+
+      JobStatus end =
+          jobs.ask(
+              client -> {
+                CompletionStage<JobStatus> ended = client.whenEnded("job");
+                return client
+                    .status("job")
+                    .thenCompose(seen -> client.kill("job"))
+                    .thenCompose(killed -> ended);
+              });
+      assertThat(end.error()).isEqualTo(JobRegistry.KILLED);
       assertThat(jobs.world.sim.now()).isLessThan(Duration.ofSeconds(10));
     }
   }

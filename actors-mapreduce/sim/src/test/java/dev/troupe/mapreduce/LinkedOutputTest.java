@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,8 @@ class LinkedOutputTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Path OTHER_FILE_SYSTEM = Path.of("/dev/shm");
+
+  private static final String OFFERED = "outputs offered for links";
 
   private record Outcome(List<String> parts, long shuffled) {}
 
@@ -50,6 +53,26 @@ class LinkedOutputTest {
     }
   }
 
+  @Test
+  void whenALaterLinkFailsTheRestIsFetched() {
+    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
+    Outcome blocked = run(MapReduceWorld.ONE_MACHINE, LinkedOutputTest::takeNamesOfLaterLinks);
+
+    assertThat(blocked.parts()).isEqualTo(linked.parts());
+    assertThat(blocked.shuffled()).isGreaterThan(3 * linked.shuffled());
+  }
+
+  private static void takeNamesOfLaterLinks(MapReduceWorld world) {
+    world.sim.runUntil(() -> world.watch.exercised().byName().get(OFFERED) > 10, LIMIT);
+    for (String worker : world.workers()) {
+      for (Path attempt : MapReduceWorld.inside(world.disk(worker).resolve("job/attempts"))) {
+        for (int map = 0; map < 100; map++) {
+          var unusedIfLinked = attempt.resolve("output-" + map + "-0").toFile().mkdir();
+        }
+      }
+    }
+  }
+
   static boolean hasOtherFileSystem() throws IOException {
     Path own = Path.of(System.getProperty("java.io.tmpdir"));
     return Files.isWritable(OTHER_FILE_SYSTEM)
@@ -57,16 +80,23 @@ class LinkedOutputTest {
   }
 
   private Outcome run(String settings) {
+    return run(settings, world -> {});
+  }
+
+  private Outcome run(String settings, Consumer<MapReduceWorld> meanwhile) {
     try (OneOwner jobs = new OneOwner(disks, "LinkedOutputTest", settings)) {
       jobs.world.withDurations(random -> Duration.ofMillis(100));
       jobs.world.sim.runFor(Duration.ofSeconds(1));
       jobs.putText("/text", 10_000);
       JobSpec spec = OneOwner.spec("/text", "/out");
       jobs.ask(client -> client.submit("job", spec));
+      meanwhile.accept(jobs.world);
 
       JobStatus end = jobs.awaitEnd("job", LIMIT);
       assertThat(end.error()).isEmpty();
       assertThat(end.failures()).isZero();
+      assertThat(jobs.world.watch.exercised().byName().get("finished map tasks run again"))
+          .isZero();
       List<String> parts =
           jobs.world.store.below("/out").values().stream()
               .map(bytes -> new String(bytes, UTF_8))

@@ -37,7 +37,6 @@ public final class KeySample {
   private static final int PIECES = 32;
   private static final int PIECES_PER_RANGE = 3;
   private static final int PIECE_BYTES = 64 << 10;
-  private static final int LEAST_PIECE_BYTES = 16 << 10;
   private static final int MOST_KEYS = 200_000;
 
   /** More than all pieces, so that the mapper stops before the record that is cut off. */
@@ -118,15 +117,13 @@ public final class KeySample {
 
   private static List<Split> pieces(List<Split> splits, int wanted) {
     long total = splits.stream().mapToLong(Split::length).sum();
-    int bytes = pieceBytes(wanted);
-    long step = Math.max(bytes, total / wanted);
+    long step = Math.max(PIECE_BYTES, total / wanted);
     List<Split> pieces =
-        piecesOfLarge(
-            splits.stream().filter(split -> !isSmall(split, bytes)).toList(), step, bytes);
+        piecesOfLarge(splits.stream().filter(split -> !isSmall(split)).toList(), step);
     // Small files are taken whole, and the same share of them.
     List<Split> small =
-        splits.stream().filter(split -> isSmall(split, bytes) && split.length() > 0).toList();
-    long count = Math.min(MOST_SMALL_FILES, ((long) small.size() * bytes + step - 1) / step);
+        splits.stream().filter(split -> isSmall(split) && split.length() > 0).toList();
+    long count = Math.min(MOST_SMALL_FILES, ((long) small.size() * PIECE_BYTES + step - 1) / step);
     for (long i = 0; i < count; i++) {
       pieces.add(small.get((int) (i * small.size() / count)));
     }
@@ -138,23 +135,18 @@ public final class KeySample {
     return (int) Math.min(PIECES, Math.max(1, (long) PIECES_PER_RANGE * job.reducers()));
   }
 
-  /** Few ranges also need fewer keys from each piece. */
-  private static int pieceBytes(int pieces) {
-    return Math.max(LEAST_PIECE_BYTES, PIECE_BYTES / PIECES * pieces);
+  private static boolean isSmall(Split split) {
+    return split.fileLength() <= PIECE_BYTES;
   }
 
-  private static boolean isSmall(Split split, int pieceBytes) {
-    return split.fileLength() <= pieceBytes;
-  }
-
-  private static List<Split> piecesOfLarge(List<Split> splits, long step, int bytes) {
+  private static List<Split> piecesOfLarge(List<Split> splits, long step) {
     List<Split> pieces = new ArrayList<>();
     long next = 0;
     long before = 0;
     for (Split split : splits) {
       for (; next < before + split.length(); next += step) {
         long start = split.start() + next - before;
-        long end = Math.min(split.fileLength(), start + bytes);
+        long end = Math.min(split.fileLength(), start + PIECE_BYTES);
         pieces.add(new Split(split.path(), start, end, split.fileLength()));
       }
       before += split.length();
@@ -213,8 +205,7 @@ public final class KeySample {
         try (RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
           Mapper<Object, Object, Object, Object> mapper = classes.mapper();
           mapper.begin(context);
-          long mostBytes =
-              cutOff ? (long) pieces * pieceBytes(piecesFor(task.job())) : Long.MAX_VALUE;
+          long mostBytes = cutOff ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;
           while (reader.bytesRead() <= mostBytes && goesOn(reader::next, cutOff)) {
             mapper.map(reader.key(), reader.value(), context);
           }

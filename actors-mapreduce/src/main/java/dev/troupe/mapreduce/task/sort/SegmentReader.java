@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
@@ -170,8 +171,11 @@ final class SegmentReader implements Values {
         }
         position += count;
       }
-    } catch (IOException e) {
+    } catch (ClosedChannelException e) {
       throw FaultException.disk(e);
+    } catch (IOException e) {
+      // Map output may be read in place, so another attempt would meet the same bad sector.
+      throw map == Run.OWN ? FaultException.disk(e) : damaged("a read fails with " + e, e);
     }
   }
 
