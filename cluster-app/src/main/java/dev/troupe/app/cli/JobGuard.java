@@ -18,6 +18,7 @@ final class JobGuard implements AutoCloseable {
   private final CompletableFuture<Void> accepted = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile String job;
+  private volatile boolean ending;
 
   JobGuard(Consumer<String> kill, Consumer<String> say) {
     this.kill = kill;
@@ -33,8 +34,14 @@ final class JobGuard implements AutoCloseable {
     accepted.complete(null);
   }
 
+  /** Whether Ctrl-C has come, in which case this guard says what became of the job. */
+  boolean isEnding() {
+    return ending;
+  }
+
   /** The registry cannot kill a job before it has accepted it. */
   void endJob() {
+    ending = true;
     try {
       accepted.get(ACCEPT_LIMIT_SECONDS, TimeUnit.SECONDS);
       CompletableFuture.runAsync(() -> kill.accept(job)).get(KILL_LIMIT_SECONDS, TimeUnit.SECONDS);

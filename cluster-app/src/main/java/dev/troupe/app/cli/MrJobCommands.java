@@ -204,7 +204,8 @@ final class MrJobCommands {
         guard.accepted();
         noted(begun);
         sayPage(client.page().map(node -> JobsPanel.address(node, begun.job())));
-        return told(background ? begun : new JobWatch(client, err()).untilEnd(begun));
+        JobStatus last = background ? begun : new JobWatch(client, err()).untilEnd(begun);
+        return guard.isEnding() ? ExitCode.FAILED : told(last);
       }
     }
 

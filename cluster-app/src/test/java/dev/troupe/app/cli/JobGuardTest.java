@@ -17,12 +17,14 @@ class JobGuardTest {
   void ctrlCWhileTheInputIsListedEndsTheJobOnceItIsAccepted() throws InterruptedException {
     try (JobGuard guard = new JobGuard(killed::add, said::add)) {
       guard.submitting("sort-1");
+      assertThat(guard.isEnding()).isFalse();
       Thread ctrlC = new Thread(guard::endJob);
       ctrlC.start();
       ctrlC.join(200);
       assertThat(killed).isEmpty();
       guard.accepted();
       ctrlC.join();
+      assertThat(guard.isEnding()).isTrue();
     }
     assertThat(killed).containsExactly("sort-1");
     assertThat(said).singleElement().asString().contains("sort-1 was ended");
