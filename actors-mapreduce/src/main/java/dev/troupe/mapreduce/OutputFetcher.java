@@ -66,7 +66,7 @@ final class OutputFetcher extends AbstractBehavior<OutputFetcher.Command> {
     INSTANCE
   }
 
-  /** Whether hard links can be made to a node's files. The first that is needed decides. */
+  /** Whether hard links can be made to a node's files. After one failure none is tried. */
   private enum Links {
     UNTRIED,
     POSSIBLE,
