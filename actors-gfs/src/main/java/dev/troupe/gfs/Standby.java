@@ -47,6 +47,9 @@ public final class Standby {
   /** Before a journal that has failed is asked again. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
+  /** Between looks at a log that stands still. Each costs the voters a round of messages. */
+  private static final int IDLE_TICKS = 4;
+
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final Duration interval;
@@ -103,10 +106,11 @@ public final class Standby {
   }
 
   private Behavior<Command> onRead(Read read) {
+    boolean idle = position != null && position.sequence() == read.position().sequence();
     position = read.position();
     failing = false;
     if (master == null) {
-      return waiting(interval);
+      return waiting(idle ? interval.multipliedBy(IDLE_TICKS) : interval);
     }
     master.tell(new MasterQueue.CaughtUp(position));
     return resting();
