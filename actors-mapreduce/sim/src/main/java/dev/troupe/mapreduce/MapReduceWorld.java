@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
@@ -19,8 +21,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -92,6 +96,7 @@ final class MapReduceWorld implements AutoCloseable {
   private final List<String> workers;
   private final Path disks;
   private final Set<String> old = new TreeSet<>();
+  private final Map<String, String> ownSettings = new TreeMap<>();
   private BiFunction<String, RandomGenerator, Duration> durations =
       (node, random) -> Duration.ofMillis(random.nextLong(1, 400));
   private Function<AttemptId, Duration> delays = attempt -> Duration.ZERO;
@@ -148,6 +153,13 @@ final class MapReduceWorld implements AutoCloseable {
     sim.node(node).restart();
   }
 
+  /** Kills a worker, and starts it with these settings over those of all nodes. */
+  void restartWith(String node, String settings) {
+    sim.node(node).crash();
+    ownSettings.put(node, settings);
+    sim.node(node).restart();
+  }
+
   List<String> workers() {
     return workers;
   }
@@ -168,7 +180,9 @@ final class MapReduceWorld implements AutoCloseable {
           ActorSystem<?> system = context.getSystem();
           Executor node = system.dispatchers().lookup(DispatcherSelector.defaultDispatcher());
           Executor io = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISK_DISPATCHER));
-          MapReduceSettings settings = MapReduceSettings.of(system.settings().config());
+          Config own = ConfigFactory.parseString(ownSettings.getOrDefault(world.nodeName(), ""));
+          MapReduceSettings settings =
+              MapReduceSettings.of(own.withFallback(system.settings().config()));
           SimulatedNetwork clock = new SimulatedNetwork(world);
           Network network =
               old.contains(world.nodeName()) ? new OldWorker(watch.over(clock)) : watch.over(clock);

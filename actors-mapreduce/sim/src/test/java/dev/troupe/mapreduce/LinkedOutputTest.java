@@ -62,8 +62,27 @@ class LinkedOutputTest {
     assertThat(blocked.shuffled()).isGreaterThan(3 * linked.shuffled());
   }
 
-  private static void takeNamesOfLaterLinks(MapReduceWorld world) {
+  @Test
+  void aNodeThatStartsAgainWithoutLinksHasTheRestOfItsOutputFetched() {
+    Outcome linked = run(MapReduceWorld.ONE_MACHINE);
+    Outcome changed =
+        run(
+            MapReduceWorld.ONE_MACHINE,
+            world -> {
+              awaitLinks(world);
+              world.restartWith("n2", "troupe.mapreduce.shuffle.local-reads = off");
+            });
+
+    assertThat(changed.parts()).isEqualTo(linked.parts());
+    assertThat(changed.shuffled()).isGreaterThan(3 * linked.shuffled());
+  }
+
+  private static void awaitLinks(MapReduceWorld world) {
     world.sim.runUntil(() -> world.watch.exercised().byName().get(OFFERED) > 10, LIMIT);
+  }
+
+  private static void takeNamesOfLaterLinks(MapReduceWorld world) {
+    awaitLinks(world);
     for (String worker : world.workers()) {
       for (Path attempt : MapReduceWorld.inside(world.disk(worker).resolve("job/attempts"))) {
         for (int map = 0; map < 100; map++) {

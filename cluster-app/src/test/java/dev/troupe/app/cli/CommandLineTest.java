@@ -90,6 +90,17 @@ class CommandLineTest {
   }
 
   @Test
+  void theSecondWordIsFoundBehindEveryOptionThatMrTakesAValueFor() {
+    assertThat(ALL.getSubcommands().get("mr").getCommandSpec().options())
+        .filteredOn(option -> option.arity().min() > 0)
+        .isNotEmpty()
+        .allSatisfy(
+            option ->
+                assertThat(TroupeCommand.secondWord("mr", option.longestName(), "value", "sort"))
+                    .isEqualTo(3));
+  }
+
+  @Test
   void withoutArgumentsEachCommandIsListedInOneLine() {
     assertThat(run()).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("troupe demo");

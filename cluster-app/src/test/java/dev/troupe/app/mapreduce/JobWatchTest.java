@@ -5,27 +5,56 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskCount;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The line that a terminal shows of a job. */
+/** The line that a terminal shows of a job, and how the command learns of its end. */
 class JobWatchTest {
 
+  private static final TaskCount TASKS = new TaskCount(2, 1, 1, 0.5);
+  private static final JobStatus RUNNING = status(JobPhase.MAPPING, TASKS, TASKS, 1);
+  private static final JobStatus ENDED = status(JobPhase.DONE, TASKS, TASKS, 1);
+
+  private final PrintWriter err = new PrintWriter(new StringWriter());
+
+  private static JobStatus status(JobPhase phase, TaskCount maps, TaskCount reduces, int workers) {
+    return new JobStatus(
+        "job", "", "/out", phase, maps, reduces, workers, 0, new TreeMap<>(), "", 1, 0);
+  }
+
   private static String bars(TaskCount maps, TaskCount reduces, int workers) {
-    return JobWatch.bars(
-        new JobStatus(
-            "job",
-            "",
-            "/out",
-            JobPhase.MAPPING,
-            maps,
-            reduces,
-            workers,
-            0,
-            new TreeMap<>(),
-            "",
-            1,
-            0));
+    return JobWatch.bars(status(JobPhase.MAPPING, maps, reduces, workers));
+  }
+
+  @Test
+  void anEndThatIsToldNeedsNoFurtherQuestion() throws InterruptedException {
+    CompletableFuture<JobStatus> end = new CompletableFuture<>();
+    Function<String, JobStatus> endsAfterOneAnswer =
+        job -> {
+          assertThat(end.complete(ENDED)).as("the first question").isTrue();
+          return RUNNING;
+        };
+
+    assertThat(new JobWatch(err, endsAfterOneAnswer, job -> end).untilEnd(RUNNING)).isSameAs(ENDED);
+  }
+
+  @Test
+  void whenTheEndCannotBeToldItIsAskedFor() throws InterruptedException {
+    var refused = CompletableFuture.<JobStatus>failedFuture(new IllegalStateException("gone"));
+
+    assertThat(new JobWatch(err, job -> ENDED, job -> refused).untilEnd(RUNNING)).isSameAs(ENDED);
+  }
+
+  @Test
+  void theWaitForTheEndIsGivenUpWithTheWatch() throws InterruptedException {
+    CompletableFuture<JobStatus> silent = new CompletableFuture<>();
+    new JobWatch(err, job -> ENDED, job -> silent).untilEnd(RUNNING);
+
+    assertThat(silent).isCancelled();
   }
 
   @Test
