@@ -93,7 +93,7 @@ final class HostKeys implements KeyPairProvider {
     return HostKeyFiles.read(clusterFile);
   }
 
-  private static String generate() {
+  static String generate() {
     try {
       return HostKeyFiles.text(
           List.of(

@@ -29,11 +29,14 @@ import org.apache.sshd.sftp.client.SftpClientFactory;
 final class TestPort implements AutoCloseable {
   static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private static final AtomicReference<String> KEYS = new AtomicReference<>();
+  /**
+   * Made before any login. The search for RSA's primes takes a random time, and without C2 that can
+   * be longer than {@link #LIMIT} on a busy machine.
+   */
+  private static final String KEYS = HostKeys.generate();
 
-  /** All ports of the tests share their keys, as making them takes seconds. */
-  static final SharedHostKeys CLUSTER =
-      proposal -> KEYS.updateAndGet(known -> known == null ? proposal.get() : known);
+  /** All ports of the tests share their keys. */
+  static final SharedHostKeys CLUSTER = proposal -> KEYS;
 
   final SftpServer server;
   final AtomicReference<PublicKey> hostKey = new AtomicReference<>();
