@@ -31,12 +31,14 @@ final class MapOutput implements MapSink {
   private final Tally tally;
   private Object key;
 
-  /** The number that the sorter counts pairs of, and its size in bytes; null if there is none. */
+  /** The number that the sorter counts pairs of; null if there is none. */
   private Object counted;
 
-  private int countedBytes;
   private Throwable broken;
+
+  /** Without the pairs that the sorter counts, which it adds up in one step for each key. */
   private long records;
+
   private long bytes;
 
   MapOutput(
@@ -98,16 +100,11 @@ final class MapOutput implements MapSink {
 
   private boolean count(String text) {
     try {
-      if (!sorter.addWithSameValue(text)) {
-        return false;
-      }
+      return sorter.addWithSameValue(text);
     } catch (RuntimeException | Error e) {
       lost(e);
       throw e;
     }
-    records++;
-    bytes += text.length() + countedBytes;
-    return true;
   }
 
   private void emitAsBytes(Object newKey, Object value) {
@@ -119,7 +116,6 @@ final class MapOutput implements MapSink {
     // Only for a value that cannot change does the same object mean the same bytes.
     if (add() && newKey instanceof String && (value instanceof Long || value instanceof Integer)) {
       counted = value;
-      countedBytes = valueBytes.length();
     }
   }
 
@@ -149,8 +145,10 @@ final class MapOutput implements MapSink {
       lost(e);
       throw e;
     }
-    records++;
-    bytes += keyBytes.length() + valueBytes.length();
+    if (!counts) {
+      records++;
+      bytes += keyBytes.length() + valueBytes.length();
+    }
     return counts;
   }
 
@@ -187,8 +185,8 @@ final class MapOutput implements MapSink {
   public Run finish() {
     check();
     Run run = sorter.finish(task.folder().resolve("map-output"));
-    tally.add(Counters.MAP_OUTPUT_RECORDS, records);
-    tally.add(Counters.MAP_OUTPUT_BYTES, bytes);
+    tally.add(Counters.MAP_OUTPUT_RECORDS, records + sorter.countedPairs());
+    tally.add(Counters.MAP_OUTPUT_BYTES, bytes + sorter.countedBytes());
     tally.add(Counters.SPILLED_BYTES, sorter.spilledBytes());
     if (combiner != null) {
       combiner.count();

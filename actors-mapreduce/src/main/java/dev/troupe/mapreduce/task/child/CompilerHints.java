@@ -12,7 +12,6 @@ final class CompilerHints {
 
   static final List<String> NOT_INLINED =
       Stream.of(
-              "MapOutput::emit",
               "MapOutput::emitAsBytes",
               "ReduceRun$Emitter::emit",
               "CombinerCalls::combine",
@@ -22,6 +21,7 @@ final class CompilerHints {
               "sort.PairSorter::addByHash",
               "sort.PairSorter::storeBatch",
               "sort.PairSorter::storeLast",
+              "sort.RepeatCounts::addLongerAscii",
               "sort.RepeatCounts::countWaiting",
               "sort.RepeatCounts::countAnew",
               "sort.CombiningBuffer::addGroup",

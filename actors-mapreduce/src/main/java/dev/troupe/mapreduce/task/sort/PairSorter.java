@@ -44,7 +44,8 @@ public final class PairSorter {
   /**
    * Takes a pair whose partition is {@code hash(key) mod R}. Use one kind of add for a task.
    *
-   * @return whether {@link #addWithSameValue} may be called for this value
+   * @return whether the pair was only counted; {@link #addWithSameValue} may then be called for
+   *     this value
    */
   public boolean add(ByteSink key, ByteSink value) {
     if (combiner != null && counts.add(key, value)) {
@@ -152,6 +153,18 @@ public final class PairSorter {
     }
     spill();
     return new RunMerger(settings, combiner).merge(runs, output);
+  }
+
+  /** How many pairs were only counted; known after {@link #finish}. */
+  @InternalApi
+  public long countedPairs() {
+    return counts.pairs();
+  }
+
+  /** The size of their keys and values. */
+  @InternalApi
+  public long countedBytes() {
+    return counts.bytes();
   }
 
   /** How much was written to the disk to be read again. */

@@ -61,11 +61,15 @@ final class RepeatCounts {
   private final ByteSink value = new ByteSink(Long.BYTES);
   private long valueBits;
   private long[] table = new long[2 * FIRST_ENTRIES];
+
+  /** Null before the counting begins, and after its end. */
   private long[] frequent;
+
   private int waitingLongs;
   private int keys;
-  private boolean begun;
   private boolean ended;
+  private long pairs;
+  private long bytes;
 
   @SuppressWarnings("UnusedVariable") // Keeps the compiler from dropping the reads of fetchHomes.
   private long touched;
@@ -79,45 +83,48 @@ final class RepeatCounts {
 
   /** Whether it may need its memory. */
   boolean isCounting() {
-    return begun && !ended;
+    return frequent != null;
   }
 
   /** False if the pair is not counted. No value of its key is left here then. */
   boolean add(ByteSink newKey, ByteSink newValue) {
     int length = newKey.length();
-    byte[] bytes = newKey.array();
-    if (ended || length > KEY_BYTES || bytes.length < ENTRY_BYTES) {
+    byte[] array = newKey.array();
+    if (ended || length > KEY_BYTES || array.length < ENTRY_BYTES) {
       return false;
     }
-    if (!(begun && isTheValue(newValue)) && !begin(newValue)) {
+    if (!(isCounting() && isTheValue(newValue)) && !begin(newValue)) {
       return false;
     }
-    long rest = (long) LONG.get(bytes, Long.BYTES) & LOW_BYTES[Math.max(0, length - Long.BYTES)];
-    count((long) LONG.get(bytes, 0) & LOW_BYTES[length], rest, length);
+    long rest = (long) LONG.get(array, Long.BYTES) & LOW_BYTES[Math.max(0, length - Long.BYTES)];
+    count((long) LONG.get(array, 0) & LOW_BYTES[length], rest, length);
     return true;
   }
 
   /**
-   * Counts a key of up to 8 ASCII letters with the value of the others, without making bytes of
-   * either. False if it is not counted.
+   * Counts an ASCII key with the value of the others, without making bytes of either. False if it
+   * is not counted. This is compiled into the mapper, so it has to stay short.
    */
   boolean addAscii(String text) {
     int length = text.length();
-    if (length > Long.BYTES || !isCounting()) {
+    if (length == 0 || length > Long.BYTES) {
+      return addLongerAscii(text);
+    }
+    return countAscii(AsciiText.letters(text, 0), 0, length);
+  }
+
+  private boolean addLongerAscii(String text) {
+    int length = text.length();
+    return length > Long.BYTES
+        && length <= KEY_BYTES
+        && countAscii(AsciiText.letters(text, 0), AsciiText.letters(text, 1), length);
+  }
+
+  private boolean countAscii(long first, long rest, int length) {
+    if (!AsciiText.isAscii(first | rest) || !isCounting()) {
       return false;
     }
-    long first = 0;
-    int all = 0;
-    // A fixed number of steps: a loop as long as the word would be mispredicted once for each.
-    for (int i = 0; i < Long.BYTES && length > 0; i++) {
-      char letter = text.charAt(i & ((i - length) >> 31));
-      all |= letter;
-      first |= (long) letter << (8 * i);
-    }
-    if (all >= 0x80) {
-      return false;
-    }
-    count(first & LOW_BYTES[length], 0, length);
+    count(first, rest, length);
     return true;
   }
 
@@ -146,14 +153,13 @@ final class RepeatCounts {
 
   /** Takes the first value as the one to count; any other ends the counting. */
   private boolean begin(ByteSink first) {
-    if (begun || first.length() >= Long.BYTES) {
+    if (isCounting() || first.length() >= Long.BYTES) {
       end();
       return false;
     }
     value.put(first.array(), 0, first.length());
     valueBits = KeyHash.rest(first.array(), 0, first.length());
     frequent = new long[2 * Math.max(2, Math.min(MOST_FREQUENT, mostEntries / 8))];
-    begun = true;
     return true;
   }
 
@@ -261,7 +267,8 @@ final class RepeatCounts {
 
   private void handOver(long[] entries, int at, Repeats to) {
     long entry = entries[at + 1];
-    if ((entry & MOST_TIMES) == 0) {
+    int times = (int) (entry & MOST_TIMES);
+    if (times == 0) {
       return;
     }
     key.clear();
@@ -269,7 +276,19 @@ final class RepeatCounts {
     LONG.set(key.array(), 0, entries[at]);
     LONG.set(key.array(), Long.BYTES, entry >>> REST_SHIFT);
     key.cutTo((int) ((entry >>> LENGTH_SHIFT) & 0xf) - 1);
-    to.accept(key, value, (int) (entry & MOST_TIMES));
+    pairs += times;
+    bytes += (long) times * (key.length() + value.length());
+    to.accept(key, value, times);
+  }
+
+  /** How many pairs it has handed over. */
+  long pairs() {
+    return pairs;
+  }
+
+  /** The size of their keys and values. */
+  long bytes() {
+    return bytes;
   }
 
   /** Hands over all that is counted, and takes no more. */
