@@ -32,7 +32,7 @@ final class CheckpointWriter {
   private static final int ROWS_AN_ANSWER = 16;
 
   /** For so many ticks the standbys may still read the events that a checkpoint replaces. */
-  private static final int TICKS_FOR_STANDBYS = 8;
+  private static final int TICKS_FOR_STANDBYS = 2 * Standby.IDLE_TICKS;
 
   /** At most: the disks that take the pieces also sync the clients' changes. */
   private static final long BYTES_A_MILLI = 8 << 10;

@@ -47,11 +47,8 @@ public final class Standby {
   /** Before a journal that has failed is asked again. */
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /**
-   * Between looks at a log that stands still. Each costs the voters a round of messages. It must be
-   * fewer than the {@link CheckpointWriter} waits before it deletes events.
-   */
-  private static final int IDLE_TICKS = 4;
+  /** Between looks at a log that stands still. Each costs the voters a round of messages. */
+  static final int IDLE_TICKS = 4;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
