@@ -107,16 +107,15 @@ final class RepeatCounts {
    */
   boolean addAscii(String text) {
     int length = text.length();
-    if (length == 0 || length > Long.BYTES) {
+    if (length > Long.BYTES) {
       return addLongerAscii(text);
     }
-    return countAscii(AsciiText.letters(text, 0), 0, length);
+    return length > 0 && countAscii(AsciiText.letters(text, 0), 0, length);
   }
 
   private boolean addLongerAscii(String text) {
     int length = text.length();
-    return length > Long.BYTES
-        && length <= KEY_BYTES
+    return length <= KEY_BYTES
         && countAscii(AsciiText.letters(text, 0), AsciiText.letters(text, 1), length);
   }
 
