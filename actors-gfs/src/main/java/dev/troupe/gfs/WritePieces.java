@@ -32,6 +32,10 @@ final class WritePieces {
   }
 
   private List<byte[]> add(ByteString bytes) {
+    if (piece.position() == 0 && bytes.size() == GfsLimits.PIECE) {
+      large = true;
+      return List.of(bytes.toArrayUnsafe()); // nobody changes a piece
+    }
     List<byte[]> full = new ArrayList<>();
     ByteString left = bytes;
     while (!left.isEmpty()) {
