@@ -239,8 +239,9 @@ final class LineScanner {
     return range.begin() == 0 ? count : 0;
   }
 
+  /** The end of the last line may lie in the next split, which counts it. */
   long bytesRead() {
-    return Math.max(0, nextOffset - range.begin());
+    return Math.max(0, Math.min(nextOffset, range.end()) - range.begin());
   }
 
   void close() {

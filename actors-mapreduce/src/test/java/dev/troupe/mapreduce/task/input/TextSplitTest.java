@@ -48,6 +48,7 @@ class TextSplitTest {
       byte[] file, int splitBytes, int piece, Map<String, String> parameters, BadInput bad) {
     TextEncoding encoding = encoding(file, parameters);
     List<String> lines = new ArrayList<>();
+    long bytesRead = 0;
     for (int start = 0; start < file.length; start += splitBytes) {
       Split split =
           new Split("/in/file", start, Math.min(file.length, start + splitBytes), file.length);
@@ -58,7 +59,9 @@ class TextSplitTest {
         lines.add(reader.value());
         assertThat(reader.key()).isBetween(start - 3L, split.end() - 1);
       }
+      bytesRead += reader.bytesRead();
     }
+    assertThat(bytesRead).as("each byte is counted once").isEqualTo(file.length);
     return lines;
   }
 
