@@ -68,7 +68,10 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     INSTANCE
   }
 
-  private record Placed(Locality locality) implements Command {}
+  /** Where the input is, as far as the file system has told it when asked for the n-th time. */
+  private record Placed(int asked, Locality locality, boolean whole) implements Command {}
+
+  private record LocateAgain(int asked) implements Command {}
 
   /** What a task has written has its place among the job's output, or not. */
   private record PartMoved(Draft draft, Throwable failure) implements Command {}
@@ -167,6 +170,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     handlers
         .forStateType(Running.class)
         .onCommand(Placed.class, this::onPlaced)
+        .onCommand(LocateAgain.class, this::onLocateAgain)
         .onCommand(Seen.class, this::onSeen)
         .onCommand(ReadReports.class, this::onReadReports)
         .onCommand(NodeLost.class, this::onNodeLost)
@@ -206,21 +210,37 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
         .thenRun(
             state -> {
               scheduler = new Scheduler(setup, state.progress);
-              Collection<String> paths =
-                  new TreeSet<>(setup.splits().stream().map(Split::path).toList());
-              context.pipeToSelf(
-                  setup.files().chunks(paths),
-                  (chunks, failure) ->
-                      new Placed(
-                          failure == null ? Locality.of(setup.splits(), chunks) : Locality.NONE));
+              locate(1);
               goOn(state);
             })
         .thenUnstashAll();
   }
 
+  private void locate(int asked) {
+    Collection<String> paths = new TreeSet<>(setup.splits().stream().map(Split::path).toList());
+    context.pipeToSelf(
+        setup.files().chunks(paths),
+        (chunks, failure) ->
+            failure == null
+                ? new Placed(asked, Locality.of(setup.splits(), chunks), Locality.isWhole(chunks))
+                : new Placed(asked, Locality.NONE, false));
+  }
+
   private Effect<OfCoordinator, JobState> onPlaced(Running state, Placed placed) {
-    scheduler.placed(placed.locality());
+    if (placed.asked() == 1 || placed.locality() != Locality.NONE) {
+      scheduler.placed(placed.locality());
+    }
+    MapReduceRules.locateAgain(placed.asked(), placed.whole(), state.progress.lives() > 0)
+        .ifPresent(
+            pause ->
+                timers.startSingleTimer(
+                    LocateAgain.class, new LocateAgain(placed.asked() + 1), pause));
     goOn(state);
+    return Effect().none();
+  }
+
+  private Effect<OfCoordinator, JobState> onLocateAgain(Running state, LocateAgain again) {
+    locate(again.asked());
     return Effect().none();
   }
 

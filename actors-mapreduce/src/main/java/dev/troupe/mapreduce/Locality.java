@@ -44,6 +44,13 @@ final class Locality {
     return new Locality(nodes);
   }
 
+  /** Whether each chunk with bytes has a node. */
+  static boolean isWhole(Map<String, List<FileChunk>> chunks) {
+    return chunks.values().stream()
+        .flatMap(List::stream)
+        .allMatch(chunk -> chunk.length() == 0 || !chunk.nodes().isEmpty());
+  }
+
   List<String> nodes(int task) {
     return task < nodes.size() ? nodes.get(task) : List.of();
   }

@@ -4,11 +4,13 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.mapreduce.MapReduceSettings.Patience;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Address;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -17,6 +19,11 @@ import java.util.function.UnaryOperator;
 
 /** What a coordinator decides (§3). Pure: all that a rule needs is handed in. */
 final class MapReduceRules {
+
+  private static final int ASKED_AFTER_TAKEOVER = 2;
+
+  /** The nine pauses take over eight minutes, which is far more than a master needs. */
+  private static final int MOST_ASKED = 10;
 
   /** A worker that can run so many attempts more. */
   record Free(Address worker, String rack, int slots) {}
@@ -98,6 +105,21 @@ final class MapReduceRules {
         .max(Comparator.comparingLong(chunk -> common(split, chunk)))
         .map(FileChunk::nodes)
         .orElse(List.of());
+  }
+
+  /**
+   * After how long a coordinator asks again where the input is, if at all. A master of GFS that has
+   * just taken over learns the places from its chunkservers one by one (GFS §2.6.2), and it mostly
+   * takes over together with the coordinator.
+   *
+   * @param asked how often it has asked
+   * @param whole whether the last answer has named a node for each chunk
+   */
+  static Optional<Duration> locateAgain(int asked, boolean whole, boolean tookOver) {
+    boolean doubtful = !whole || (tookOver && asked <= ASKED_AFTER_TAKEOVER);
+    return doubtful && asked < MOST_ASKED
+        ? Optional.of(Duration.ofSeconds(1L << (asked - 1)))
+        : Optional.empty();
   }
 
   private static long common(Split split, FileChunk chunk) {

@@ -118,4 +118,15 @@ class MapReduceRulesTest {
     assertThat(again(6, 0, 2, true)).isTrue();
     assertThat(again(2, 0, 0, true)).isFalse();
   }
+
+  @Test
+  void aCoordinatorAsksAgainForPlacesThatMayBeIncomplete() {
+    assertThat(MapReduceRules.locateAgain(1, true, false)).isEmpty();
+    assertThat(MapReduceRules.locateAgain(1, false, false)).contains(Duration.ofSeconds(1));
+    assertThat(MapReduceRules.locateAgain(9, false, false)).contains(Duration.ofSeconds(256));
+    assertThat(MapReduceRules.locateAgain(10, false, false)).isEmpty();
+    // After a takeover each chunk may have a node, but not yet all of its nodes.
+    assertThat(MapReduceRules.locateAgain(2, true, true)).contains(Duration.ofSeconds(2));
+    assertThat(MapReduceRules.locateAgain(3, true, true)).isEmpty();
+  }
 }

@@ -25,6 +25,7 @@ final class FileStore implements FileTree {
   private final List<String> nodes;
   private final int chunkBytes;
   private Consumer<String> watch = path -> {};
+  private boolean knowsPlaces = true;
 
   /**
    * @param nodes hold one chunk after the other
@@ -39,6 +40,11 @@ final class FileStore implements FileTree {
    */
   void watch(Consumer<String> listener) {
     watch = listener;
+  }
+
+  /** A master of GFS that has just taken over does not. */
+  void knowsPlaces(boolean knows) {
+    knowsPlaces = knows;
   }
 
   byte[] read(String path) {
@@ -90,8 +96,8 @@ final class FileStore implements FileTree {
     List<FileChunk> chunks = new ArrayList<>();
     for (int at = 0; at < length; at += chunkBytes) {
       int index = at / chunkBytes;
-      String node = nodes.get(index % nodes.size());
-      chunks.add(new FileChunk(index, at, Math.min(chunkBytes, length - at), List.of(node)));
+      List<String> holders = knowsPlaces ? List.of(nodes.get(index % nodes.size())) : List.of();
+      chunks.add(new FileChunk(index, at, Math.min(chunkBytes, length - at), holders));
     }
     return chunks;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.sim.SimulatedNetwork;
 import java.nio.file.Path;
@@ -89,6 +90,18 @@ class SchedulingTest {
       JobStatus end = jobs.awaitEnd("job", LIMIT);
       assertThat(jobs.world.watch.fetches())
           .isLessThan(end.maps().total() * end.reduces().total() / 2);
+    }
+  }
+
+  @Test
+  void mapTasksGoToTheirDataOnceTheFileSystemKnowsWhereThatIs() {
+    try (OneOwner jobs = world()) {
+      jobs.world.store.knowsPlaces(false);
+      submit(jobs, "job");
+      jobs.world.sim.runUntil(() -> mapsRun(jobs) > 0, LIMIT);
+      jobs.world.store.knowsPlaces(true);
+      JobStatus end = jobs.awaitEnd("job", LIMIT);
+      assertThat(end.counters().get(Counters.LOCAL_MAPS)).isGreaterThan(end.maps().total() / 2);
     }
   }
 
