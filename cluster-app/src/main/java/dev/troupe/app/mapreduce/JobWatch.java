@@ -21,7 +21,10 @@ import java.util.function.Function;
 /** Shows on standard error how a job goes on, until it has ended. */
 public final class JobWatch {
 
-  private static final long INTERVAL_MILLIS = 200;
+  /** Between questions. The end is told at once, so only a bar needs to ask often. */
+  private static final long BAR_MILLIS = 200;
+
+  private static final long PLAIN_MILLIS = 1_000;
 
   private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(2);
 
@@ -34,6 +37,7 @@ public final class JobWatch {
   private final Function<String, JobStatus> statusOf;
   private final Function<String, CompletableFuture<JobStatus>> endOf;
   private final Screen screen;
+  private final long pauseMillis;
 
   /** Shows jobs of this cluster. */
   public JobWatch(MapReduceClient jobs, PrintWriter err) {
@@ -54,7 +58,9 @@ public final class JobWatch {
       Function<String, CompletableFuture<JobStatus>> endOf) {
     this.endOf = endOf;
     this.statusOf = statusOf;
-    this.screen = new Screen(err, Progress.isTerminal(), PLAIN_INTERVAL);
+    boolean terminal = Progress.isTerminal();
+    this.screen = new Screen(err, terminal, PLAIN_INTERVAL);
+    this.pauseMillis = terminal ? BAR_MILLIS : PLAIN_MILLIS;
   }
 
   /** Returns how the job has ended. */
@@ -79,7 +85,7 @@ public final class JobWatch {
         screen.line(now.job() + " is " + shown.name().toLowerCase(Locale.ROOT));
       }
       screen.progress(bars(now), text(now));
-      JobStatus ended = told.poll(INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+      JobStatus ended = told.poll(pauseMillis, TimeUnit.MILLISECONDS);
       now = ended == null ? next(now) : ended;
     }
     screen.clear();
