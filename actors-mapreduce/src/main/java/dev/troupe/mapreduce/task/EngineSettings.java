@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /**
  * How tasks use memory and disk; {@code troupe.mapreduce.task} in {@code reference.conf} says more.
  *
@@ -7,4 +9,11 @@ package dev.troupe.mapreduce.task;
  * @param mergeFanIn how many files are merged at once
  * @param deflate whether what tasks write for others is made shorter
  */
-public record EngineSettings(int sortBufferBytes, int mergeFanIn, boolean deflate) {}
+public record EngineSettings(int sortBufferBytes, int mergeFanIn, boolean deflate) {
+
+  /** The sort buffer in this JVM, which leaves most of the heap to the job's own code. */
+  @InternalApi
+  public int bufferBytes() {
+    return (int) Math.min(sortBufferBytes, Runtime.getRuntime().maxMemory() / 8 * 3);
+  }
+}

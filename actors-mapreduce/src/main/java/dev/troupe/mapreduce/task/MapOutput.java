@@ -79,16 +79,11 @@ final class MapOutput implements MapSink {
             new SortSettings(
                 task.folder(),
                 partitions,
-                bufferBytes(settings),
+                settings.bufferBytes(),
                 settings.mergeFanIn(),
                 settings.deflate(),
                 read -> status.alive()),
             combiner);
-  }
-
-  /** Leaves most of the heap to the job's own code. */
-  private static int bufferBytes(EngineSettings settings) {
-    return (int) Math.min(settings.sortBufferBytes(), Runtime.getRuntime().maxMemory() / 8 * 3);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task.child;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.JobClassLoader;
 import dev.troupe.mapreduce.task.JobClasses;
@@ -78,7 +79,7 @@ final class ChildMain {
       while (true) {
         ChildOrder order = orders.take();
         if (order.isRehearsal()) {
-          rehearse();
+          rehearse(order.settings());
           continue;
         }
         ChildAnswer answer = answer(order);
@@ -100,7 +101,8 @@ final class ChildMain {
     System.gc();
   }
 
-  private void rehearse() {
+  private void rehearse(EngineSettings settings) {
+    Rehearsal.touchHeap(settings);
     try {
       Rehearsal.run(orders::isEmpty);
     } catch (IOException | TaskFailure e) {

@@ -38,6 +38,9 @@ final class Rehearsal {
   private static final int REDUCERS = 3;
   private static final int INPUT_BYTES = 600 << 10;
 
+  /** Keeps {@link #touchHeap} from filling a small heap. */
+  private static final int SPARED_BYTES = 8 << 20;
+
   /** So small that tables fill up, as those of a real task do. */
   private static final EngineSettings SETTINGS = new EngineSettings(2 << 20, 64, false);
 
@@ -65,6 +68,16 @@ final class Rehearsal {
     } finally {
       Folders.delete(folder);
     }
+  }
+
+  /**
+   * Has the system provide the memory that a map task's buffer will take. Its first use otherwise
+   * costs a large task a tenth of its time, most of all in a virtual machine.
+   */
+  static void touchHeap(EngineSettings settings) {
+    // In the usual heap it is too large for the young generation, so it lies where buffers end up.
+    long room = Runtime.getRuntime().freeMemory() / 2 - SPARED_BYTES;
+    var unused = new byte[(int) Math.max(0, Math.min(settings.bufferBytes(), room))];
   }
 
   private void run() throws IOException, TaskFailure {
