@@ -12,7 +12,6 @@ import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.ReduceResult;
-import dev.troupe.mapreduce.task.ReduceRun;
 import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.ReduceTask.Segment;
 import dev.troupe.mapreduce.task.Split;
@@ -20,6 +19,7 @@ import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.task.input.ReplicaRange;
+import dev.troupe.mapreduce.task.output.OutputRing;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
@@ -189,31 +190,64 @@ final class AttemptWork {
   CompletionStage<Result> reduce(RunReduce order, Path own, List<Segment> segments) {
     return CompletableFuture.completedStage(order.spec())
         .thenCompose(spec -> jars.of(id.job(), inFormat(spec, order.format())))
-        .thenCombine(
-            made(own.resolve("work")),
-            (job, work) -> new ReduceTask(id, job.spec(), segments, order.skip(), work, job.jar()))
-        .thenCompose(this::reduceAndSave);
+        .thenCompose(
+            job -> {
+              Function<Path, ReduceTask> in =
+                  work -> new ReduceTask(id, job.spec(), segments, order.skip(), work, job.jar());
+              Run<Result> byFile =
+                  () -> made(own.resolve("work")).thenApply(in).thenCompose(this::reduceToFile);
+              return shortCircuit()
+                  .map(way -> reduceToRing(way, in.apply(own.resolve("work-to-ring")), byFile))
+                  .orElseGet(byFile::start);
+            });
   }
 
-  private CompletionStage<Result> reduceAndSave(ReduceTask task) {
-    CompletableFuture<ReduceResult> run =
-        orStopped(() -> setup.runner().reduce(task, this::ran)).toCompletableFuture();
-    Path output = task.folder().resolve(ReduceRun.OUTPUT);
-    Runnable onPiece =
-        () -> {
-          endCopyIfStopped();
-          if (run.isDone()) {
-            progress.accept(1);
-          }
-        };
-    return shortCircuit()
-        .map(way -> way.saveWhileWritten(output, run, JobPaths.draft(id), onPiece))
-        .orElse(ShortCircuit.NOT_TAKEN)
+  private CompletionStage<ReduceResult> runReduce(ReduceTask task) {
+    return orStopped(() -> setup.runner().reduce(task, this::ran));
+  }
+
+  private CompletionStage<Result> reduceToFile(ReduceTask task) {
+    return runReduce(task).thenCompose(result -> save(result.output(), result.counters()));
+  }
+
+  /** A write that fails half way must not cost an attempt: the task runs again, the other way. */
+  private CompletionStage<Result> reduceToRing(
+      ShortCircuit way, ReduceTask task, Run<Result> otherwise) {
+    OutputRing ring = OutputRing.in(task.folder());
+    return made(task.folder())
+        .thenCompose(work -> disk.run(ring::create))
         .thenCompose(
-            saved ->
-                saved
-                    ? run.thenApply(result -> new Result(new long[0], result.counters()))
-                    : run.thenCompose(result -> save(result.output(), result.counters())));
+            done -> {
+              CompletableFuture<ReduceResult> run = runReduce(task).toCompletableFuture();
+              return way.saveWhileWritten(ring, run, JobPaths.draft(id), () -> onPiece(run))
+                  .thenCompose(
+                      saved -> {
+                        boolean asItEnded = saved || run.isCompletedExceptionally();
+                        if (!saved) {
+                          ring.giveUp(); // on this thread, as the node may have no others left
+                        }
+                        return asItEnded
+                            ? run.thenApply(result -> new Result(new long[0], result.counters()))
+                            : again(run, task.folder(), otherwise);
+                      });
+            });
+  }
+
+  private void onPiece(CompletableFuture<?> run) {
+    endCopyIfStopped();
+    if (run.isDone()) {
+      progress.accept(1);
+    }
+  }
+
+  private CompletionStage<Result> again(CompletionStage<?> first, Path work, Run<Result> second) {
+    if (!stopped.get()) {
+      LOG.warn("{} begins again, as GFS has not taken its output", id);
+    }
+    return first
+        .handle((result, failure) -> Done.getInstance())
+        .thenCompose(ended -> disk.run(() -> Folders.delete(work)))
+        .thenCompose(done -> orStopped(second));
   }
 
   /** A part of the job's output waits as a draft until the coordinator gives it its name. */

@@ -6,12 +6,14 @@ import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.ReduceResult;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.ReplicaRange;
+import dev.troupe.mapreduce.task.output.OutputRing;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,26 +77,31 @@ record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk
    * Saves a task's output while the task writes it. It gets its path only if the task ends well.
    */
   CompletionStage<Boolean> saveWhileWritten(
-      Path output, CompletionStage<?> task, String path, Runnable onPiece) {
-    GrowingFile file = new GrowingFile(output, task, disk, system);
+      OutputRing ring, CompletionStage<ReduceResult> task, String path, Runnable onPiece) {
     // A write that waits for GFS asks for no further piece, and would not notice.
     SharedKillSwitch end = KillSwitches.shared("task");
     task.whenComplete((result, failure) -> Optional.ofNullable(failure).ifPresent(end::abort));
-    return file.whenBegun()
+    return new RingReader(ring, task.thenAccept(result -> checkUsed(ring, result)), disk, system)
+        .bytes()
         .thenCompose(
-            now ->
-                task.toCompletableFuture().isCompletedExceptionally()
-                    ? NOT_TAKEN
-                    : file.bytes()
-                        .via(end.flow())
-                        .map(
-                            piece -> {
-                              onPiece.run();
-                              return piece;
-                            })
-                        .runWith(gfs.write(path, WriteOptions.replace()), system)
-                        .thenApply(saved -> true))
+            bytes ->
+                bytes
+                    .via(end.flow())
+                    .map(
+                        piece -> {
+                          onPiece.run();
+                          return piece;
+                        })
+                    .runWith(gfs.write(path, WriteOptions.replace()), system))
+        .thenApply(saved -> true)
         .exceptionally(failure -> notTaken(path, failure));
+  }
+
+  /** A ring that the task has not found would pass for an empty output. */
+  private static void checkUsed(OutputRing ring, ReduceResult result) {
+    if (!result.output().endsWith(ring.path().getFileName())) {
+      throw new IllegalStateException("the task has written to " + result.output());
+    }
   }
 
   private static boolean notTaken(String path, Throwable failure) {

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Queue;
@@ -22,21 +23,25 @@ public final class AlignedOutput extends OutputStream {
   /** They are outside the heap, which saves the JDK's copy, but only the collector frees them. */
   private static final Queue<ByteBuffer> IDLE = new ArrayBlockingQueue<>(8);
 
-  private final FileChannel file;
+  private final WritableByteChannel file;
 
   /** Null when it is closed. */
   private ByteBuffer block;
 
   /** Makes the file, or empties it. */
   public AlignedOutput(Path path) throws IOException {
-    ByteBuffer idle = IDLE.poll();
-    block = idle == null ? ByteBuffer.allocateDirect(BLOCK) : idle.clear();
-    file =
+    this(
         FileChannel.open(
             path,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE);
+            StandardOpenOption.WRITE));
+  }
+
+  AlignedOutput(WritableByteChannel file) {
+    this.file = file;
+    ByteBuffer idle = IDLE.poll();
+    block = idle == null ? ByteBuffer.allocateDirect(BLOCK) : idle.clear();
   }
 
   @Override
@@ -60,15 +65,29 @@ public final class AlignedOutput extends OutputStream {
   }
 
   private void writeBlock() throws IOException {
-    // A job's code may leave its thread interrupted, which would close the channel.
+    uninterrupted(
+        () -> {
+          block.flip();
+          try {
+            while (block.hasRemaining()) {
+              file.write(block);
+            }
+          } finally {
+            block.compact();
+          }
+        });
+  }
+
+  private interface Access {
+    void run() throws IOException;
+  }
+
+  /** A job's code may leave its thread interrupted, which would close the channel. */
+  private static void uninterrupted(Access access) throws IOException {
     boolean interrupted = Thread.interrupted();
-    block.flip();
     try {
-      while (block.hasRemaining()) {
-        file.write(block);
-      }
+      access.run();
     } finally {
-      block.compact();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
@@ -78,8 +97,13 @@ public final class AlignedOutput extends OutputStream {
   @Override
   public void close() throws IOException {
     if (block != null) {
-      try (file) {
-        writeBlock();
+      try {
+        uninterrupted(
+            () -> {
+              try (file) {
+                writeBlock();
+              }
+            });
       } finally {
         IDLE.offer(block);
         block = null;

@@ -23,7 +23,7 @@ final class DirectOutput implements MapSink {
     writer =
         PairWriter.of(
             task.job(),
-            file,
+            () -> new AlignedOutput(file),
             classes.keys(),
             classes.values(),
             InputParameters.maxRecord(parameters));

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.output.OutputRing;
 import dev.troupe.mapreduce.task.output.PairWriter;
 import dev.troupe.mapreduce.task.sort.MergedSegments;
 import dev.troupe.mapreduce.task.sort.Run;
@@ -15,13 +16,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.pekko.annotation.InternalApi;
 
 /** Runs a reduce task in the thread that calls it (§3.1, steps 5 and 6). */
 public final class ReduceRun {
-
-  /** The name of the output in the task's folder. */
-  @InternalApi public static final String OUTPUT = "reduce-output";
 
   private final ReduceTask task;
   private final JobClasses classes;
@@ -54,11 +51,15 @@ public final class ReduceRun {
   }
 
   private ReduceResult run() throws Exception {
-    Path output = task.folder().resolve(OUTPUT);
+    // A worker that saves the output as it comes has made a ring for it.
+    OutputRing ring = OutputRing.in(task.folder());
+    boolean toRing = ring.exists();
+    Path output = toRing ? ring.path() : task.folder().resolve("reduce-output");
     PairWriter<Object, Object> writer =
         PairWriter.of(
             task.job(),
-            output,
+            () ->
+                toRing ? new AlignedOutput(ring.writer(status::alive)) : new AlignedOutput(output),
             UndecodedText.ifUnread(task.job(), classes.outputKeys()),
             classes.outputValues(),
             InputParameters.maxRecord(parameters));

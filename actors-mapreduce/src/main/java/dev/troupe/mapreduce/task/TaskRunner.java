@@ -25,7 +25,7 @@ public interface TaskRunner extends AutoCloseable {
 
   /**
    * Whether it hands its tasks to {@link MapRun} and {@link ReduceRun} as they are. Those can read
-   * a replica's file, and only append to their output.
+   * a replica's file, and hand their output over through a ring.
    */
   @InternalApi
   default boolean allowsShortCircuit() {

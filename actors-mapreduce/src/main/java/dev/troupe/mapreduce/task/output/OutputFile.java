@@ -1,11 +1,9 @@
 package dev.troupe.mapreduce.task.output;
 
-import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Path;
 
 /** A file that is written from its beginning to its end, in large pieces. */
 final class OutputFile implements AutoCloseable {
@@ -13,9 +11,9 @@ final class OutputFile implements AutoCloseable {
   private final OutputStream out;
   private long length;
 
-  OutputFile(Path file, OutputPacking packing) {
+  OutputFile(Target target, OutputPacking packing) {
     try {
-      out = packing.around(new AlignedOutput(file));
+      out = packing.around(target.open());
     } catch (IOException e) {
       throw FaultException.disk(e);
     }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.output;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.task.AlignedOutput;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.type.Codec;
 import java.nio.file.Path;
@@ -22,14 +23,19 @@ public interface PairWriter<K, V> extends AutoCloseable {
   /** A writer of the kind that the job asks for. */
   static <K, V> PairWriter<K, V> of(
       OutputKind kind, Path file, Codec<K> keys, Codec<V> values, int maxRecord) {
-    return of(kind, new OutputFile(file, OutputPacking.NONE), keys, values, maxRecord);
+    return of(
+        kind,
+        new OutputFile(() -> new AlignedOutput(file), OutputPacking.NONE),
+        keys,
+        values,
+        maxRecord);
   }
 
   /** The same, packed as the job asks. {@link #length()} counts the bytes before packing. */
   @InternalApi
   static <K, V> PairWriter<K, V> of(
-      JobSpec job, Path file, Codec<K> keys, Codec<V> values, int maxRecord) {
-    return of(job.output(), new OutputFile(file, OutputPacking.of(job)), keys, values, maxRecord);
+      JobSpec job, Target target, Codec<K> keys, Codec<V> values, int maxRecord) {
+    return of(job.output(), new OutputFile(target, OutputPacking.of(job)), keys, values, maxRecord);
   }
 
   private static <K, V> PairWriter<K, V> of(
