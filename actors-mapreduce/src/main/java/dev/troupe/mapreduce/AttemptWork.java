@@ -221,15 +221,11 @@ final class AttemptWork {
               CompletableFuture<ReduceResult> run = runReduce(task).toCompletableFuture();
               return way.saveWhileWritten(ring, run, JobPaths.draft(id), () -> onPiece(run))
                   .thenCompose(
-                      saved -> {
-                        boolean asItEnded = saved || run.isCompletedExceptionally();
-                        if (!saved) {
-                          ring.giveUp(); // on this thread, as the node may have no others left
-                        }
-                        return asItEnded
-                            ? run.thenApply(result -> new Result(new long[0], result.counters()))
-                            : again(run, task.folder(), otherwise);
-                      });
+                      lost ->
+                          lost.isPresent()
+                              ? again(run, lost.get(), task.folder(), otherwise)
+                              : run.thenApply(
+                                  result -> new Result(new long[0], result.counters())));
             });
   }
 
@@ -240,9 +236,10 @@ final class AttemptWork {
     }
   }
 
-  private CompletionStage<Result> again(CompletionStage<?> first, Path work, Run<Result> second) {
+  private CompletionStage<Result> again(
+      CompletionStage<?> first, Throwable why, Path work, Run<Result> second) {
     if (!stopped.get()) {
-      LOG.warn("{} begins again, as GFS has not taken its output", id);
+      LOG.warn("{} begins again, as its output was not saved: {}", id, fault(why).text());
     }
     return first
         .handle((result, failure) -> Done.getInstance())

@@ -24,14 +24,17 @@ import org.apache.pekko.stream.SharedKillSwitch;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shorter ways between GFS and a task. Each gives false if it does not apply or fails. The
- * caller then copies the whole file through {@link JobFiles}, which names what is wrong.
+ * The shorter ways between GFS and a task. If one does not apply or fails, the caller copies the
+ * whole file through {@link JobFiles}, which names what is wrong.
  */
 record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk disk) {
 
   static final CompletionStage<Boolean> NOT_TAKEN = CompletableFuture.completedStage(false);
 
-  /** Makes an input of only those bytes that the task cannot read from this node's replica. */
+  /**
+   * Makes an input of only those bytes that the task cannot read from this node's replica; false if
+   * it does not.
+   */
   CompletionStage<Boolean> fetchEnds(JobSpec job, Split split, byte[] head, Path input) {
     if (split.length() <= GfsLimits.PIECE
         || FileList.isList(split)
@@ -75,12 +78,15 @@ record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk
 
   /**
    * Saves a task's output while the task writes it. It gets its path only if the task ends well.
+   *
+   * @return why the output is lost, unless the task has failed by itself
    */
-  CompletionStage<Boolean> saveWhileWritten(
-      OutputRing ring, CompletionStage<ReduceResult> task, String path, Runnable onPiece) {
+  CompletionStage<Optional<Throwable>> saveWhileWritten(
+      OutputRing ring, CompletableFuture<ReduceResult> task, String path, Runnable onPiece) {
     // A write that waits for GFS asks for no further piece, and would not notice.
     SharedKillSwitch end = KillSwitches.shared("task");
-    task.whenComplete((result, failure) -> Optional.ofNullable(failure).ifPresent(end::abort));
+    var unused =
+        task.whenComplete((result, failure) -> Optional.ofNullable(failure).ifPresent(end::abort));
     return new RingReader(ring, task.thenAccept(result -> checkUsed(ring, result)), disk, system)
         .bytes()
         .thenCompose(
@@ -93,8 +99,14 @@ record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk
                           return piece;
                         })
                     .runWith(gfs.write(path, WriteOptions.replace()), system))
-        .thenApply(saved -> true)
-        .exceptionally(failure -> notTaken(path, failure));
+        .handle(
+            (saved, failure) -> {
+              boolean lost = failure != null && !task.isCompletedExceptionally();
+              if (failure != null) {
+                ring.giveUp(); // on this thread, as a node that stops may have no other left
+              }
+              return lost ? Optional.of(failure) : Optional.empty();
+            });
   }
 
   /** A ring that the task has not found would pass for an empty output. */

@@ -194,7 +194,9 @@ class AttemptWorkTest {
     OutputRing ring = OutputRing.in(task.folder());
     Path file = toRing ? ring.path() : task.folder().resolve("output");
     try (OutputStream out =
-        toRing ? Channels.newOutputStream(ring.writer(() -> {})) : Files.newOutputStream(file)) {
+        toRing
+            ? Channels.newOutputStream(ring.writer(pauses -> {}))
+            : Files.newOutputStream(file)) {
       out.write(OUTPUT);
     }
     return new ReduceResult(file, OUTPUT.length, new TreeMap<>());

@@ -59,7 +59,7 @@ public final class ReduceRun {
         PairWriter.of(
             task.job(),
             () ->
-                toRing ? new AlignedOutput(ring.writer(status::alive)) : new AlignedOutput(output),
+                toRing ? new AlignedOutput(ring.writer(status::paused)) : new AlignedOutput(output),
             UndecodedText.ifUnread(task.job(), classes.outputKeys()),
             classes.outputValues(),
             InputParameters.maxRecord(parameters));

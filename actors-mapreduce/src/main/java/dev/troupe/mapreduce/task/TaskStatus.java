@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task;
 
 import java.nio.ByteBuffer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How far a task is, in memory that it may share with another process: so it is known even of a
@@ -8,12 +9,13 @@ import java.nio.ByteBuffer;
  */
 public final class TaskStatus {
 
-  public static final int BYTES = 32;
+  public static final int BYTES = 40;
 
   private static final int DONE = 0;
   private static final int TOTAL = 8;
   private static final int RECORD = 16;
   private static final int SIGNS = 24;
+  private static final int PAUSES = 32;
 
   private final ByteBuffer memory;
   private long signs;
@@ -33,6 +35,7 @@ public final class TaskStatus {
     memory.putLong(TOTAL, 0);
     memory.putLong(RECORD, -1);
     memory.putLong(SIGNS, 0);
+    memory.putLong(PAUSES, 0);
   }
 
   /** The task begins; no record is being worked on. */
@@ -40,6 +43,7 @@ public final class TaskStatus {
     memory.putLong(DONE, 0);
     memory.putLong(TOTAL, total);
     memory.putLong(RECORD, -1);
+    memory.putLong(PAUSES, 0);
     alive();
   }
 
@@ -61,14 +65,31 @@ public final class TaskStatus {
     memory.putLong(SIGNS, ++signs);
   }
 
+  /** The task has paused so often in a row for its worker to take its output; 0 when it goes on. */
+  void paused(long times) {
+    memory.putLong(PAUSES, times);
+  }
+
+  /**
+   * Grows while the task waits for its worker. That is no fault of the job, and no progress either:
+   * an attempt whose write to GFS hangs needs a backup task (§3.6).
+   */
+  @InternalApi
+  public long pauses() {
+    return memory.getLong(PAUSES);
+  }
+
   public TaskProgress progress() {
     return new TaskProgress(
         memory.getLong(DONE), memory.getLong(TOTAL), Math.max(0, memory.getLong(RECORD)));
   }
 
-  /** The record or key that is being worked on; -1 if there is none. */
+  /**
+   * The record or key that is being worked on; -1 if there is none, or the task waits for its
+   * worker.
+   */
   public long record() {
-    return memory.getLong(RECORD);
+    return pauses() == 0 ? memory.getLong(RECORD) : -1;
   }
 
   /** Differs from what it was if anything has gone on since. */

@@ -36,13 +36,19 @@ class OutputRingTest {
     ring.create();
   }
 
+  private void waited(long pauses) {
+    if (pauses > 0) {
+      waits.countDown();
+    }
+  }
+
   /** Writes as a task does, in parts of any size. */
   private FutureTask<Void> write(byte[] bytes) {
     FutureTask<Void> task =
         new FutureTask<>(
             () -> {
               Random random = new Random(bytes.length);
-              try (AlignedOutput out = new AlignedOutput(ring.writer(waits::countDown))) {
+              try (AlignedOutput out = new AlignedOutput(ring.writer(this::waited))) {
                 for (int at = 0; at < bytes.length; ) {
                   int count = Math.min(bytes.length - at, random.nextInt(1 << random.nextInt(22)));
                   out.write(bytes, at, count);
@@ -99,7 +105,7 @@ class OutputRingTest {
   @Test
   void anInterruptThatAJobHasLeftDoesNotCostTheLastPiece() throws IOException {
     Thread.currentThread().interrupt();
-    try (AlignedOutput out = new AlignedOutput(ring.writer(() -> {}))) {
+    try (AlignedOutput out = new AlignedOutput(ring.writer(pauses -> {}))) {
       out.write(7);
     } finally {
       assertThat(Thread.interrupted()).isTrue();

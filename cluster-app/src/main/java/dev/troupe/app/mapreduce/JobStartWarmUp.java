@@ -63,7 +63,7 @@ public final class JobStartWarmUp {
     new JobWatch(
             new PrintWriter(Writer.nullWriter()),
             job -> status(JobPhase.DONE),
-            job -> new CompletableFuture<>())
+            job -> CompletableFuture.completedFuture(status(JobPhase.DONE)))
         .untilEnd(begun);
   }
 

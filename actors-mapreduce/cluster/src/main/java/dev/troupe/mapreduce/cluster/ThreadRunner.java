@@ -111,6 +111,7 @@ final class ThreadRunner implements TaskRunner {
     private final long started = System.nanoTime();
     private long lastSign = started;
     private long signs;
+    private long pauses;
 
     Attempt(AttemptId id, JobSpec job, Consumer<TaskProgress> progress, Task<T> task) {
       this.id = id;
@@ -152,6 +153,9 @@ final class ThreadRunner implements TaskRunner {
         signs = status.signs();
         lastSign = now;
         progress.accept(status.progress());
+      } else if (status.pauses() != pauses) {
+        pauses = status.pauses();
+        lastSign = now;
       }
       if (now - lastSign > job.silence().toNanos()) {
         giveUp("no progress for", job.silence(), "job.silence-seconds");

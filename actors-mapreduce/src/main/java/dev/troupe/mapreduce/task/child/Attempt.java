@@ -28,6 +28,7 @@ final class Attempt {
 
   private Fault verdict;
   private long signs;
+  private long pauses;
   private long lastSign;
   private long askedToEnd;
 
@@ -94,8 +95,9 @@ final class Attempt {
     if (goesOn || (awaitsJvm && !running.status().hasBegun())) {
       progress.accept(running.status().progress()); // who hears nothing knows that it hangs
     }
-    if (goesOn) {
-      signs = running.status().signs();
+    if (goesOn || running.status().pauses() != pauses) {
+      signs = goesOn ? running.status().signs() : signs;
+      pauses = running.status().pauses();
       lastSign = now;
     }
     if (askedToEnd != 0) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -38,7 +39,7 @@ public record OutputRing(Path path) {
   private static final byte FREE = 0;
   private static final byte FULL = 1;
 
-  /** The writer's pause doubles from one millisecond up to this. */
+  /** The writer's pause grows from one millisecond up to this. */
   private static final long LAST_PAUSE_MILLIS = 8;
 
   /** The ring of the task that has this folder. */
@@ -83,10 +84,10 @@ public record OutputRing(Path path) {
   /**
    * The task's end of it. All pieces but the last are whole.
    *
-   * @param waiting is called now and then while no slot is free
+   * @param paused is told of each pause for a free slot how many there were in a row, and then 0
    */
-  public WritableByteChannel writer(Runnable waiting) throws IOException {
-    return new Writer(open(), waiting);
+  public WritableByteChannel writer(LongConsumer paused) throws IOException {
+    return new Writer(open(), paused);
   }
 
   private FileChannel open() throws IOException {
@@ -128,16 +129,16 @@ public record OutputRing(Path path) {
 
   private final class Writer implements WritableByteChannel {
     private final FileChannel file;
-    private final Runnable waiting;
+    private final LongConsumer paused;
 
     /** The piece that is being written, and how many bytes it has. */
     private long number;
 
     private int length;
 
-    Writer(FileChannel file, Runnable waiting) {
+    Writer(FileChannel file, LongConsumer paused) {
       this.file = file;
-      this.waiting = waiting;
+      this.paused = paused;
     }
 
     @Override
@@ -157,13 +158,14 @@ public record OutputRing(Path path) {
 
     /** The worker takes a piece or gives up within GFS' time limit. */
     private void awaitSlot() throws IOException {
-      for (long pause = 1; exists(); pause = Math.min(2 * pause, LAST_PAUSE_MILLIS)) {
+      for (long pauses = 1; exists(); pauses++) {
         if (!isFull(file, number)) {
+          paused.accept(0);
           return;
         }
-        waiting.run();
+        paused.accept(pauses);
         try {
-          Thread.sleep(pause);
+          Thread.sleep(Math.min(pauses, LAST_PAUSE_MILLIS));
         } catch (InterruptedException e) {
           file.close();
           Thread.currentThread().interrupt();

@@ -6,26 +6,34 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.api.Mapper;
+import dev.troupe.mapreduce.jobs.RangePartitioner;
+import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.jobs.WordCount;
+import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.MapResult;
 import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TestJobs;
+import dev.troupe.mapreduce.task.output.OutputRing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +117,41 @@ class ProcessTaskRunnerTest {
     assertThat(fault.text()).contains("no progress for 2 s");
     assertThat(fault.trace()).contains("BadMappers$Loops.misbehave");
     assertThat(fault.record()).isEqualTo(1);
+  }
+
+  /** Else a good key could be skipped, and an attempt whose write hangs would get no backup. */
+  @Test
+  void waitingForTheWorkerIsNeitherSilenceNorProgressNorTheFaultOfAKey() throws Exception {
+    Files.writeString(input, ("x".repeat(999) + "\n").repeat(12_000));
+    Map<String, String> limits =
+        Map.of(
+            RangePartitioner.BOUNDS,
+            "",
+            "job.reducers",
+            "1",
+            "job.silence-seconds",
+            "3",
+            "job.limit-seconds",
+            "8");
+    JobSpec job = TestJobs.spec(new Sort(), input, folder.resolve("out"), limits);
+    MapTask map = files.mapTask(job, 0, LocalFiles.splits(job, 64 << 20).get(0));
+    MapResult mapped = SplitRun.await(runner.map(map, progress -> {}));
+    Path work = Files.createDirectory(folder.resolve("reduce"));
+    OutputRing.in(work).create();
+    var segment = new ReduceTask.Segment(0, mapped.output(), 0, mapped.lengths().get(0));
+    AttemptId id = new AttemptId(map.id().job(), TaskId.reduce(0), 0);
+    ReduceTask task = new ReduceTask(id, job, List.of(segment), List.of(), work, map.jar());
+    AtomicLong lastProgress = new AtomicLong();
+
+    TaskFailure failure =
+        catchThrowableOfType(
+            TaskFailure.class,
+            () -> SplitRun.await(runner.reduce(task, now -> lastProgress.set(System.nanoTime()))));
+
+    assertThat(failure.fault().text()).contains("not done within 8 s");
+    assertThat(failure.fault().record()).isEqualTo(-1);
+    assertThat(Duration.ofNanos(System.nanoTime() - lastProgress.get()))
+        .isGreaterThan(Duration.ofSeconds(1));
   }
 
   @Test
