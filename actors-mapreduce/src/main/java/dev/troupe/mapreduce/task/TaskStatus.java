@@ -18,10 +18,13 @@ public final class TaskStatus {
   private static final int PAUSES = 32;
 
   private final ByteBuffer memory;
+  private final ByteBuffer pauses;
   private long signs;
 
   public TaskStatus(ByteBuffer memory) {
     this.memory = memory;
+    // A program that was compiled against fd3f04f6 has 32 for BYTES.
+    pauses = memory.limit() < BYTES ? ByteBuffer.allocate(8) : memory.slice(PAUSES, 8);
   }
 
   /** In this process alone. */
@@ -35,7 +38,7 @@ public final class TaskStatus {
     memory.putLong(TOTAL, 0);
     memory.putLong(RECORD, -1);
     memory.putLong(SIGNS, 0);
-    memory.putLong(PAUSES, 0);
+    pauses.putLong(0, 0);
   }
 
   /** The task begins; no record is being worked on. */
@@ -43,7 +46,7 @@ public final class TaskStatus {
     memory.putLong(DONE, 0);
     memory.putLong(TOTAL, total);
     memory.putLong(RECORD, -1);
-    memory.putLong(PAUSES, 0);
+    pauses.putLong(0, 0);
     alive();
   }
 
@@ -67,7 +70,7 @@ public final class TaskStatus {
 
   /** The task has paused so often in a row for its worker to take its output; 0 when it goes on. */
   void paused(long times) {
-    memory.putLong(PAUSES, times);
+    pauses.putLong(0, times);
   }
 
   /**
@@ -76,7 +79,7 @@ public final class TaskStatus {
    */
   @InternalApi
   public long pauses() {
-    return memory.getLong(PAUSES);
+    return pauses.getLong(0);
   }
 
   public TaskProgress progress() {

@@ -88,7 +88,7 @@ class OutputRingTest {
     waits.await();
     ring.giveUp();
 
-    assertThatThrownBy(() -> task.get(30, SECONDS)).hasMessageContaining("no longer takes");
+    assertThatThrownBy(() -> task.get(30, SECONDS)).hasMessageContaining("has given up");
   }
 
   /** Closing the output must not wait for the slot again. */

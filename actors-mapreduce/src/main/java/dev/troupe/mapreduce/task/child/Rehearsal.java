@@ -72,7 +72,7 @@ final class Rehearsal {
 
   /**
    * Has the system provide the memory that a map task's buffer will take. Its first use otherwise
-   * costs a large task a tenth of its time, most of all in a virtual machine.
+   * slows a large task, most of all in a virtual machine.
    */
   static void touchHeap(EngineSettings settings) {
     // In the usual heap it is too large for the young generation, so it lies where buffers end up.

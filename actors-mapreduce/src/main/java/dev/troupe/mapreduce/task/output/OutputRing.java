@@ -172,7 +172,7 @@ public record OutputRing(Path path) {
           throw new ClosedByInterruptException();
         }
       }
-      throw new IOException("the worker no longer takes the task's output");
+      throw new IOException("the worker has given up the task's output");
     }
 
     private void handOver() throws IOException {
