@@ -8,6 +8,7 @@ import dev.troupe.craq.CraqMessage.Order;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.craq.CraqMessage.ToManager;
 import dev.troupe.net.MastersJournal;
+import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +22,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -90,6 +90,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final TimerScheduler<Input> timers;
   private final Host host;
   private final MastersJournal journal;
+  private final StashGuard<Input> stash;
   private final Predicate<String> isSuspected;
   private final Map<Integer, Long> changedAt = new HashMap<>();
   private final Set<String> strangers = new HashSet<>();
@@ -104,18 +105,25 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
       Predicate<String> isSuspected) {
     super(
         PersistenceId.ofUniqueId(NAME),
-        SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(2), 0));
+        StashGuard.restart(Duration.ofMillis(200), Duration.ofSeconds(2)));
     this.context = context;
     this.timers = timers;
     this.host = host;
     this.journal = MastersJournal.of(context.getSystem());
+    this.stash = new StashGuard<>(context, Input.class);
     this.isSuspected = isSuspected;
   }
 
   /** The hint of the cluster's failure detector only keeps a removed node out for longer. */
   static Behavior<Input> create(Host host, Predicate<String> isSuspected) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Manager(context, timers, host, isSuspected)));
+        context ->
+            Behaviors.withTimers(
+                timers -> new Manager(context, timers, host, isSuspected).guarded()));
+  }
+
+  private Behavior<Input> guarded() {
+    return stash.around(this);
   }
 
   @Override
@@ -126,6 +134,11 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   @Override
   public EventHandler<Configuration, Event> eventHandler() {
     return Configuration::after;
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
   }
 
   @Override
@@ -162,6 +175,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   @Override
   public CommandHandler<Input, Event, Configuration> commandHandler() {
     return (configuration, input) -> {
+      stash.release(input);
       nodes.at(host.now());
       if (input instanceof Heartbeat beat) {
         return onHeartbeat(configuration, beat);

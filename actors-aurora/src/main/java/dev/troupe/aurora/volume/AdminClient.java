@@ -3,6 +3,7 @@ package dev.troupe.aurora.volume;
 import dev.troupe.aurora.volume.VolumeException.Reason;
 import dev.troupe.aurora.volume.VolumeMessage.Described;
 import dev.troupe.aurora.volume.VolumeMessage.Order;
+import dev.troupe.net.ResendBackoff;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ final class AdminClient implements VolumeAdmin {
     REPEAT
   }
 
-  private record Call(Order order, long deadline, CompletableFuture<VolumeStatus> to)
+  private record Call(
+      Order order, long deadline, ResendBackoff backoff, CompletableFuture<VolumeStatus> to)
       implements Input {}
 
   private final Host host;
@@ -63,7 +65,7 @@ final class AdminClient implements VolumeAdmin {
   private CompletionStage<VolumeStatus> call(Order.Kind kind, String node) {
     Order order =
         new Order(host.node, numbers.incrementAndGet(), kind, Objects.requireNonNull(node));
-    Call call = new Call(order, host.deadline(), new CompletableFuture<>());
+    Call call = new Call(order, host.deadline(), new ResendBackoff(), new CompletableFuture<>());
     actor.tell(call);
     return call.to();
   }
@@ -99,7 +101,7 @@ final class AdminClient implements VolumeAdmin {
     if (host.now() > call.deadline()) {
       calls.remove(call.order().call());
       fail(call, "the manager has not answered in time");
-    } else {
+    } else if (call.backoff().tick(host.manager())) {
       host.sendToManager(call.order());
     }
   }

@@ -14,14 +14,15 @@ import dev.troupe.aurora.volume.VolumeMessage.Heartbeat;
 import dev.troupe.aurora.volume.VolumeMessage.Order;
 import dev.troupe.aurora.volume.VolumeMessage.ToManager;
 import dev.troupe.net.MastersJournal;
+import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -56,6 +57,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final TimerScheduler<Input> timers;
   private final Host host;
   private final MastersJournal journal;
+  private final StashGuard<Input> stash;
   private final Set<String> strangers = new HashSet<>();
   private Nodes nodes;
   private PromotionRules promotion;
@@ -64,16 +66,21 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private Manager(ActorContext<Input> context, TimerScheduler<Input> timers, Host host) {
     super(
         PersistenceId.ofUniqueId(NAME),
-        SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(2), 0));
+        StashGuard.restart(Duration.ofMillis(200), Duration.ofSeconds(2)));
     this.context = context;
     this.timers = timers;
     this.host = host;
     this.journal = MastersJournal.of(context.getSystem());
+    this.stash = new StashGuard<>(context, Input.class);
   }
 
   static Behavior<Input> create(Host host) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Manager(context, timers, host)));
+        context -> Behaviors.withTimers(timers -> new Manager(context, timers, host).guarded()));
+  }
+
+  private Behavior<Input> guarded() {
+    return stash.around(this);
   }
 
   @Override
@@ -84,6 +91,11 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   @Override
   public EventHandler<Configuration, Event> eventHandler() {
     return Configuration::after;
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
   }
 
   @Override
@@ -115,6 +127,14 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   @Override
   public CommandHandler<Input, Event, Configuration> commandHandler() {
+    CommandHandler<Input, Event, Configuration> handlers = handlers();
+    return (state, command) -> {
+      stash.release(command);
+      return handlers.apply(state, command);
+    };
+  }
+
+  private CommandHandler<Input, Event, Configuration> handlers() {
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Heartbeat.class, this::onHeartbeat)
