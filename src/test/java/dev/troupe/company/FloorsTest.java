@@ -220,6 +220,8 @@ class FloorsTest {
               "vmft",
               "gfs",
               "zookeeper",
+              "mapreduce",
+              "shards",
               "frangipani",
               "raft",
               "replicated",

@@ -61,6 +61,7 @@ class TemplateTest {
         "kv",
         "raft",
         "journal",
+        "disk",
         "net",
         "gfs",
         "webhdfs",
@@ -112,7 +113,7 @@ class TemplateTest {
     assertThat(troupe.toConfig().entrySet()).isEmpty();
     assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
         .isEqualTo(
-            "aurora craq frangipani gfs journal kv mapreduce net node raft redis shards tx vm webhdfs zookeeper");
+            "aurora craq disk frangipani gfs journal kv mapreduce net node raft redis shards tx vm webhdfs zookeeper");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.troupe.journal;
 
 import java.util.Objects;
 import org.apache.pekko.actor.setup.Setup;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Puts another {@link Disk} under an ActorSystem's journal and snapshot store, for tests: {@code
@@ -15,7 +16,8 @@ public final class DiskSetup extends Setup {
     this.disk = Objects.requireNonNull(disk);
   }
 
-  Disk disk() {
+  @InternalApi
+  public Disk disk() {
     return disk;
   }
 }

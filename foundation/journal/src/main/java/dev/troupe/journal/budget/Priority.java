@@ -1,0 +1,10 @@
+package dev.troupe.journal.budget;
+
+/** The order in which writers get the last room of a file system. */
+enum Priority {
+  JOURNAL,
+  /** State in the heap, which a Raft log and its snapshots make durable. */
+  LOGGED,
+  DATA,
+  SCRATCH
+}
