@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.StashGuard;
 import dev.troupe.tx.EntityLock.Work;
 import dev.troupe.tx.TxEvent.Confirmed;
 import dev.troupe.tx.TxEvent.EntityPrepared;
@@ -53,13 +54,19 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private final TxSetup setup;
   private final Site self;
   private final EntityLock lock;
+  private final StashGuard<SiteCommand> stash;
 
   /** Those whose decision this incarnation has answered after a write. */
   private final Ended settled = new Ended(EntityLock.KEPT_ENDED);
 
   private EntityParticipant(
-      TimerScheduler<SiteCommand> timers, TxSetup setup, Site self, Entities<?, ?> rules) {
+      StashGuard<SiteCommand> stash,
+      TimerScheduler<SiteCommand> timers,
+      TxSetup setup,
+      Site self,
+      Entities<?, ?> rules) {
     super(PersistenceId.of(Site.actor(self.name()), self.hosts().get(0).host()));
+    this.stash = stash;
     this.timers = timers;
     this.setup = setup;
     this.self = self;
@@ -68,11 +75,25 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
 
   /** It stops when a write or its recovery fails; the next message starts it again. */
   static Behavior<SiteCommand> create(TxSetup setup, Site self, Entities<?, ?> rules) {
-    return Behaviors.withTimers(timers -> new EntityParticipant(timers, setup, self, rules));
+    return Behaviors.setup(
+        context -> {
+          StashGuard<SiteCommand> stash = new StashGuard<>(context, SiteCommand.class);
+          return stash.around(
+              Behaviors.withTimers(
+                  timers -> new EntityParticipant(stash, timers, setup, self, rules)));
+        });
   }
 
   @Override
   public CommandHandler<SiteCommand, TxEvent, EntityState> commandHandler() {
+    CommandHandler<SiteCommand, TxEvent, EntityState> handlers = handlers();
+    return (state, command) -> {
+      stash.release(command);
+      return handlers.apply(state, command);
+    };
+  }
+
+  private CommandHandler<SiteCommand, TxEvent, EntityState> handlers() {
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Change.class, this::onChange)
@@ -188,6 +209,11 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   @Override
   public EventHandler<EntityState, TxEvent> eventHandler() {
     return EntityState::after;
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.StashGuard;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
@@ -35,6 +37,12 @@ final class SiteJournal<S extends SiteState<S>>
     this.setup = setup;
     this.empty = empty;
     this.onRecovered = onRecovered;
+  }
+
+  /** The site takes each answer for that of its oldest write, so none may be dropped. */
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
 import dev.troupe.mapreduce.MapReduceMessage.JobTimeline;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import dev.troupe.net.StashGuard;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -34,7 +35,7 @@ final class AttemptHistory
    *
    * @param endedMillis when the job ended; 0 if it has not
    */
-  record Show(AskTimeline ask, long endedMillis) implements Command {}
+  record Show(AskTimeline ask, long endedMillis) implements Command, StashGuard.Droppable {}
 
   /** Writes all changes that have come during the last write. */
   private enum Write implements Command {
@@ -51,7 +52,7 @@ final class AttemptHistory
 
   private AttemptHistory(
       ActorContext<Command> context, int mostJobs, NodeClock clock, Network network) {
-    super(context, "mapreduce-history");
+    super(context, Command.class, "mapreduce-history");
     this.mostJobs = mostJobs;
     this.clock = clock;
     this.network = network;
@@ -59,7 +60,8 @@ final class AttemptHistory
 
   static Behavior<Command> create(MapReduceSettings settings, NodeClock clock, Network network) {
     int mostJobs = settings.limits().history() + settings.limits().jobsAtOnce();
-    return Behaviors.setup(context -> new AttemptHistory(context, mostJobs, clock, network));
+    return Behaviors.setup(
+        context -> new AttemptHistory(context, mostJobs, clock, network).guarded());
   }
 
   /** The coordinator's end of it. It reads the clock at once, as the history may be behind. */
@@ -101,6 +103,10 @@ final class AttemptHistory
 
   @Override
   public CommandHandler<Command, AttemptChange, HistoryState> commandHandler() {
+    return releasing(handlers());
+  }
+
+  private CommandHandler<Command, AttemptChange, HistoryState> handlers() {
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(AttemptChange.class, this::onChange)

@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.ReportReader.Draft;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.net.StashGuard;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -45,10 +46,10 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
   sealed interface Command {}
 
   /** A worker's attempts, of all jobs. */
-  record Seen(WorkerReport report) implements Command {}
+  record Seen(WorkerReport report) implements Command, StashGuard.Droppable {}
 
   /** A node seems to have failed. */
-  record NodeLost(String node) implements Command {}
+  record NodeLost(String node) implements Command, StashGuard.Droppable {}
 
   /** Its owner wants the job to end. */
   enum Kill implements Command {
@@ -95,7 +96,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
 
   private Coordinator(
       ActorContext<Command> context, TimerScheduler<Command> timers, CoordinatorSetup setup) {
-    super(context, persistenceId(setup));
+    super(context, Command.class, persistenceId(setup));
     this.timers = timers;
     this.setup = setup;
   }
@@ -108,7 +109,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
 
   static Behavior<Command> create(CoordinatorSetup setup) {
     return Behaviors.withTimers(
-        timers -> Behaviors.setup(context -> new Coordinator(context, timers, setup)));
+        timers -> Behaviors.setup(context -> new Coordinator(context, timers, setup).guarded()));
   }
 
   @Override
@@ -158,7 +159,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     handlers.forAnyState().onCommand(Begin.class, (state, begin) -> onBegin(state));
     handlers
         .forState(state -> scheduler == null)
-        .onCommand(Seen.class, () -> Effect().stash())
+        .onCommand(Seen.class, this::postpone)
         .onAnyCommand(this::ignore);
 
     handlers.forStateType(Mapping.class).onCommand(Kill.class, this::onKill);
@@ -179,7 +180,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     handlers.forStateType(Ended.class).onCommand(Check.class, this::repeatResult);
 
     handlers.forAnyState().onAnyCommand(this::ignore);
-    return handlers.build();
+    return releasing(handlers.build());
   }
 
   private Effect<OfCoordinator, JobState> ignore(JobState state, Command command) {

@@ -24,6 +24,7 @@ import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import dev.troupe.net.StashGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +51,16 @@ public final class JobRegistry
   /** What it is told. */
   public sealed interface Command {}
 
-  private record FromNetwork(ToRegistry message) implements Command {}
+  private record FromNetwork(ToRegistry message) implements Command, StashGuard.Droppable {
+    @Override
+    public Class<?> countedAs() {
+      return message.getClass();
+    }
+  }
 
   private record Planned(Submit submit, JobPlan plan, Throwable failure) implements Command {}
 
-  private record Standing(JobStatus status) implements Command {}
+  private record Standing(JobStatus status) implements Command, StashGuard.Droppable {}
 
   record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
       implements Command {}
@@ -99,7 +105,7 @@ public final class JobRegistry
       Network network,
       JobFiles files,
       Consumer<RegistryStatus> watch) {
-    super(context, "mapreduce-registry");
+    super(context, Command.class, "mapreduce-registry");
     this.settings = settings;
     this.clock = clock;
     this.network = network;
@@ -128,7 +134,7 @@ public final class JobRegistry
       JobFiles files,
       Consumer<RegistryStatus> watch) {
     return Behaviors.setup(
-        context -> new JobRegistry(context, settings, clock, network, files, watch));
+        context -> new JobRegistry(context, settings, clock, network, files, watch).guarded());
   }
 
   @Override
@@ -172,6 +178,10 @@ public final class JobRegistry
 
   @Override
   public CommandHandler<Command, OfRegistry, RegistryState> commandHandler() {
+    return releasing(handlers());
+  }
+
+  private CommandHandler<Command, OfRegistry, RegistryState> handlers() {
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Recovered.class, (state, recovered) -> onRecovered(state))

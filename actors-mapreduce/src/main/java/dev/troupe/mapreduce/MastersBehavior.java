@@ -1,35 +1,55 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.net.MastersJournal;
+import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
 /** An actor that keeps its events in the masters' journal, and restarts when a write fails. */
 abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
 
-  /** Without chance, which would make each run of a simulation another one. */
   private static final BackoffSupervisorStrategy AFTER_FAILED_WRITE =
-      SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.0);
+      StashGuard.restart(Duration.ofMillis(200), Duration.ofSeconds(10));
 
-  /**
-   * Thousands of workers go on reporting while a write waits for a new leader of the journal.
-   * Further commands are dropped.
-   */
-  private static final int STASH_CAPACITY = 100_000;
+  /** Thousands of workers go on reporting while a write waits for a new leader of the journal. */
+  private static final int STASH_FACTOR = 25;
 
   final ActorContext<C> context;
+  private final StashGuard<C> stash;
 
-  MastersBehavior(ActorContext<C> context, String persistenceId) {
+  MastersBehavior(ActorContext<C> context, Class<C> commands, String persistenceId) {
     super(PersistenceId.ofUniqueId(persistenceId), AFTER_FAILED_WRITE);
     this.context = context;
+    this.stash = new StashGuard<>(context, commands, STASH_FACTOR);
+  }
+
+  /** The behavior to spawn. */
+  final Behavior<C> guarded() {
+    return stash.around(this);
+  }
+
+  /** Wraps the command handler, so that the guard learns which commands wait no more. */
+  final CommandHandler<C, E, S> releasing(CommandHandler<C, E, S> handlers) {
+    return (state, command) -> {
+      stash.release(command);
+      return handlers.apply(state, command);
+    };
+  }
+
+  /** Stashes a command until {@code thenUnstashAll}, within the same bound. */
+  final Effect<E, S> postpone(C command) {
+    stash.hold(command);
+    return Effect().stash();
   }
 
   @Override
@@ -44,7 +64,7 @@ abstract class MastersBehavior<C, E, S> extends EventSourcedBehavior<C, E, S> {
 
   @Override
   public Optional<Integer> stashCapacity() {
-    return Optional.of(STASH_CAPACITY);
+    return StashGuard.CAPACITY;
   }
 
   /** Only the latest snapshot stays, and the events behind it. */

@@ -1,6 +1,7 @@
 package dev.troupe.vmft;
 
 import dev.troupe.net.MastersJournal;
+import dev.troupe.net.StashGuard;
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.Guest.Phase;
 import dev.troupe.vmft.Table.Changed;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -56,6 +56,7 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
   private final TimerScheduler<Input> timers;
   private final Host host;
   private final MastersJournal journal;
+  private final StashGuard<Input> stash;
   private final Nodes nodes;
 
   private Arbiter(
@@ -65,18 +66,25 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
       Predicate<String> isSuspected) {
     super(
         PersistenceId.ofUniqueId(NAME),
-        SupervisorStrategy.restartWithBackoff(Duration.ofMillis(100), Duration.ofSeconds(1), 0));
+        StashGuard.restart(Duration.ofMillis(100), Duration.ofSeconds(1)));
     this.context = context;
     this.timers = timers;
     this.host = host;
     this.journal = MastersJournal.of(context.getSystem());
+    this.stash = new StashGuard<>(context, Input.class);
     this.nodes = new Nodes(host.settings(), isSuspected);
   }
 
   /** The cluster's failure detector only steers new copies away from a node. */
   static Behavior<Input> create(Host host, Predicate<String> isSuspected) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new Arbiter(context, timers, host, isSuspected)));
+        context ->
+            Behaviors.withTimers(
+                timers -> new Arbiter(context, timers, host, isSuspected).guarded()));
+  }
+
+  private Behavior<Input> guarded() {
+    return stash.around(this);
   }
 
   @Override
@@ -87,6 +95,11 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
   @Override
   public EventHandler<Table, Event> eventHandler() {
     return Table::after;
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
   }
 
   @Override
@@ -119,6 +132,7 @@ final class Arbiter extends EventSourcedBehavior<Arbiter.Input, Event, Table> {
   @Override
   public CommandHandler<Input, Event, Table> commandHandler() {
     return (table, input) -> {
+      stash.release(input);
       ArbiterRules rules = new ArbiterRules(host.settings(), table, nodes);
       if (input instanceof Petition petition) {
         return change(table, rules.onPetition(petition), isFailure(petition));

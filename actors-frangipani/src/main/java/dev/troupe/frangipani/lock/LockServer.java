@@ -6,13 +6,14 @@ import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.NodeWorld;
+import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -43,9 +44,14 @@ public final class LockServer
     INSTANCE
   }
 
-  record Received(KryoMessage message) implements Command {}
+  record Received(KryoMessage message) implements Command, StashGuard.Droppable {
+    @Override
+    public Class<?> countedAs() {
+      return message.getClass();
+    }
+  }
 
-  record Confirmed(Renew renew) implements Command {}
+  record Confirmed(Renew renew) implements Command, StashGuard.Droppable {}
 
   private static final Logger LOG = LoggerFactory.getLogger(LockServer.class);
 
@@ -55,6 +61,7 @@ public final class LockServer
   private final NodeWorld world;
   private final Hints hints;
   private final MastersJournal journal;
+  private final StashGuard<Command> stash;
   private final Executor whenConfirmed;
   private final Consumer<LockStatus> watcher;
   private final Address self;
@@ -71,14 +78,14 @@ public final class LockServer
       Consumer<LockStatus> watcher) {
     super(
         PersistenceId.ofUniqueId(NAME),
-        SupervisorStrategy.restartWithBackoff(
-            settings.tick(), settings.tick().multipliedBy(16), 0));
+        StashGuard.restart(settings.tick(), settings.tick().multipliedBy(16)));
     this.actor = context.getSelf();
     this.timers = timers;
     this.settings = settings;
     this.world = world;
     this.hints = hints;
     this.journal = MastersJournal.of(context.getSystem());
+    this.stash = new StashGuard<>(context, Command.class);
     this.whenConfirmed = whenConfirmed;
     this.watcher = watcher;
     self =
@@ -116,8 +123,12 @@ public final class LockServer
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new LockServer(
-                        context, timers, settings, world, hints, whenConfirmed, watcher)));
+                    new LockServer(context, timers, settings, world, hints, whenConfirmed, watcher)
+                        .guarded()));
+  }
+
+  private Behavior<Command> guarded() {
+    return stash.around(this);
   }
 
   @Override
@@ -128,6 +139,11 @@ public final class LockServer
   @Override
   public EventHandler<ClerkTable, LockEvent> eventHandler() {
     return ClerkTable::apply;
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
   }
 
   @Override
@@ -164,7 +180,10 @@ public final class LockServer
 
   @Override
   public CommandHandler<Command, LockEvent, ClerkTable> commandHandler() {
-    return (table, command) -> state.onCommand(command);
+    return (table, command) -> {
+      stash.release(command);
+      return state.onCommand(command);
+    };
   }
 
   void become(LockServerState next) {

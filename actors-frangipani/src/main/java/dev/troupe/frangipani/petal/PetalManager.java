@@ -8,12 +8,12 @@ import dev.troupe.frangipani.petal.PetalMessage.TakeSnapshot;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.Network;
+import dev.troupe.net.StashGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -54,6 +54,7 @@ public final class PetalManager
   private final Predicate<String> leaves;
   private final Hints hints;
   private final MastersJournal journal;
+  private final StashGuard<Command> stash;
   private final Address self;
   private Liveness heard;
 
@@ -67,7 +68,7 @@ public final class PetalManager
       Hints hints) {
     super(
         PersistenceId.ofUniqueId(NAME),
-        SupervisorStrategy.restartWithBackoff(settings.heartbeat(), settings.downAfter(), 0));
+        StashGuard.restart(settings.heartbeat(), settings.downAfter()));
     this.timers = timers;
     this.settings = settings;
     this.network = network;
@@ -75,6 +76,7 @@ public final class PetalManager
     this.leaves = leaves;
     this.hints = hints;
     this.journal = MastersJournal.of(context.getSystem());
+    this.stash = new StashGuard<>(context, Command.class);
     this.self = network.register(NAME, PetalMessage.class, context.getSelf());
   }
 
@@ -108,7 +110,12 @@ public final class PetalManager
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new PetalManager(context, timers, settings, network, servers, leaves, hints)));
+                    new PetalManager(context, timers, settings, network, servers, leaves, hints)
+                        .guarded()));
+  }
+
+  private Behavior<Command> guarded() {
+    return stash.around(this);
   }
 
   @Override
@@ -119,6 +126,11 @@ public final class PetalManager
   @Override
   public EventHandler<PetalMap, PetalMap> eventHandler() {
     return (before, after) -> after;
+  }
+
+  @Override
+  public Optional<Integer> stashCapacity() {
+    return StashGuard.CAPACITY;
   }
 
   @Override
@@ -154,6 +166,14 @@ public final class PetalManager
 
   @Override
   public CommandHandler<Command, PetalMap, PetalMap> commandHandler() {
+    CommandHandler<Command, PetalMap, PetalMap> handlers = handlers();
+    return (state, command) -> {
+      stash.release(command);
+      return handlers.apply(state, command);
+    };
+  }
+
+  private CommandHandler<Command, PetalMap, PetalMap> handlers() {
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Tick.class, this::onTick)
