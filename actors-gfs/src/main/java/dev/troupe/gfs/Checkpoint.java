@@ -16,6 +16,7 @@ import org.pcollections.TreePSet;
  *
  * @param rows how many each {@link Table} has
  * @param nodes as {@link NodeNumbers#names()}
+ * @param handleBounds as {@link GivenHandles#bounds()}
  */
 @Growing
 record Checkpoint(
@@ -24,7 +25,8 @@ record Checkpoint(
     List<String> nodes,
     List<String> retiring,
     long lastFileId,
-    long lastHandle)
+    long lastHandle,
+    List<Long> handleBounds)
     implements KryoMessage {
 
   private static final List<Table> TABLES = List.of(Table.values());
@@ -56,7 +58,8 @@ record Checkpoint(
         tables.nodes().names(),
         List.copyOf(state.holders().retiring()),
         state.nextFileId() - 1,
-        state.nextHandle() - 1);
+        state.nextHandle() - 1,
+        state.handles().bounds());
   }
 
   /** Each is made when it is asked for, and has about so many bytes. */
@@ -104,12 +107,13 @@ record Checkpoint(
                     .flatMap(piece -> piece.pages().stream())
                     .toList(),
                 rows.get(table)));
+    Namespace names = new Namespace(new MasterTables(List.of(tables), nodes));
     return new MasterState(
-        new Namespace(new MasterTables(List.of(tables), nodes)),
+        names,
         MasterAnswers.of(all.stream().flatMap(piece -> piece.answers().stream()).toList()),
         TreePSet.from(retiring),
         lastFileId,
-        lastHandle,
+        GivenHandles.of(handleBounds, lastHandle, names),
         true);
   }
 }

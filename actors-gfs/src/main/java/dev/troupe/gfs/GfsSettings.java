@@ -55,11 +55,12 @@ public record GfsSettings(
       int checkpointPiece,
       int snapshotStep,
       boolean filesFollowHeap,
-      Optional<Boolean> upgraded) {
+      Optional<Boolean> upgraded,
+      boolean deleteUnknownReplicas) {
 
     /** For programs that make their settings by hand: nothing can be undeleted. */
     public static final Names RELEASED =
-        new Names(Duration.ZERO, 256 << 10, 1_000, false, Optional.empty());
+        new Names(Duration.ZERO, 256 << 10, 1_000, false, Optional.empty(), false);
   }
 
   /** {@code troupe.gfs.master}. */
@@ -142,7 +143,8 @@ public record GfsSettings(
         config.text(FILES).equals(AUTO),
         upgraded.equals(AUTO)
             ? Optional.empty()
-            : Optional.of(List.of("on", "true").contains(upgraded)));
+            : Optional.of(List.of("on", "true").contains(upgraded)),
+        config.config().getBoolean("troupe.gfs.master.delete-unknown-replicas"));
   }
 
   private static Master master(CheckedConfig config) {

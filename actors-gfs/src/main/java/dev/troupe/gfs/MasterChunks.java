@@ -29,6 +29,7 @@ final class MasterChunks {
   private final GfsSettings settings;
   private final MasterServers servers;
   private final MasterLeases leases;
+  private final MasterNumbering numbering;
   private final Address self;
   private final RandomGenerator random;
   private final TreeMap<Long, NewVersion> moving = new TreeMap<>();
@@ -40,11 +41,13 @@ final class MasterChunks {
       MasterServers servers,
       MasterLocations locations,
       MasterLeases leases,
+      MasterNumbering numbering,
       Address self,
       RandomGenerator random) {
     this.settings = settings;
     this.servers = servers;
     this.leases = leases;
+    this.numbering = numbering;
     this.self = self;
     this.random = random;
     this.choice = new VersionMembers(servers, locations, random);
@@ -126,7 +129,7 @@ final class MasterChunks {
     if (members.isEmpty() && makers.isEmpty()) {
       return false;
     }
-    long version = chunk.raised() + 1;
+    long version = numbering.nextVersion(turn, chunk, file);
     turn.record(
         new GfsEvent.VersionRaised(
             chunk.handle(), version, joiners.stream().map(Address::node).toList()));
@@ -184,9 +187,10 @@ final class MasterChunks {
     return done.server();
   }
 
-  /** Whether the chunk was forgotten meanwhile, with its file. */
+  /** Whether the chunk was forgotten meanwhile, or a higher version was reported. */
   private boolean isGone(MasterTurn turn, NewVersion next) {
-    boolean gone = turn.state().chunk(next.handle()) == null;
+    MasterChunk now = turn.state().chunk(next.handle());
+    boolean gone = now == null || now.raised() > next.version();
     if (gone) {
       end(next.handle());
     }

@@ -48,6 +48,7 @@ final class MasterDesk {
   private final MasterLocations locations;
   private final MasterLeases leases;
   private final MasterRegistrations registrations;
+  private final MasterNumbering numbering;
   private final MasterChunks chunks;
   private final MasterLengths lengths;
   private final MasterCopies copies;
@@ -74,13 +75,14 @@ final class MasterDesk {
     this.locations = new MasterLocations(settings, servers, arrivals, sinceNanos);
     this.leases = new MasterLeases(settings, servers, locations);
     this.registrations = new MasterRegistrations(settings, servers, locations, leases, self);
-    this.chunks = new MasterChunks(settings, servers, locations, leases, self, random);
+    this.numbering = new MasterNumbering(servers, random);
+    this.chunks = new MasterChunks(settings, servers, locations, leases, numbering, self, random);
     this.lengths = new MasterLengths(settings, servers, locations, chunks, self, random);
     this.copies = new MasterCopies(settings, servers, locations, leases, chunks, random);
     this.balance = new MasterBalance(settings, servers, locations, chunks, copies, sinceNanos);
     this.operators = new MasterOperators(servers, locations, balance);
     this.retirements = new MasterRetirements(settings, servers, locations, leases, chunks);
-    this.garbage = new MasterGarbage(servers, chunks, self);
+    this.garbage = new MasterGarbage(settings, servers, chunks, self);
     this.revocations =
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.snapshots = new MasterSnapshots(settings);
@@ -115,6 +117,7 @@ final class MasterDesk {
     if (request instanceof Locate ask && ask.wantsLength() && lengths.ask(turn, ask)) {
       return;
     }
+    numbering.prepare(turn, request);
     if (request instanceof AskLease ask) {
       askLease(turn, ask);
     } else if (request instanceof RenewDraft ask) {

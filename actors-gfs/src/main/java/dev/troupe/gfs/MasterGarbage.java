@@ -13,9 +13,11 @@ final class MasterGarbage {
   private final MasterServers servers;
   private final MasterChunks chunks;
   private final Address self;
+  private final boolean deletesUnknown;
   private long swept = Long.MIN_VALUE;
 
-  MasterGarbage(MasterServers servers, MasterChunks chunks, Address self) {
+  MasterGarbage(GfsSettings settings, MasterServers servers, MasterChunks chunks, Address self) {
+    this.deletesUnknown = settings.names().deleteUnknownReplicas();
     this.self = self;
     this.servers = servers;
     this.chunks = chunks;
@@ -34,7 +36,7 @@ final class MasterGarbage {
     MasterChunk chunk = ChunkTable.versions(state.names().tables(), handle);
     List<MasterServer> holders = servers.holders(handle);
     if (chunk == null) {
-      if (state.hasGiven(handle)) {
+      if (deletesUnknown || state.hasGiven(handle)) {
         holders.forEach(server -> server.discard(handle));
       }
       return;

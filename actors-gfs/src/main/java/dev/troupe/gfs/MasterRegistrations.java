@@ -10,6 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Chunkservers that tell what they have (§2.6.2). The master asks for one part after the other, and
@@ -24,11 +26,16 @@ final class MasterRegistrations {
   /** Chunkservers whose next part is on its way. Clients wait for as many parts. */
   private static final int AT_ONCE = 8;
 
+  private static final Logger LOG = LoggerFactory.getLogger(MasterRegistrations.class);
+
   private static final class Joining {
     final MasterServer server;
 
     /** Stale, torn and unknown replicas. */
     final HandleSet odd = new HandleSet();
+
+    /** Replicas whose handles the operation log has not given out. */
+    int foreign;
 
     /** The next part that is taken of those that come unasked. */
     int nextPart;
@@ -145,6 +152,11 @@ final class MasterRegistrations {
       ReplicaReport kept =
           chunk == null || server.registered ? replica : tornIfShort(turn.state(), chunk, replica);
       server.keep(kept);
+      if (chunk != null) {
+        MasterNumbering.acceptHigherVersion(turn, chunk, server.node(), kept);
+      } else if (!turn.state().hasGiven(replica.handle())) {
+        one.foreign++;
+      }
       if (chunk == null || kept.torn() || kept.version() < chunk.settled()) {
         one.odd.add(replica.handle());
       }
@@ -156,6 +168,14 @@ final class MasterRegistrations {
     if (!server.registered) {
       servers.admit(server, turn.nanos());
       leases.endAllOf(server.node());
+    }
+    if (one.foreign > 0 && !settings.names().deleteUnknownReplicas()) {
+      LOG.warn(
+          "{} has {} replicas of chunks that the master's journal has never had, so that is a new"
+              + " one or an older copy. Bring back the latest journal, or free their room with"
+              + " troupe.gfs.master.delete-unknown-replicas = on",
+          server.node(),
+          one.foreign);
     }
     servers.changed(one.odd);
     end(one);

@@ -14,14 +14,11 @@ final class MasterState {
 
   static final MasterState EMPTY = numberedFrom(0);
 
-  /** Handles and file ids of one operation log have the same upper half. */
-  private static final int HALF = 32;
-
   private final Namespace names;
   private final MasterAnswers answers;
   private final TreePSet<String> retiring;
   private final long lastFileId;
-  private final long lastHandle;
+  private final GivenHandles handles;
   private final boolean upgraded;
   private final SnapshotUnderWay snapshot;
 
@@ -30,9 +27,26 @@ final class MasterState {
       MasterAnswers answers,
       TreePSet<String> retiring,
       long lastFileId,
+      GivenHandles handles,
+      boolean upgraded) {
+    this(names, answers, retiring, lastFileId, handles, upgraded, null);
+  }
+
+  /** Of a log with one range of handles. */
+  MasterState(
+      Namespace names,
+      MasterAnswers answers,
+      TreePSet<String> retiring,
+      long lastFileId,
       long lastHandle,
       boolean upgraded) {
-    this(names, answers, retiring, lastFileId, lastHandle, upgraded, null);
+    this(
+        names,
+        answers,
+        retiring,
+        lastFileId,
+        GivenHandles.of(List.of(), lastHandle, names),
+        upgraded);
   }
 
   private MasterState(
@@ -40,7 +54,7 @@ final class MasterState {
       MasterAnswers answers,
       TreePSet<String> retiring,
       long lastFileId,
-      long lastHandle,
+      GivenHandles handles,
       boolean upgraded,
       SnapshotUnderWay snapshot) {
     this.snapshot = snapshot;
@@ -48,7 +62,7 @@ final class MasterState {
     this.answers = answers;
     this.retiring = retiring;
     this.lastFileId = lastFileId;
-    this.lastHandle = lastHandle;
+    this.handles = handles;
     this.upgraded = upgraded;
   }
 
@@ -63,7 +77,7 @@ final class MasterState {
    * that of a lost disk, or of another node. So its numbers are ones that no other has.
    */
   static MasterState begin(RandomGenerator random) {
-    return numberedFrom((long) random.nextInt(1, Integer.MAX_VALUE) << HALF);
+    return numberedFrom((long) random.nextInt(1, Integer.MAX_VALUE) << GivenHandles.HALF);
   }
 
   Namespace names() {
@@ -110,12 +124,16 @@ final class MasterState {
 
   /** A handle that no chunk has had. */
   long nextHandle() {
-    return lastHandle + 1;
+    return handles.last() + 1;
+  }
+
+  GivenHandles handles() {
+    return handles;
   }
 
   /** Whether this operation log ever gave out the handle. */
   boolean hasGiven(long handle) {
-    return handle >>> HALF == lastHandle >>> HALF && handle <= lastHandle;
+    return handles.contains(handle);
   }
 
   MasterState after(GfsEvent.Batch batch) {
@@ -134,9 +152,9 @@ final class MasterState {
       MasterAnswers.Key key =
           new MasterAnswers.Key(answered.node(), answered.actor(), answered.id());
       MasterAnswers more = answers.with(new MasterAnswers.Given(key, millis, answered.answer()));
-      return new MasterState(names, more, retiring, lastFileId, lastHandle, upgraded, snapshot);
+      return new MasterState(names, more, retiring, lastFileId, handles, upgraded, snapshot);
     } else if (event instanceof GfsEvent.Upgraded) {
-      return new MasterState(names, answers, retiring, lastFileId, lastHandle, true, snapshot);
+      return new MasterState(names, answers, retiring, lastFileId, handles, true, snapshot);
     } else if (event instanceof GfsEvent.Sharing sharing) {
       return SharingEvents.after(this, sharing, millis);
     } else if (event instanceof GfsEvent.RetirementBegun begun) {
@@ -188,7 +206,7 @@ final class MasterState {
           edit -> edit.describe(entry(set.path()), set.attributes(), set.modifiedMillis()));
     } else if (event instanceof GfsEvent.Hidden hidden) {
       return edited(edit -> edit.hide(new HiddenName(hidden.id(), hidden.path(), millis)))
-          .counted(hidden.id(), lastHandle);
+          .counted(hidden.id(), handles);
     } else if (event instanceof GfsEvent.Undeleted back) {
       return edited(
           edit -> edit.undelete(back.id(), back.below(), NamespacePath.of(back.to()), millis));
@@ -204,7 +222,7 @@ final class MasterState {
     if (event instanceof GfsEvent.ChunkAdded added) {
       FileRow file = names.file(added.fileId()).row();
       return edited(edit -> FileChunks.add(edit, file.modified(millis), added.handle()))
-          .counted(lastFileId, added.handle());
+          .counted(lastFileId, handles.with(added.handle()));
     } else if (event instanceof GfsEvent.VersionRaised raised) {
       MasterChunk chunk = chunk(raised.handle()).raisedTo(raised.version());
       return withChunk(chunk, holders().withJoiners(chunk, raised.joiners()));
@@ -218,7 +236,7 @@ final class MasterState {
   MasterState copied(NamespacePath from, NamespacePath to, long millis) {
     NamespaceCopy copy = new NamespaceCopy(names, names, lastFileId);
     copy.atOnce(from, to, millis);
-    return with(copy.names()).counted(copy.lastFileId(), lastHandle);
+    return with(copy.names()).counted(copy.lastFileId(), handles);
   }
 
   /**
@@ -227,7 +245,7 @@ final class MasterState {
    * @param rest null after the last
    */
   MasterState withSnapshot(Namespace newNames, long newLastFileId, SnapshotUnderWay rest) {
-    return new MasterState(newNames, answers, retiring, newLastFileId, lastHandle, upgraded, rest);
+    return new MasterState(newNames, answers, retiring, newLastFileId, handles, upgraded, rest);
   }
 
   /** With a draft that begins with so many bytes of a file, whose chunks it shares. */
@@ -237,7 +255,7 @@ final class MasterState {
             edit ->
                 edit.add(
                     FileChunks.share(edit, file, draftId, length).from(fileId).modified(millis)))
-        .counted(draftId, lastHandle);
+        .counted(draftId, handles);
   }
 
   /** With a chunk that some file has, at a file's end or in place of another. */
@@ -257,7 +275,7 @@ final class MasterState {
   }
 
   private MasterState withFile(FileRow file) {
-    return edited(edit -> edit.add(file)).counted(file.id(), lastHandle);
+    return edited(edit -> edit.add(file)).counted(file.id(), handles);
   }
 
   private Entry entry(String path) {
@@ -271,14 +289,14 @@ final class MasterState {
   }
 
   private MasterState with(Namespace newNames) {
-    return new MasterState(newNames, answers, retiring, lastFileId, lastHandle, upgraded, snapshot);
+    return new MasterState(newNames, answers, retiring, lastFileId, handles, upgraded, snapshot);
   }
 
-  private MasterState counted(long fileId, long handle) {
-    return new MasterState(names, answers, retiring, fileId, handle, upgraded, snapshot);
+  private MasterState counted(long fileId, GivenHandles given) {
+    return new MasterState(names, answers, retiring, fileId, given, upgraded, snapshot);
   }
 
   private MasterState withRetiring(TreePSet<String> nodes) {
-    return new MasterState(names, answers, nodes, lastFileId, lastHandle, upgraded, snapshot);
+    return new MasterState(names, answers, nodes, lastFileId, handles, upgraded, snapshot);
   }
 }

@@ -77,7 +77,9 @@ final class ReplicaOrders {
   }
 
   private void create(CreateReplica order, Replica known) {
-    if (known != null) {
+    if (known != null && known.tail() > 0 && !created.contains(order)) {
+      refuse(order, known.tail(), Refusal.STALE, "a replica of this handle has bytes already");
+    } else if (known != null) {
       takeVersion(order, known);
     } else if ((order.life() != 0 && order.life() != world.life) || created.contains(order)) {
       refuse(order, 0, Refusal.STALE, "the replica may have been made and lost since this order");

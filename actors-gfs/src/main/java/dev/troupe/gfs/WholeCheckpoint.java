@@ -16,6 +16,7 @@ import org.pcollections.TreePSet;
  *
  * @param holders each set of holders once
  * @param holdersOfChunks an index into those for each chunk; empty if no holders are known
+ * @param handleBounds as {@link GivenHandles#bounds()}
  */
 @Growing
 record WholeCheckpoint(
@@ -27,7 +28,8 @@ record WholeCheckpoint(
     long lastHandle,
     List<String> retiring,
     List<List<String>> holders,
-    List<Integer> holdersOfChunks)
+    List<Integer> holdersOfChunks,
+    List<Long> handleBounds)
     implements KryoMessage {
 
   /** A folder and when it was made. */
@@ -93,7 +95,8 @@ record WholeCheckpoint(
         state.nextHandle() - 1,
         List.copyOf(state.holders().retiring()),
         known ? List.copyOf(sets.keySet()) : List.of(),
-        known ? setOfChunk : List.of());
+        known ? setOfChunk : List.of(),
+        state.handles().bounds());
   }
 
   /** Sorted by path, so each stands behind those above it. */
@@ -123,7 +126,7 @@ record WholeCheckpoint(
         MasterAnswers.of(answers),
         TreePSet.from(retiring),
         lastFileId,
-        lastHandle,
+        GivenHandles.of(handleBounds, lastHandle, edit.names()),
         false);
   }
 }

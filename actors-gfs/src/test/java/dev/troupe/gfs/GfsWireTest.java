@@ -98,6 +98,8 @@ class GfsWireTest {
       String[] parts = line.split(" ", 2);
       assertThat(CODEC.fromBytes(HexFormat.of().parseHex(parts[1])))
           .as(parts[0])
+          .usingRecursiveComparison()
+          .ignoringFields("handleBounds") // younger than the samples
           .isEqualTo(samples.get(parts[0]));
     }
   }

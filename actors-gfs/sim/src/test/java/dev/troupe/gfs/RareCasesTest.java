@@ -40,6 +40,18 @@ class RareCasesTest {
   }
 
   @Test
+  void aReplicaWithBytesDoesNotPassForANewOne() {
+    try (ChunkServerSim world = new ChunkServerSim(1, "n1")) {
+      world.begin(1, "n1");
+      world.write("n1", 1, world.push(new byte[100], "n1"), 0);
+      long id = world.nextId();
+      world.tell("n1", new GfsMessage.CreateReplica(world.master, id, HANDLE, 2));
+      assertThat(world.await(ReplicaDone.class, done -> done.id() == id).refusal())
+          .isEqualTo(Refusal.STALE);
+    }
+  }
+
+  @Test
   void aCopyThatFailsOnItsOwnDiskDoesNotBlameItsSource() {
     try (ChunkServerSim world = new ChunkServerSim(1, "n1", "n2")) {
       world.begin(1, "n1");

@@ -25,7 +25,15 @@ final class FileNames {
   private static final int DIGITS = 16;
   private static final Pattern NUMBERED = Pattern.compile("[0-9a-f]{16}\\.[a-z]+");
 
+  private static final Pattern UNFINISHED =
+      Pattern.compile("new-(probe|scrub)|(new-|copy-|new-copy-)[0-9a-f]{16}\\.(chunk|sums)");
+
   private FileNames() {}
+
+  /** By the whole name, since the folder may have other people's files. */
+  static boolean isUnfinished(String file) {
+    return UNFINISHED.matcher(file).matches();
+  }
 
   static String of(long number) {
     return HexFormat.of().toHexDigits(number);

@@ -33,9 +33,7 @@ final class StoreOpening {
 
   List<StoredReplica> open() throws IOException {
     List<String> all = files.list();
-    all.stream()
-        .filter(file -> file.startsWith(FileNames.COPY) || file.startsWith(FileNames.NEW))
-        .forEach(this::deleteLeftover);
+    all.stream().filter(FileNames::isUnfinished).forEach(this::deleteLeftover);
     store.tornMarks.found(all);
     store.journal = journal(all);
     if (!store.journal.unreplayed().isEmpty()) {

@@ -170,8 +170,18 @@ class EveryFileTest {
   }
 
   @Test
+  void otherPeoplesFilesStay() throws IOException {
+    String[] others = {"new-customers.csv", "copy-of-report.txt", "new-1.sums", "my.journal"};
+    for (String name : others) {
+      Files.write(folder.resolve(name), content);
+    }
+    assertThat(start()).isEqualTo(ALL_DATA);
+    assertThat(folder.toFile().list()).contains(others);
+  }
+
+  @Test
   void aLeftoverThatCannotBeDeletedStays() throws IOException {
-    Files.createDirectories(folder.resolve("copy-of-mine/inside"));
+    Files.createDirectories(folder.resolve("copy-" + HARMED + ".chunk/inside"));
     assertThat(start()).isEqualTo(ALL_DATA);
   }
 

@@ -40,6 +40,16 @@ final class StoredEvents {
         : log.events.subMap(from, true, to, true).values();
   }
 
+  void copyTo(StoredEvents other) {
+    logs.forEach(
+        (entity, log) -> {
+          Log copy = new Log();
+          copy.events.putAll(log.events);
+          copy.highest = log.highest;
+          other.logs.put(entity, copy);
+        });
+  }
+
   long highest(String entity) {
     Log log = logs.get(entity);
     return log == null ? 0 : log.highest;

@@ -21,6 +21,10 @@ final class StoredSnapshots {
         .put(at.sequenceNr(), snapshot);
   }
 
+  void copyTo(StoredSnapshots other) {
+    entities.values().forEach(all -> all.values().forEach(other::save));
+  }
+
   Optional<Stored> latest(String entity, SnapshotSelectionCriteria criteria) {
     return snapshots(entity).descendingMap().values().stream()
         .filter(stored -> matches(stored, criteria))
