@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.ResendBackoff;
 import dev.troupe.tx.TxEvent.Asked;
 import dev.troupe.tx.TxEvent.Forgotten;
 import dev.troupe.tx.TxException.Reason;
@@ -105,6 +106,7 @@ abstract sealed class CoordinatorTransaction {
 
   /** The coordinator waits for votes. A crash in this state aborts the transaction (§12.4). */
   static final class Preparing extends CoordinatorTransaction {
+    private final ResendBackoff backoff = new ResendBackoff();
     private final Decide request;
     private final long since;
     private final Map<String, Branch> awaited = new TreeMap<>();
@@ -161,7 +163,10 @@ abstract sealed class CoordinatorTransaction {
     @Override
     CoordinatorTransaction onTick() {
       Optional<String> why = whyNotWait();
-      return why.isPresent() ? abort(new Refused(Reason.UNAVAILABLE, why.get())) : sendPrepares();
+      if (why.isPresent()) {
+        return abort(new Refused(Reason.UNAVAILABLE, why.get()));
+      }
+      return backoff.tick() ? sendPrepares() : this;
     }
 
     /** Journals nothing before the Aborts, as a transaction without a record has aborted. */
@@ -213,6 +218,7 @@ abstract sealed class CoordinatorTransaction {
   abstract static sealed class Decided extends CoordinatorTransaction {
     final TxId id;
     final List<Site> awaited;
+    final ResendBackoff backoff = new ResendBackoff();
     private final long sinceMillis;
 
     private Decided(Coordinator me, TxId id, List<Site> awaited, long sinceMillis) {
@@ -271,7 +277,7 @@ abstract sealed class CoordinatorTransaction {
 
     @Override
     CoordinatorTransaction onTick() {
-      return sendCommits();
+      return backoff.tick() ? sendCommits() : this;
     }
 
     private Committed sendCommits() {
@@ -298,7 +304,9 @@ abstract sealed class CoordinatorTransaction {
 
     @Override
     CoordinatorTransaction onTick() {
-      awaited.forEach(entity -> log.send(entity, new Abort(id)));
+      if (backoff.tick()) {
+        awaited.forEach(entity -> log.send(entity, new Abort(id)));
+      }
       return this;
     }
   }

@@ -1,5 +1,6 @@
 package dev.troupe.tx;
 
+import dev.troupe.net.ResendBackoff;
 import dev.troupe.net.StashGuard;
 import dev.troupe.tx.EntityLock.Work;
 import dev.troupe.tx.TxEvent.Confirmed;
@@ -54,6 +55,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
   private final TxSetup setup;
   private final Site self;
   private final EntityLock lock;
+  private final ResendBackoff inquiries = new ResendBackoff();
   private final StashGuard<SiteCommand> stash;
 
   /** Those whose decision this incarnation has answered after a write. */
@@ -173,7 +175,7 @@ final class EntityParticipant extends EventSourcedBehavior<SiteCommand, TxEvent,
 
   private Effect<TxEvent, EntityState> onTick(EntityState state) {
     lock.tick();
-    if (state.isInDoubt()) {
+    if (state.isInDoubt() && inquiries.tick(state.vote().id())) {
       tell(new Inquire(state.vote().id(), self));
     }
     return goOn();

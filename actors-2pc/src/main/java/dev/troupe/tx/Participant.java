@@ -37,6 +37,7 @@ public final class Participant {
   final Site self;
   final ConcurrencyControl control;
   final Ended ended = new Ended();
+  final InquiryBackoff inquiries = new InquiryBackoff();
   final Unknown unknown;
 
   private final Transitions<ParticipantTransaction> transitions;
@@ -89,6 +90,7 @@ public final class Participant {
             .on(Resolve.class, this::onResolve);
     return new SiteActor.Role(
         message -> {
+          inquiries.onMessage(message);
           handlers.handle(message);
           control.wake();
         },
@@ -178,6 +180,7 @@ public final class Participant {
   }
 
   private void tick() {
+    inquiries.onTick();
     tick(Working.class);
     control.tick();
     tick(Prepared.class);

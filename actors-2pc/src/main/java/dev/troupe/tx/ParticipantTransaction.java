@@ -358,7 +358,9 @@ abstract sealed class ParticipantTransaction {
   }
 
   final ParticipantTransaction inquire(TxId id) {
-    tell(new Inquire(id, me.self));
+    if (me.inquiries.admit()) {
+      tell(new Inquire(id, me.self));
+    }
     return this;
   }
 

@@ -68,6 +68,7 @@ public final class ResourceParticipant {
   final Resource resource;
   final Ownership ownership;
   final Ended ended = new Ended();
+  final InquiryBackoff inquiries = new InquiryBackoff();
 
   private final ActorContext<SiteCommand> context;
   private final Address address;
@@ -161,7 +162,13 @@ public final class ResourceParticipant {
             .on(Resolve.class, this::onResolve)
             .on(Dismiss.class, this::onDismiss);
     return Behaviors.receive(SiteCommand.class)
-        .onMessage(TxMessage.class, staying(handlers::handle))
+        .onMessage(
+            TxMessage.class,
+            staying(
+                message -> {
+                  inquiries.onMessage(message);
+                  handlers.handle(message);
+                }))
         .onMessage(Returned.class, staying(this::onReturned))
         .onMessage(Tick.class, staying(tick -> onTick()))
         .onMessage(RecoverAgain.class, staying(again -> scan()))
@@ -307,6 +314,7 @@ public final class ResourceParticipant {
   }
 
   private void onTick() {
+    inquiries.onTick();
     if (ownership.coordinator().isEmpty()) {
       askForIdentity();
     }

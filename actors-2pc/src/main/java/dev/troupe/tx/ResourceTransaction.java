@@ -1,6 +1,7 @@
 package dev.troupe.tx;
 
 import dev.troupe.net.Address;
+import dev.troupe.net.ResendBackoff;
 import dev.troupe.tx.TxException.Reason;
 import dev.troupe.tx.TxMessage.Ack;
 import dev.troupe.tx.TxMessage.Commit;
@@ -197,8 +198,7 @@ abstract sealed class ResourceTransaction {
 
     @Override
     ResourceTransaction onTick() {
-      me.tell(new Inquire(id, me.self));
-      return this;
+      return inquire();
     }
 
     Unfinished describe() {
@@ -221,6 +221,7 @@ abstract sealed class ResourceTransaction {
 
   /** The participant waits for a call that has to succeed, and repeats it after a failure. */
   abstract static sealed class Ending extends Open {
+    private final ResendBackoff backoff = new ResendBackoff();
     private boolean calling;
 
     private Ending(Open before) {
@@ -251,7 +252,7 @@ abstract sealed class ResourceTransaction {
 
     @Override
     final ResourceTransaction onTick() {
-      return calling ? this : call();
+      return calling || !backoff.tick() ? this : call();
     }
   }
 
@@ -327,8 +328,7 @@ abstract sealed class ResourceTransaction {
 
     @Override
     ResourceTransaction onTick() {
-      me.tell(new Inquire(id, me.self));
-      return this;
+      return inquire();
     }
   }
 
@@ -337,6 +337,7 @@ abstract sealed class ResourceTransaction {
    */
   static final class Heuristic extends Open {
     final HeuristicOutcome outcome;
+    private final ResendBackoff backoff = new ResendBackoff();
 
     private Heuristic(Open before, HeuristicOutcome outcome) {
       super(before);
@@ -350,7 +351,7 @@ abstract sealed class ResourceTransaction {
 
     @Override
     ResourceTransaction onTick() {
-      return report();
+      return backoff.tick() ? report() : this;
     }
 
     private Heuristic report() {
@@ -425,6 +426,13 @@ abstract sealed class ResourceTransaction {
   /** Whether the transaction ends, or has ended, as an operator asks. */
   boolean follows(Resolution how) {
     return false;
+  }
+
+  final ResourceTransaction inquire() {
+    if (me.inquiries.admit()) {
+      me.tell(new Inquire(id, me.self));
+    }
+    return this;
   }
 
   final ResourceTransaction voteNo() {

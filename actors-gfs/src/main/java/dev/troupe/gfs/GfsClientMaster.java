@@ -4,6 +4,7 @@ import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
 import dev.troupe.net.Address;
+import dev.troupe.net.ResendBackoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,6 +113,7 @@ final class GfsClientMaster {
     private final MasterRequest request;
     private final Consumer<Answer> onAnswer;
     private final Consumer<GfsException> onFailure;
+    private final ResendBackoff backoff = new ResendBackoff();
     private long beganNanos;
     private Refused refusal;
     private boolean heard;
@@ -140,12 +142,22 @@ final class GfsClientMaster {
       await();
     }
 
+    /** Who waits for a file's other writer keeps its pace, or each newcomer would get ahead. */
+    private boolean isOverload(Answer answer) {
+      return answer instanceof Refused refused
+          && refused.why() == Refusal.BUSY
+          && !refused.text().equals(MasterWriters.ANOTHER_WRITER);
+    }
+
     void await() {
       calls.await(id, world.settings().masterWait(), this);
     }
 
     @Override
     public void onAnswer(Answer answer) {
+      if (!isOverload(answer)) {
+        backoff.reset();
+      }
       if (answer instanceof GfsMessage.Working) {
         beganNanos = world.clock().monotonicNanos();
         heard = true;
@@ -171,6 +183,10 @@ final class GfsClientMaster {
         onFailure.accept(GfsClientRules.timeIsOver(path, refusal, limit));
         return;
       }
+      if (!backoff.tick(address)) {
+        holdBack();
+        return;
+      }
       if (address != null && !heard) {
         // It may be on another node now.
         bundles = false;
@@ -178,6 +194,18 @@ final class GfsClientMaster {
       }
       heard = false;
       send();
+    }
+
+    /** The oldest question goes on looking for the master, so a new one is found as soon. */
+    private void holdBack() {
+      if (heard) {
+        calls.await(id, world.settings().pause(), this);
+        return;
+      }
+      if (open.keySet().iterator().next() == id) {
+        find();
+      }
+      await();
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
  * master knows it too. A writer that is silent for half a lease loses its draft to the next one.
  */
 final class MasterWriters {
+  static final String ANOTHER_WRITER = "the file has another writer";
 
   private record Writer(long draftId, long heardNanos) {}
 
@@ -41,7 +42,7 @@ final class MasterWriters {
     Writer writer = writers.get(next.fileId());
     if (writer != null && isAtWork(turn, writer)) {
       if (turn.nanos() - writer.heardNanos() < settings.lease().toNanos() / 2) {
-        return Optional.of(new Refused(id, Refusal.BUSY, "the file has another writer"));
+        return Optional.of(new Refused(id, Refusal.BUSY, ANOTHER_WRITER));
       }
       turn.record(new GfsEvent.DraftDropped(writer.draftId()));
     }

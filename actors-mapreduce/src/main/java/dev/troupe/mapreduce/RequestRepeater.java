@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.MapReduceMessage.ToClient;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import dev.troupe.net.ResendBackoff;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     final Duration timeout;
     final Predicate<ToClient> awaited;
     final CompletableFuture<ToClient> answer;
+    final ResendBackoff backoff = new ResendBackoff();
     long sinceNanos;
 
     /** Why it was not granted so far; null if there was no answer. */
@@ -155,9 +157,12 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     return this;
   }
 
+  private List<Address> places(Open asked) {
+    return asked.node == null ? registry.get() : List.of(asked.node);
+  }
+
   private void send(Open asked) {
-    List<Address> places = asked.node == null ? registry.get() : List.of(asked.node);
-    places.forEach(to -> network.send(to, asked.request));
+    places(asked).forEach(to -> network.send(to, asked.request));
   }
 
   private Behavior<Command> onAnswer(ToClient answer) {
@@ -168,6 +173,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     if (!(answer instanceof Refused refused)) {
       onGranted(asked, answer);
     } else if (refused.text().equals(Admission.PLANNING)) {
+      asked.backoff.reset();
       asked.sinceNanos = clock.monotonicNanos();
     } else {
       onRefused(asked, refused);
@@ -180,6 +186,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     long now = clock.monotonicNanos();
     if (asked.refusal == null) {
       asked.refusedNanos = now;
+      asked.backoff.reset();
     }
     asked.refusal = refused.text();
     if (!refused.again() || now - asked.refusedNanos >= asked.timeout.toNanos()) {
@@ -195,6 +202,7 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
     } else {
       asked.sinceNanos = clock.monotonicNanos();
       asked.refusal = null;
+      asked.backoff.reset();
     }
   }
 
@@ -205,7 +213,9 @@ public final class RequestRepeater extends AbstractBehavior<RequestRepeater.Comm
       if (asked.answer.isCancelled()) {
         all.remove();
       } else if (now - asked.sinceNanos < asked.timeout.toNanos()) {
-        send(asked);
+        if (asked.backoff.tick(places(asked))) {
+          send(asked);
+        }
       } else {
         all.remove();
         asked.fail(true, asked.refusal == null ? silence(asked) : asked.refusal);

@@ -25,6 +25,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 final class GroupCalls {
   private static final String DISPATCHER = "troupe.replicated.dispatcher";
   private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final int MOST_DOUBLINGS = 4;
 
   private final ActorSystem<?> system;
   private final ReplicatedSettings settings;
@@ -133,6 +134,7 @@ final class GroupCalls {
     private final Attempt attempt;
     private final byte[] request;
     private final Duration limit;
+    private int timesBusy;
 
     Asking(Attempt attempt, byte[] request, Duration limit) {
       this.attempt = attempt;
@@ -149,6 +151,16 @@ final class GroupCalls {
       attempt.make(request, Math.max(1, nanosLeft()), this::onOutcome);
     }
 
+    /** Only a busy group is asked ever more seldom: the end of an election must be seen soon. */
+    private Duration pauseAfter(CallFailure why) {
+      if (why != CallFailure.BUSY) {
+        timesBusy = 0;
+        return PAUSE;
+      }
+      long nanos = PAUSE.toNanos() << Math.min(timesBusy++, MOST_DOUBLINGS);
+      return Duration.ofNanos(Math.max(PAUSE.toNanos(), Math.min(nanos, nanosLeft() / 2)));
+    }
+
     private void onOutcome(GroupAccess.Outcome outcome) {
       CallFailure why = outcome.failure();
       if (why == null) {
@@ -159,7 +171,7 @@ final class GroupCalls {
             new JournalException(
                 "the group " + settings.group() + " says " + why + "; see its leader's log"));
       } else if (nanosLeft() > PAUSE.toNanos()) {
-        system.scheduler().scheduleOnce(PAUSE, this, system.executionContext());
+        system.scheduler().scheduleOnce(pauseAfter(why), this, system.executionContext());
       } else {
         if (limit.compareTo(settings.operationTimeout()) >= 0) {
           outage = true;

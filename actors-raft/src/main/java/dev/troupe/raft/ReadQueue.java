@@ -74,6 +74,7 @@ final class ReadQueue {
   private int inflight;
   private boolean paused;
   private long pausedUntil;
+  private int pauseDoublings;
   private long firstDeadline; // of what is not answered, or earlier
   private CallFailure whyWaiting = CallFailure.NO_LEADER;
 
@@ -198,6 +199,8 @@ final class ReadQueue {
       return false;
     }
     whyWaiting = refused.reason() == Refusal.BUSY ? CallFailure.BUSY : CallFailure.NO_LEADER;
+    int repeats = Math.max(0, batch.questions.get(0).times - 1);
+    pauseDoublings = refused.reason() == Refusal.BUSY ? Math.min(repeats, MOST_DOUBLINGS) : 0;
     askAgain(batch);
     return true;
   }
@@ -205,7 +208,7 @@ final class ReadQueue {
   /** Waits a little before it asks: the leader is busy, or there is none. */
   void pause() {
     paused = true;
-    pausedUntil = setup.now() + PAUSE_NANOS;
+    pausedUntil = setup.now() + (PAUSE_NANOS << pauseDoublings);
   }
 
   /** What the leader before was busy with does not matter any more. */

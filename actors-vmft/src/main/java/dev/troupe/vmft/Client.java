@@ -1,5 +1,6 @@
 package dev.troupe.vmft;
 
+import dev.troupe.net.ResendBackoff;
 import dev.troupe.vmft.VmException.Reason;
 import dev.troupe.vmft.VmMessage.Answer;
 import dev.troupe.vmft.VmMessage.Order;
@@ -43,7 +44,7 @@ final class Client extends AbstractBehavior<Client.Input> {
     TICK
   }
 
-  private record Open(Call call, long since) {}
+  private record Open(Call call, long since, ResendBackoff backoff) {}
 
   private final Host host;
   private final Runnable onTick;
@@ -78,7 +79,7 @@ final class Client extends AbstractBehavior<Client.Input> {
     if (calls.size() >= MOST_CALLS) {
       fail(call, Reason.REFUSED, MOST_CALLS + " calls are waiting on this node");
     } else {
-      calls.put(call.order().id(), new Open(call, ticks));
+      calls.put(call.order().id(), new Open(call, ticks, new ResendBackoff()));
       host.sendToArbiter(call.order());
     }
     return this;
@@ -89,6 +90,7 @@ final class Client extends AbstractBehavior<Client.Input> {
     if (open == null) {
       return this;
     }
+    open.backoff().reset();
     Call call = open.call();
     try {
       if (answer instanceof Refused refused) {
@@ -112,7 +114,7 @@ final class Client extends AbstractBehavior<Client.Input> {
       if (age > host.settings().ticks(open.call().limit())) {
         calls.remove(open.call().order().id());
         fail(open.call(), Reason.UNAVAILABLE, open.call().late().get());
-      } else if (age % REPEAT_TICKS == 0) {
+      } else if (age % REPEAT_TICKS == 0 && open.backoff().tick(host.arbiter().get())) {
         host.sendToArbiter(open.call().order());
       }
     }

@@ -9,6 +9,7 @@ import dev.troupe.aurora.session.Context.Phase;
 import dev.troupe.aurora.session.Outcome.Done;
 import dev.troupe.aurora.session.Router.Route;
 import dev.troupe.aurora.session.Router.Target;
+import dev.troupe.net.ResendBackoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +98,7 @@ final class Forwarder {
     private final Query query;
     private final boolean mayCommit;
     private final long began = router.database.clock.monotonicNanos();
+    private final ResendBackoff backoff = new ResendBackoff();
     private int attempts;
     private ReadSet earlier;
     volatile Runnable cancel = () -> {};
@@ -205,18 +207,29 @@ final class Forwarder {
       } else if (inTransaction) {
         fail(ClientSession.lost(lost.why()));
       } else {
-        retry(lost.why());
+        retry(lost.why(), this::attemptWhenDue);
+      }
+    }
+
+    /** The node may have dropped the link because it serves too many. */
+    private void attemptWhenDue() {
+      if (backoff.tick(router.writer()) || isCancelled() || !router.later(this::attemptWhenDue)) {
+        attempt();
       }
     }
 
     private void retry(String why) {
+      retry(why, this::attempt);
+    }
+
+    private void retry(String why, Runnable atNextTick) {
       Duration limit = settings().unavailableAfter();
       if (lasts(limit)) {
         String time = SqlSettings.named(limit, "unavailable-after");
         giveUp(
             new SqlException(
                 Reason.UNAVAILABLE, "the database was not available for " + time + ": " + why));
-      } else if (attempts++ == 0 || !router.later(this::attempt)) {
+      } else if (attempts++ == 0 || !router.later(atNextTick)) {
         attempt();
       }
     }

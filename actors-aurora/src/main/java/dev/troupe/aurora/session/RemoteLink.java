@@ -2,6 +2,7 @@ package dev.troupe.aurora.session;
 
 import dev.troupe.aurora.session.SqlMessage.Piece;
 import dev.troupe.net.Address;
+import dev.troupe.net.ResendBackoff;
 import java.io.ByteArrayOutputStream;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -142,7 +143,10 @@ final class RemoteLink implements Link {
     } else if (++pending.silentTicks > patienceTicks) {
       return lose("the node " + to.node() + " does not answer");
     }
-    return pending.silentTicks % REPEAT_TICKS == 0 ? transmit() : () -> {};
+    boolean isDue =
+        pending.silentTicks % REPEAT_TICKS == 0
+            && ResendBackoff.isDueAfter(pending.silentTicks / REPEAT_TICKS);
+    return isDue ? transmit() : () -> {};
   }
 
   private String departed() {

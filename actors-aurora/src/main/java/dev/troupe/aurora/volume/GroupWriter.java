@@ -4,6 +4,7 @@ import dev.troupe.aurora.volume.ProtectionGroup.Copy;
 import dev.troupe.aurora.volume.VolumeMessage.Ack;
 import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
 import dev.troupe.aurora.volume.VolumeMessage.Write;
+import dev.troupe.net.ResendBackoff;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -41,6 +42,7 @@ final class GroupWriter {
   private final Map<Long, Progress> members = new HashMap<>();
   private final ArrayDeque<RedoRecord> unsent = new ArrayDeque<>();
   private final ArrayDeque<RedoRecord> sent = new ArrayDeque<>();
+  private final ResendBackoff backoff = new ResendBackoff();
   private ProtectionGroup group;
 
   /** The nodes that get new records. */
@@ -125,6 +127,7 @@ final class GroupWriter {
     while (!sent.isEmpty() && sent.element().lsn() <= complete) {
       sentBytes -= sent.remove().change().bytes();
       progressAt = ticks;
+      backoff.reset();
       hasNews = true;
     }
     if (!progress.heard) { // it has dropped what came before the epoch
@@ -138,7 +141,9 @@ final class GroupWriter {
     ticks++;
     if (!sent.isEmpty() && ticks - progressAt >= 2) {
       progressAt = ticks;
-      resend(this::takesWrites);
+      if (backoff.tick(group.members().stream().filter(this::takesWrites).toList())) {
+        resend(this::takesWrites);
+      }
     }
     if (ticks % PROBE_TICKS == 0 || (hasNews && ticks - sentAt >= 2)) {
       probe();

@@ -5,6 +5,7 @@ import dev.troupe.aurora.volume.VolumeException.Reason;
 import dev.troupe.aurora.volume.VolumeMessage.PageRead;
 import dev.troupe.aurora.volume.VolumeMessage.PageRead.Outcome;
 import dev.troupe.aurora.volume.VolumeMessage.ReadPage;
+import dev.troupe.net.ResendBackoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +40,7 @@ final class PageReads {
   private static final class Read {
     final List<Fetch> fetches = new ArrayList<>();
     final Set<Long> tried = new HashSet<>();
+    final ResendBackoff backoff = new ResendBackoff();
     final Map<Long, Outcome> refusals = new HashMap<>();
 
     /** 0 between two rounds. */
@@ -115,7 +117,7 @@ final class PageReads {
         VolumeException failure = failure(entry.getKey().page(), read);
         reads.remove(entry.getKey());
         read.fetches.forEach(fetch -> fetch.image().completeExceptionally(failure));
-      } else if (read.asked == 0 || ++read.silentTicks > 1) {
+      } else if ((read.asked == 0 || ++read.silentTicks > 1) && read.backoff.tick()) {
         slow.add(read.asked);
         askNext(entry.getKey(), read);
       }

@@ -4,6 +4,7 @@ import dev.troupe.frangipani.lock.LockMessage.Packet;
 import dev.troupe.frangipani.lock.LockMessage.Step;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
+import dev.troupe.net.ResendBackoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,6 +27,7 @@ final class Channel {
   private final long epoch;
   private final Deque<Step> unsent = new ArrayDeque<>();
   private final Deque<Step> unacknowledged = new ArrayDeque<>();
+  private final ResendBackoff backoff = new ResendBackoff();
   private long acknowledged;
   private long received;
   private boolean owesAcknowledgement;
@@ -53,6 +55,7 @@ final class Channel {
     if (packet.epoch() != epoch) {
       return List.of();
     }
+    backoff.reset();
     while (acknowledged < packet.received() && unacknowledged.poll() != null) {
       acknowledged++;
       stalledTicks = 0;
@@ -82,7 +85,7 @@ final class Channel {
   }
 
   void tick() {
-    if (!unacknowledged.isEmpty() && ++stalledTicks % 3 == 0) {
+    if (!unacknowledged.isEmpty() && ++stalledTicks % 3 == 0 && backoff.tick()) {
       transmit(acknowledged, List.copyOf(unacknowledged));
     } else if (owesAcknowledgement) {
       transmit(acknowledged, List.of());

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
  * relies on an ephemeral cannot go on in the next session by mistake.
  */
 public final class ZooKeeperSession extends Znodes {
-  private static final Executor AFTER_A_PAUSE =
-      CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
+  private static final long PAUSE_MILLIS = 100;
+  private static final int MOST_DOUBLINGS = 4;
 
   private final Link link;
 
@@ -42,13 +42,19 @@ public final class ZooKeeperSession extends Znodes {
   public <T> CompletionStage<T> insist(
       Supplier<CompletionStage<T>> first, Supplier<CompletionStage<T>> again) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    attempt(first, again, result);
+    attempt(first, again, 0, result);
     return result;
+  }
+
+  private static Executor afterPause(int doublings) {
+    return CompletableFuture.delayedExecutor(
+        PAUSE_MILLIS << Math.min(doublings, MOST_DOUBLINGS), TimeUnit.MILLISECONDS, Runnable::run);
   }
 
   private static <T> void attempt(
       Supplier<CompletionStage<T>> step,
       Supplier<CompletionStage<T>> again,
+      int timesOverloaded,
       CompletableFuture<T> result) {
     CompletableFuture.completedStage(step)
         .thenCompose(Supplier::get)
@@ -57,9 +63,11 @@ public final class ZooKeeperSession extends Znodes {
               Throwable cause = ZooKeeperFailure.unwrap(thrown);
               if (cause == null) {
                 result.complete(value);
-              } else if (cause instanceof ZooKeeperFailure.Unanswered
-                  || cause instanceof ZooKeeperFailure.Overloaded) {
-                AFTER_A_PAUSE.execute(() -> attempt(again, again, result));
+              } else if (cause instanceof ZooKeeperFailure.Unanswered) {
+                afterPause(0).execute(() -> attempt(again, again, 0, result));
+              } else if (cause instanceof ZooKeeperFailure.Overloaded) {
+                afterPause(timesOverloaded)
+                    .execute(() -> attempt(again, again, timesOverloaded + 1, result));
               } else {
                 result.completeExceptionally(cause);
               }
