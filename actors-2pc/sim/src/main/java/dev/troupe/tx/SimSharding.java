@@ -30,7 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class SimSharding {
   private static final String TYPE = "cell";
-  private static final String REGION = "region";
+  static final String REGION = "region";
 
   record Envelope(String key, TxMessage message) implements KryoMessage {}
 

@@ -1,9 +1,11 @@
 package dev.troupe.tx;
 
+import dev.troupe.replicated.sim.SimulatedGroup;
 import dev.troupe.testkit.judge.BankJudge.Transfer;
 import dev.troupe.testkit.judge.Serializability.Append;
 import dev.troupe.testkit.judge.Serializability.Read;
 import dev.troupe.testkit.judge.Serializability.Step;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.tx.sim.Database;
 import dev.troupe.tx.sim.World;
 import java.time.Duration;
@@ -41,6 +43,7 @@ public final class TxDatabase implements Database {
             seed,
             replay,
             settings
+                + JournalStalls.SMALL_STASH
                 + "troupe.tx { time-limit = 1s, vote-timeout = 500ms, max-transactions = 12 }");
     withEntities = world.onGroup && (seed & 32) == 0;
     world.resource.failing = 0.05;
@@ -57,6 +60,15 @@ public final class TxDatabase implements Database {
   @Override
   public World world() {
     return world;
+  }
+
+  @Override
+  public Optional<JournalStalls> stalls() {
+    List<String> actors =
+        List.of(
+            Site.actor(world.coordinator.name()), Site.actor(world.a.name()), SimSharding.REGION);
+    return Optional.of(
+        new JournalStalls(world.sim, SimulatedGroup.MEMBERS, actors, JournalStalls.SMALL_FLOOD));
   }
 
   private Site siteOf(String key) {

@@ -2,10 +2,12 @@ package dev.troupe.craq;
 
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -40,6 +42,7 @@ public record CraqSimulation(String replay, Optional<Consumer<String>> trace)
   public CountedReport run(long seed) {
     String settings =
         CraqWorld.SMALL
+            + JournalStalls.SMALL_STASH
             + "troupe.craq { reads = %s, copies = %s }"
                 .formatted(seed % 4 == 0 ? "tail" : "any", seed % 5 == 0 ? 2 : 3);
     try (CraqWorld world = new CraqWorld(seed, replay, 5, settings)) {
@@ -69,11 +72,16 @@ public record CraqSimulation(String replay, Optional<Consumer<String>> trace)
     Sim sim = world.sim;
     UsualFaults faults = UsualFaults.begin(sim);
     TwoPaths paths = TwoPaths.begin(sim);
+    JournalStalls stalls =
+        new JournalStalls(
+                sim, List.of(CraqWorld.MANAGER), List.of(Manager.NAME), JournalStalls.SMALL_FLOOD)
+            .begin();
     Cancellable operator = sim.events("operator", Duration.ofSeconds(2), () -> operate(world));
     sim.runFor(FAULTS);
     operator.cancel();
     faults.stop();
     paths.stop();
+    stalls.stop();
     world.awaitSettled();
   }
 

@@ -1,13 +1,18 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.frangipani.lock.LockServer;
+import dev.troupe.frangipani.petal.PetalManager;
 import dev.troupe.net.sim.TwoPaths;
+import dev.troupe.replicated.sim.SimulatedGroup;
 import dev.troupe.testkit.sim.CountedReport;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
@@ -85,6 +90,13 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
         sim.seed() % 2 == 0 ? Optional.empty() : Optional.of(UsualFaults.begin(sim));
     sim.network().usual(LINKS);
     TwoPaths paths = TwoPaths.begin(sim);
+    JournalStalls stalls =
+        new JournalStalls(
+                sim,
+                SimulatedGroup.MEMBERS,
+                List.of(PetalManager.NAME, LockServer.NAME),
+                JournalStalls.SMALL_FLOOD)
+            .begin();
     DiskDamage damage = new DiskDamage(world);
     Cancellable disks = sim.events("disks", Duration.ofMillis(800), damage::strike);
     AimedFaults aimed = new AimedFaults(world, damage);
@@ -95,6 +107,7 @@ public record FrangipaniSimulation(String replay, Optional<Consumer<String>> tra
     disks.cancel();
     aimed.stop();
     paths.stop();
+    stalls.stop();
     usual.ifPresent(UsualFaults::stop);
   }
 

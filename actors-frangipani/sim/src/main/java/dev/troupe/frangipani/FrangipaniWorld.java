@@ -14,6 +14,7 @@ import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.net.sim.WatchedNetwork;
 import dev.troupe.replicated.RaftSingleton;
 import dev.troupe.replicated.sim.SimulatedGroup;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
@@ -49,6 +50,7 @@ final class FrangipaniWorld implements AutoCloseable {
           .withMaxMessageBytes(2 << 20)
           .withNodeConfig(
               SimulatedGroup.SETTINGS
+                  + JournalStalls.SMALL_STASH
                   + """
       troupe.replicated.part-bytes = 4000
       troupe.frangipani {

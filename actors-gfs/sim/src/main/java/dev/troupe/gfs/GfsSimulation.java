@@ -3,6 +3,7 @@ package dev.troupe.gfs;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
@@ -82,6 +83,11 @@ public final class GfsSimulation implements Simulation<CountedReport> {
 
   @Override
   public CountedReport run(long seed) {
+    return run(seed, true);
+  }
+
+  /** A seed that has found something without stalls of the journal is replayed without them. */
+  CountedReport run(long seed, boolean withStalls) {
     List<String> names = new ArrayList<>();
     for (int i = 1; i <= users(); i++) {
       names.add("user" + i);
@@ -105,7 +111,14 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       SimDeleter deleter = new SimDeleter(world, sim.node("deleter"), KEPT);
       ReplicaDamage damage = new ReplicaDamage(world);
       SimOperator operator = new SimOperator(world, sim.node("auditor"));
+      JournalStalls stalls =
+          new JournalStalls(
+              sim, List.of(GfsWorld.MASTER), List.of(GfsActors.MASTER), JournalStalls.SMALL_FLOOD);
+      if (withStalls) {
+        stalls.begin();
+      }
       trouble(sim, damage, operator, world.buffers);
+      stalls.stop();
       sim.schedule(QUIET.dividedBy(2), damage::shortenLogs);
       quiet(sim, users);
       deleter.stop();

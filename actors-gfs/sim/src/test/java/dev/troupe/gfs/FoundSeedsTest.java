@@ -8,41 +8,44 @@ import org.junit.jupiter.params.provider.ValueSource;
  * of it in {@link FoundCasesTest}, and stands in {@code mutants.txt}.
  */
 class FoundSeedsTest {
+  private static void run(long seed) {
+    new GfsSimulation("run this test again").run(seed, false);
+  }
 
   @ParameterizedTest
   @ValueSource(longs = 120138)
   void theJudgeAllowsForTheLateRenameOfADeadClient(long seed) throws Exception {
-    GfsSimulationTest.run(seed);
+    run(seed);
   }
 
   @ParameterizedTest
   @ValueSource(longs = 3700026)
   void noSectorGoesBadInAFileThatIsJustBeingDeleted(long seed) throws Exception {
-    GfsSimulationTest.run(seed);
+    run(seed);
   }
 
   @ParameterizedTest
   @ValueSource(longs = 4400854)
   void theJudgeDemandsNoMoveOfAChunkThatLacksAReplica(long seed) throws Exception {
-    GfsSimulationTest.run(seed);
+    run(seed);
   }
 
   @ParameterizedTest
   @ValueSource(longs = 3701904)
   void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADeadDisk(long seed) throws Exception {
-    GfsSimulationTest.run(seed);
+    run(seed);
   }
 
   @ParameterizedTest
   @ValueSource(longs = 4700809)
   void noLogIsShortenedWhoseOnlyOtherReplicaIsOnADiskThatIsNotTakenBackYet(long seed)
       throws Exception {
-    GfsSimulationTest.run(seed);
+    run(seed);
   }
 
   @ParameterizedTest
   @ValueSource(longs = 4700900)
   void theJudgeDemandsNoMoveOfAChunkWhoseOnlyAppendWasInterrupted(long seed) throws Exception {
-    GfsSimulationTest.run(seed);
+    run(seed);
   }
 }

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce;
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
 import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.Nemesis;
 import dev.troupe.testkit.sim.NemesisPlan;
 import dev.troupe.testkit.sim.Sim;
@@ -30,6 +31,9 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
 
   /** Virtual time in which things go wrong. */
   public static final Duration FAULTS = Duration.ofSeconds(10);
+
+  /** The masters take 25 times as many, which a small flood still exceeds. */
+  static final String SMALL_STASH = "pekko.persistence.typed.stash-capacity = 4\n";
 
   private static final int LEAST_WORKERS = 2;
   private static final int MOST_WORKERS = 100;
@@ -114,7 +118,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     }
     String settings = oneMachine ? MapReduceWorld.ONE_MACHINE : MapReduceWorld.SHORT_TIMES;
     try (MapReduceWorld world =
-        new MapReduceWorld(seed, workers, OWNERS, disks, replay, settings)) {
+        new MapReduceWorld(seed, workers, OWNERS, disks, replay, settings + SMALL_STASH)) {
       world.withDurations(MapReduceSimulation::duration);
       if (trace != null) {
         world.sim.traceTo(trace);
@@ -154,12 +158,21 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
             NemesisPlan.all().every(every, Duration.ofMillis(1_500)).atMostDown(workers / 2)));
   }
 
+  static JournalStalls stalls(MapReduceWorld world) {
+    return new JournalStalls(
+        world.sim,
+        world.workers().subList(0, 1),
+        List.of(MapReduceActors.REGISTRY),
+        JournalStalls.SMALL_FLOOD);
+  }
+
   private static void trouble(Run run) {
     Sim sim = run.sim;
     sim.every(LOOK_EVERY, run.owners::look);
     UsualFaults faults = UsualFaults.begin(sim);
     Optional<Nemesis> further = furtherFaults(run);
     TwoPaths paths = TwoPaths.begin(sim);
+    JournalStalls stalls = stalls(run.world).begin();
     List<Cancellable> events =
         List.of(
             sim.events("jobs", JOB_EVERY, () -> submit(run)),
@@ -169,6 +182,7 @@ public final class MapReduceSimulation implements Simulation<CountedReport> {
     faults.stop();
     further.ifPresent(Nemesis::stop);
     paths.stop();
+    stalls.stop();
     run.world.trouble.heal();
   }
 

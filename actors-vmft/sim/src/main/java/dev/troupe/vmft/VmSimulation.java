@@ -2,6 +2,7 @@ package dev.troupe.vmft;
 
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.LinkProfile;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimSettings;
@@ -9,6 +10,7 @@ import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
 import dev.troupe.vmft.Guest.Phase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -45,8 +47,14 @@ public record VmSimulation(String replay, Optional<Consumer<String>> trace)
 
   @Override
   public CountedReport run(long seed) {
+    return run(seed, true);
+  }
+
+  /** A seed that has found something without stalls of the journal is replayed without them. */
+  CountedReport run(long seed, boolean withStalls) {
     String settings =
-        (seed % 3 == 0 ? "troupe.vm.max-log-bytes = 8 KiB\n" : "")
+        (withStalls ? JournalStalls.SMALL_STASH : "")
+            + (seed % 3 == 0 ? "troupe.vm.max-log-bytes = 8 KiB\n" : "")
             + (seed % 8 == 0 ? "troupe.vm.gateway.timeout = 600ms" : "");
     try (VmWorld world = new VmWorld(seed, replay, settings)) {
       Sim sim = world.sim;
@@ -56,6 +64,13 @@ public record VmSimulation(String replay, Optional<Consumer<String>> trace)
       Cases cases = new Cases(world);
       Cancellable clients = sim.events("load", Duration.ofMillis(15), load::step);
       sim.every(Duration.ofMillis(200), () -> startIfLost(world));
+      JournalStalls stalls =
+          new JournalStalls(
+              sim, List.of(VmWorld.ARBITER), List.of(Arbiter.NAME), JournalStalls.SMALL_FLOOD);
+      if (withStalls) {
+        stalls.begin();
+        sim.schedule(FAULTS, stalls::stop);
+      }
       if (seed % 2 == 0) {
         withUsualFaults(world, cases);
       } else {

@@ -36,17 +36,17 @@ class VmSimulationTest {
 
   @Test
   void noFaultIsAimedAtACopyThatIsStillStarting() {
-    assertThat(SIMULATION.run(31).answered()).isPositive();
+    assertThat(SIMULATION.run(31, false).answered()).isPositive();
   }
 
   @Test
   void aCopyThatHaltsDuringAStepLeavesNoCheckpointOfIt() {
-    assertThat(SIMULATION.run(3_600_776).answered()).isPositive();
+    assertThat(SIMULATION.run(3_600_776, false).answered()).isPositive();
   }
 
   @Test
   void noClientConnectsToTheGatewayOfANodesEarlierLife() {
-    assertThat(SIMULATION.run(3_600_001).answered()).isPositive();
+    assertThat(SIMULATION.run(3_600_001, false).answered()).isPositive();
   }
 
   @Test

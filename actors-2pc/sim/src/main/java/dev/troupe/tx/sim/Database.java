@@ -2,6 +2,7 @@ package dev.troupe.tx.sim;
 
 import dev.troupe.testkit.judge.BankJudge.Transfer;
 import dev.troupe.testkit.judge.Serializability.Step;
+import dev.troupe.testkit.sim.JournalStalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -17,6 +18,11 @@ public interface Database {
   long OPENING = 3;
 
   World world();
+
+  /** The stalls of its event-sourced actors, if it has any. */
+  default Optional<JournalStalls> stalls() {
+    return Optional.empty();
+  }
 
   /** False if nothing was moved. */
   CompletionStage<Boolean> transfer(String node, Transfer transfer);

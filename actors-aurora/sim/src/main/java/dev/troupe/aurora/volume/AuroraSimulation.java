@@ -2,6 +2,7 @@ package dev.troupe.aurora.volume;
 
 import dev.troupe.net.sim.TwoPaths;
 import dev.troupe.testkit.sim.CountedReport;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.Simulation;
 import dev.troupe.testkit.sim.UsualFaults;
@@ -50,12 +51,20 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
       Cancellable clients = sim.events("load", CALLS_EVERY, load::step);
       UsualFaults faults = UsualFaults.begin(sim);
       TwoPaths paths = TwoPaths.begin(sim);
+      JournalStalls stalls =
+          new JournalStalls(
+                  sim,
+                  List.of(VolumeWorld.MANAGER),
+                  List.of(Manager.NAME),
+                  JournalStalls.LARGE_FLOOD)
+              .begin();
       Cancellable mishaps = sim.events("mishap", Duration.ofMillis(700), new Mishaps(world));
       sim.runFor(FAULTS);
       clients.cancel();
       mishaps.cancel();
       faults.stop();
       paths.stop();
+      stalls.stop();
       withoutFaults(world, load);
       load.judge();
       return CountedReport.of(sim, load.calls, load.answered, "load"::equals, world.counts());

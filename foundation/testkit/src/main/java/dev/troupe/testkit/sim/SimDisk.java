@@ -26,6 +26,8 @@ public final class SimDisk {
     }
   }
 
+  private record Stall(long nanos, Runnable onBegin) {}
+
   private final Kernel kernel;
   private final String node;
   private final SplittableRandom random;
@@ -40,6 +42,7 @@ public final class SimDisk {
   private long maxNanos;
   private long lastSync;
   private boolean forgetsUnsynced;
+  private Stall nextStall;
 
   SimDisk(Kernel kernel, String node, Duration min, Duration max) {
     this.kernel = kernel;
@@ -96,6 +99,15 @@ public final class SimDisk {
     return unsynced.size();
   }
 
+  /** Lets the next sync, and so all behind it, take this much longer. */
+  void stallNextWrite(Duration by, Runnable onBegin) {
+    nextStall = new Stall(by.toNanos(), onBegin);
+  }
+
+  void callOffStall() {
+    nextStall = null;
+  }
+
   DiskFaults faults() {
     return faults;
   }
@@ -137,6 +149,11 @@ public final class SimDisk {
     Write write = new Write(failure == null || random.nextBoolean() ? records : List.of());
     unsynced.add(write);
     lastSync = Math.max(lastSync, kernel.now() + drawTime());
+    if (nextStall != null) {
+      lastSync += nextStall.nanos();
+      nextStall.onBegin().run();
+      nextStall = null;
+    }
     kernel.after(lastSync - kernel.now(), life, () -> synced(life, failure, done));
   }
 

@@ -18,6 +18,7 @@ public final class SimNetwork {
   private final Map<String, SimEndpoint> open = new TreeMap<>();
   private final Set<String> known = new TreeSet<>();
   private final Map<String, Map<String, Link>> links = new TreeMap<>();
+  private final Map<String, Flood> floods = new TreeMap<>();
   private LinkProfile usual = LinkProfile.GOOD;
   private LinkProfile common = LinkProfile.GOOD;
   private long delivered;
@@ -162,6 +163,10 @@ public final class SimNetwork {
     return endpoint;
   }
 
+  void flood(String node, Flood flood) {
+    floods.put(node, flood);
+  }
+
   void close(String node) {
     open.remove(node);
   }
@@ -254,7 +259,11 @@ public final class SimNetwork {
     Object message = endpoint.wire().unpack(parcel.packed());
     delivered++;
     record(parcel, message);
-    receiver.accept(message);
+    Flood flood = floods.get(parcel.to());
+    int deliveries = flood == null ? 1 : flood.deliveries(parcel, kernel.now());
+    for (int i = 0; i < deliveries; i++) {
+      receiver.accept(message);
+    }
   }
 
   private void record(Parcel parcel, Object message) {
