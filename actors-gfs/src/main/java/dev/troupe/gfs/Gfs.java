@@ -60,6 +60,17 @@ public interface Gfs extends AutoCloseable {
    */
   CompletionStage<FileStatus> stat(String path);
 
+  /**
+   * The same by a {@link FileStatus#fileId()}. It also finds a file that was renamed, and one that
+   * was deleted or replaced until the master forgets it.
+   *
+   * @param path only names the file, in the result and in failures
+   */
+  @InternalApi
+  default CompletionStage<FileStatus> statById(String path, long fileId) {
+    return unsupported("statById");
+  }
+
   /** What is in a folder, sorted by name; of a file the file itself. */
   CompletionStage<List<FileStatus>> list(String path);
 
@@ -304,6 +315,20 @@ public interface Gfs extends AutoCloseable {
    * @param chunk its {@link FileChunk#index()}
    */
   Source<ByteString, NotUsed> records(String path, int chunk);
+
+  /**
+   * The records that one chunk of this very file had when that was its {@link #committedLength}.
+   */
+  @InternalApi
+  default Source<ByteString, NotUsed> records(FileStatus file, int chunk, long length) {
+    return Source.failed(new UnsupportedOperationException("records"));
+  }
+
+  /** The offset in a file of records before which all acknowledged ones lie. */
+  @InternalApi
+  default CompletionStage<Long> committedLength(FileStatus file) {
+    return unsupported("committedLength");
+  }
 
   /**
    * Has the chunkserver of a node hand over its chunks to the others, and tells how far it is. Call

@@ -35,6 +35,31 @@ final class GfsClientReads {
         .thenApply(GfsMessage.Bytes::length);
   }
 
+  CompletionStage<FileStatus> statById(String path, long fileId) {
+    return askMaster(path, (self, id) -> new GfsMessage.Locate(self, id, fileId, 0, 1))
+        .thenApply(answer -> ((GfsMessage.Places) answer).file())
+        .thenApply(
+            file ->
+                new FileStatus(
+                    path,
+                    fileId,
+                    file.kind(),
+                    file.length(),
+                    file.chunks(),
+                    file.chunkSize(),
+                    file.replication(),
+                    file.modifiedMillis(),
+                    file.attributes(),
+                    file.originId()));
+  }
+
+  CompletionStage<Long> committedLength(FileStatus file) {
+    int last = file.chunks() - 1;
+    return last < 0
+        ? CompletableFuture.completedFuture(0L)
+        : committed(file.path(), file, last).thenApply(bytes -> last * file.chunkSize() + bytes);
+  }
+
   /** Up to where records are read, see {@link MasterLengths}. */
   private CompletionStage<Long> committed(String path, FileStatus file, int chunk) {
     if (file.length() >= (chunk + 1L) * file.chunkSize()) {
@@ -234,19 +259,28 @@ final class GfsClientReads {
         .flatMapConcat(
             file ->
                 Source.range(0, file.chunks() - 1)
-                    .flatMapConcat(chunk -> records(path, file, chunk)));
+                    .flatMapConcat(chunk -> records(path, file, chunk, Long.MAX_VALUE)));
   }
 
   Source<ByteString, NotUsed> records(String path, int chunk) {
-    return opened(path, FileKind.RECORDS).flatMapConcat(file -> records(path, file, chunk));
+    return opened(path, FileKind.RECORDS)
+        .flatMapConcat(file -> records(path, file, chunk, Long.MAX_VALUE));
   }
 
-  private Source<ByteString, NotUsed> records(String path, FileStatus file, int chunk) {
+  Source<ByteString, NotUsed> records(FileStatus file, int chunk, long end) {
+    return file.kind() == FileKind.RECORDS
+        ? records(file.path(), file, chunk, end)
+        : Source.failed(GfsClientRules.notOfKind(file.path(), file.kind()));
+  }
+
+  private Source<ByteString, NotUsed> records(String path, FileStatus file, int chunk, long end) {
     long begin = chunk * file.chunkSize();
     return Source.completionStage(committed(path, file, chunk))
         // A full chunk is so on all of its replicas: a shorter one is of a time before that.
         .flatMapConcat(
-            length -> pieces(path, file, begin, begin + length, length == file.chunkSize()))
+            length ->
+                pieces(
+                    path, file, begin, Math.min(end, begin + length), length == file.chunkSize()))
         .statefulMap(
             () -> new RecordScanner(file.originId()),
             (scanner, bytes) -> Pair.create(scanner, scanner.add(bytes)),

@@ -201,6 +201,21 @@ final class GfsClientStreams extends GfsClientNames {
   }
 
   @Override
+  public Source<ByteString, NotUsed> records(FileStatus file, int chunk, long length) {
+    return reads.records(file, chunk, length);
+  }
+
+  @Override
+  public CompletionStage<Long> committedLength(FileStatus file) {
+    return reads.committedLength(file);
+  }
+
+  @Override
+  public CompletionStage<FileStatus> statById(String path, long fileId) {
+    return reads.statById(path, fileId);
+  }
+
+  @Override
   public Sink<ByteString, CompletionStage<FileStatus>> write(String path, WriteOptions options) {
     return writes.sink(session -> new GfsClient.BeginWrite(session, path, options));
   }

@@ -117,7 +117,7 @@ final class AcceptedJobs {
   }
 
   private static long bytes(List<Split> splits) {
-    return letters(splits.stream().map(Split::path).toList()) + 3L * Long.BYTES * splits.size();
+    return letters(splits.stream().map(Split::path).toList()) + 4L * Long.BYTES * splits.size();
   }
 
   /** A letter outside ASCII takes up to three bytes. */
@@ -146,6 +146,7 @@ final class AcceptedJobs {
         out.writeLong(split.length());
         last = split;
       }
+      writeFileIds(splits, out);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -172,9 +173,31 @@ final class AcceptedJobs {
         }
         splits.add(last);
       }
+      readFileIds(splits, in);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return splits;
+  }
+
+  /** Behind all else, where 08f2418d stops reading. */
+  private static void writeFileIds(List<Split> splits, DataOutputStream out) throws IOException {
+    out.writeBoolean(true);
+    long last = 0;
+    for (Split split : splits) {
+      out.writeLong(split.fileId() - last);
+      last = split.fileId();
+    }
+  }
+
+  private static void readFileIds(List<Split> splits, DataInputStream in) throws IOException {
+    if (in.read() < 0) {
+      return; // accepted by 08f2418d
+    }
+    long id = 0;
+    for (int i = 0; i < splits.size(); i++) {
+      id += in.readLong();
+      splits.set(i, splits.get(i).withFileId(id));
+    }
   }
 }

@@ -72,10 +72,12 @@ public final class GfsJobFiles implements JobFiles {
           Refusal.BAD_REQUEST);
 
   private final Gfs gfs;
+  private final GfsSplits splits;
   private final ActorSystem<?> system;
 
   public GfsJobFiles(Gfs gfs, ActorSystem<?> system) {
     this.gfs = gfs;
+    this.splits = new GfsSplits(gfs);
     this.system = system;
   }
 
@@ -114,12 +116,20 @@ public final class GfsJobFiles implements JobFiles {
     if (file.kind() == FileTree.Kind.PLAIN) {
       return CompletableFuture.completedFuture(file);
     }
-    return gfs.locations(file.path())
+    return gfs.statById(file.path(), file.fileId())
+        .thenCompose(gfs::committedLength)
         .thenApply(
-            chunks -> {
-              long length = chunks.stream().mapToLong(FileChunk::length).sum();
-              return new FileTree.Entry(file.path(), file.kind(), length, file.chunkBytes());
-            });
+            length ->
+                new FileTree.Entry(
+                    file.path(), file.kind(), length, file.chunkBytes(), file.fileId()));
+  }
+
+  @Override
+  @InternalApi
+  public CompletionStage<Split> pin(String path) {
+    return said(
+        gfs.stat(path)
+            .thenApply(file -> FileList.whole(path, file.length()).withFileId(file.fileId())));
   }
 
   @Override
@@ -163,6 +173,12 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   @Override
+  @InternalApi
+  public CompletionStage<byte[]> head(Split split, int bytes) {
+    return said(whole(splits.read(split, 0, bytes)).thenApply(ByteString::toArray));
+  }
+
+  @Override
   public CompletionStage<byte[]> head(JobSpec job, Split split) {
     CompletionStage<byte[]> head = JobFiles.super.head(job, split);
     if (FileList.isList(split) || !InputKinds.readsStreams(job)) {
@@ -171,7 +187,7 @@ public final class GfsJobFiles implements JobFiles {
     // GFS does not give out the raw bytes of a file of records.
     return head.exceptionallyCompose(
         failure ->
-            said(gfs.stat(split.path()))
+            said(splits.stat(split))
                 .thenCompose(
                     file ->
                         file.kind() == FileKind.RECORDS
@@ -180,8 +196,11 @@ public final class GfsJobFiles implements JobFiles {
   }
 
   private CompletionStage<ByteString> read(String path, long offset, long length) {
-    return gfs.read(path, offset, length)
-        .runFold(ByteString.emptyByteString(), ByteString::concat, system);
+    return whole(gfs.read(path, offset, length));
+  }
+
+  private CompletionStage<ByteString> whole(Source<ByteString, NotUsed> bytes) {
+    return bytes.runFold(ByteString.emptyByteString(), ByteString::concat, system);
   }
 
   @Override
@@ -206,8 +225,9 @@ public final class GfsJobFiles implements JobFiles {
    * because their time goes into waiting; longer ones are streamed in their place.
    */
   private Source<ByteString, NotUsed> bundle(Split list, LongConsumer progress) {
-    return Source.completionStage(read(FileList.pathOf(list), list.start(), list.length()))
-        .map(range -> FileList.files(range.toArray()))
+    return Source.completionStage(
+            read(FileList.pathOf(list), list.start(), FileList.lengthWithIds(list)))
+        .map(range -> FileList.filesWithIds(list, range.toArray()))
         .flatMapConcat(
             files -> {
               double all = files.stream().mapToLong(file -> file.length() + 1).sum();
@@ -228,14 +248,15 @@ public final class GfsJobFiles implements JobFiles {
 
   private CompletionStage<Source<ByteString, NotUsed>> bundled(Split file) {
     if (file.length() <= PIECE) {
-      return read(file.path(), 0, file.length())
+      return whole(splits.read(file, 0, file.length()))
           .thenApply(
               bytes ->
                   Source.single(
                       ByteString.fromArrayUnsafe(FileList.bundled(file, bytes.toArray()))));
     }
     return CompletableFuture.completedFuture(
-        gfs.read(file.path(), 0, file.length())
+        splits
+            .read(file, 0, file.length())
             .filter(ByteString::nonEmpty)
             .map(
                 bytes ->
@@ -258,9 +279,10 @@ public final class GfsJobFiles implements JobFiles {
   /** What the cut takes from this offset on. */
   Source<ByteString, NotUsed> taken(Split split, SplitCut cut, long from) {
     long beyond = Math.min(split.fileLength(), split.end() + BEYOND);
-    return gfs.read(split.path(), from, beyond - from)
+    return splits
+        .read(split, from, beyond - from)
         .concatLazy(
-            Source.lazySource(() -> gfs.read(split.path(), beyond, split.fileLength() - beyond)))
+            Source.lazySource(() -> splits.read(split, beyond, split.fileLength() - beyond)))
         .takeWhile(bytes -> !cut.isComplete())
         .map(
             bytes -> {
@@ -278,14 +300,14 @@ public final class GfsJobFiles implements JobFiles {
     }
     long end = whole ? split.fileLength() : split.end();
     RecordLines lines = new RecordLines(job);
-    return Source.completionStage(gfs.stat(split.path()))
+    return Source.completionStage(splits.stat(split))
         .mapConcat(
             file ->
                 IntStream.rangeClosed(0, (int) ((end - 1) / file.chunkSize()))
                     .filter(chunk -> (long) chunk * file.chunkSize() >= split.start())
                     .boxed()
                     .toList())
-        .flatMapConcat(chunk -> gfs.records(split.path(), chunk))
+        .flatMapConcat(chunk -> splits.records(split, chunk))
         .map(record -> ByteString.fromArrayUnsafe(lines.line(record.toArray())))
         .groupedWeighted(PIECE, line -> (long) line.size())
         .map(GfsJobFiles::joined);
@@ -299,13 +321,13 @@ public final class GfsJobFiles implements JobFiles {
 
   /** Each with its length before it; no record is in two chunks. */
   private Source<ByteString, NotUsed> records(Split split) {
-    return Source.completionStage(gfs.stat(split.path()))
+    return Source.completionStage(splits.stat(split))
         .flatMapConcat(
             file ->
                 Source.range(
                     (int) (split.start() / file.chunkSize()),
                     (int) ((split.end() - 1) / file.chunkSize())))
-        .flatMapConcat(chunk -> gfs.records(split.path(), chunk))
+        .flatMapConcat(chunk -> splits.records(split, chunk))
         .map(
             record ->
                 ByteString.fromArrayUnsafe(
@@ -316,6 +338,12 @@ public final class GfsJobFiles implements JobFiles {
   @Override
   public CompletionStage<Done> fetch(String path, Path to) {
     return toFile(gfs.read(path), to);
+  }
+
+  @Override
+  @InternalApi
+  public CompletionStage<Done> fetch(Split file, Path to) {
+    return toFile(splits.read(file, 0, Long.MAX_VALUE), to);
   }
 
   /**
@@ -400,7 +428,7 @@ public final class GfsJobFiles implements JobFiles {
 
   // ---- failures
 
-  private static boolean isMissing(Throwable failure) {
+  static boolean isMissing(Throwable failure) {
     return cause(failure) instanceof GfsException refused && refused.why() == Refusal.NOT_FOUND;
   }
 

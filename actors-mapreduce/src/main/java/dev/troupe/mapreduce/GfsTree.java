@@ -54,6 +54,6 @@ public final class GfsTree implements FileTree {
           case PLAIN -> Kind.PLAIN;
           case RECORDS -> Kind.RECORDS;
         };
-    return new Entry(file.path(), kind, file.length(), file.chunkSize());
+    return new Entry(file.path(), kind, file.length(), file.chunkSize(), file.fileId());
   }
 }

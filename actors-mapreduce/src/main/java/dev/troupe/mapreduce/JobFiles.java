@@ -80,10 +80,16 @@ public interface JobFiles {
   /** The first bytes of a file; fewer if it is shorter. */
   CompletionStage<byte[]> head(String path, int bytes);
 
+  /** The same of the very file that a split was planned for. */
+  @InternalApi
+  default CompletionStage<byte[]> head(Split split, int bytes) {
+    return head(split.path(), bytes);
+  }
+
   /** The first bytes of a split's file where they matter: they tell its packing and encoding. */
   default CompletionStage<byte[]> head(JobSpec job, Split split) {
     return !FileList.isList(split) && (InputKinds.readsStreams(job) || Packing.applies(job))
-        ? head(split.path(), Inputs.headBytes(job))
+        ? head(split, Inputs.headBytes(job))
         : CompletableFuture.completedFuture(new byte[0]);
   }
 
@@ -99,6 +105,18 @@ public interface JobFiles {
 
   /** Brings a whole file to the local disk. */
   CompletionStage<Done> fetch(String path, Path to);
+
+  /** The same for a file as {@link #pin} has found it. */
+  @InternalApi
+  default CompletionStage<Done> fetch(Split file, Path to) {
+    return fetch(file.path(), to);
+  }
+
+  /** The id and the length that a file has now; both are 0 if the file system has no ids. */
+  @InternalApi
+  default CompletionStage<Split> pin(String path) {
+    return CompletableFuture.completedFuture(FileList.whole(path, 0));
+  }
 
   /**
    * Writes a local file to a path, in place of what is there. It appears whole or not at all.

@@ -2,7 +2,10 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Libraries;
+import dev.troupe.mapreduce.task.NativeText;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.SideFolders;
+import dev.troupe.mapreduce.task.Split;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +74,10 @@ final class JobJars {
   private CompletionStage<Path> sideFiles(JobSpec spec, Path jar) {
     CompletionStage<Path> all = CompletableFuture.completedFuture(jar);
     for (var file : SideFiles.of(spec.parameters()).entrySet()) {
-      Path to = jar.resolveSibling(SIDE_FILES).resolve(file.getKey());
-      all = all.thenCompose(before -> fetch(file.getValue(), to, jar));
+      Path to = jar.resolveSibling(SIDE_FILES).resolve(NativeText.fileName(file.getKey()));
+      Split from = PinnedFiles.file(spec, file.getValue());
+      boolean isFolder = SideFolders.isFolder(spec, file.getKey());
+      all = all.thenCompose(before -> isFolder ? fetchFolder(from, to, jar) : fetch(from, to, jar));
     }
     return all;
   }
@@ -81,12 +86,12 @@ final class JobJars {
     if (spec.jar().isEmpty()) {
       return CompletableFuture.completedFuture(jar);
     }
-    CompletionStage<Path> all = fetch(spec.jar().get(), jar, jar);
+    CompletionStage<Path> all = fetch(PinnedFiles.file(spec, spec.jar().get()), jar, jar);
     List<String> names = new ArrayList<>(List.of(jar.getFileName().toString()));
     for (String library : Libraries.of(spec)) {
       Path to = jar.resolveSibling("library-" + names.size() + ".jar");
       names.add(to.getFileName().toString());
-      all = all.thenCompose(before -> fetch(library, to, jar));
+      all = all.thenCompose(before -> fetch(PinnedFiles.file(spec, library), to, jar));
     }
     return names.size() == 1
         ? all
@@ -94,10 +99,10 @@ final class JobJars {
   }
 
   /** One file of a job comes at a time, so all pass through one name beside its jar. */
-  private CompletionStage<Path> fetch(String path, Path to, Path jar) {
+  private CompletionStage<Path> fetch(Split file, Path to, Path jar) {
     Path part = jar.resolveSibling("job.jar.part");
     return files
-        .fetch(path, part)
+        .fetch(file, part)
         .thenCompose(
             done ->
                 disk.get(
@@ -107,6 +112,11 @@ final class JobJars {
                       Files.createDirectories(to.getParent());
                       return Files.move(part, to, StandardCopyOption.REPLACE_EXISTING);
                     }));
+  }
+
+  private CompletionStage<Path> fetchFolder(Split archive, Path to, Path jar) {
+    return fetch(archive, jar.resolveSibling("folder.zip"), jar)
+        .thenCompose(zip -> disk.get(() -> SideFolders.unpack(zip, to)));
   }
 
   /** Writes a jar that only names others. Merging them would break signatures and services. */

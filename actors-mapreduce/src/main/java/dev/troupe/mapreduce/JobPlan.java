@@ -101,7 +101,10 @@ record JobPlan(JobSpec spec, List<Split> splits, boolean anyWorkerOld, String re
                       .thenApply(plan -> Stream.concat(before.stream(), Stream.of(plan)).toList()));
     }
     return inputs
-        .thenCompose(all -> joined(job, spec, all, files, limits, workers))
+        .thenCompose(
+            all ->
+                PinnedFiles.pin(spec, files)
+                    .thenCompose(pinned -> joined(job, pinned, all, files, limits, workers)))
         .exceptionallyCompose(
             failure ->
                 failure.getCause() instanceof InvalidJobException

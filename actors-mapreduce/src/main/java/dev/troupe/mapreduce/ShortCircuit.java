@@ -41,7 +41,8 @@ record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk
         || !InputKinds.readsStreams(job)) {
       return NOT_TAKEN;
     }
-    return gfs.stat(split.path())
+    return new GfsSplits(gfs)
+        .stat(split)
         .thenCompose(
             file ->
                 file.kind() == FileKind.PLAIN && file.length() == split.fileLength()

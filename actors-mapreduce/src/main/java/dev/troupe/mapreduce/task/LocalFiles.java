@@ -34,6 +34,7 @@ public final class LocalFiles {
     if (job.input() == InputKind.RECORDS) {
       throw new InvalidJobException("files of records are in GFS only");
     }
+    job.inputs().forEach(NativeText::fileName);
     InputListing listing = LocalTree.await(FileWalk.inputs(new LocalTree(), job.inputs()));
     for (Entry file : listing.files()) {
       Path path = Path.of(file.path());
@@ -58,6 +59,17 @@ public final class LocalFiles {
         FileList.of(plan.tasks(packed, Integer.MAX_VALUE), folder.toAbsolutePath().toString());
     Files.write(Path.of(list.path()), list.bytes());
     return list.splits();
+  }
+
+  /** The files that a split's map task reads. */
+  static List<String> paths(Split split) throws IOException {
+    return files(split).stream().map(Split::path).toList();
+  }
+
+  private static List<Split> files(Split split) throws IOException {
+    return FileList.isList(split)
+        ? FileList.files(read(FileList.pathOf(split), split.start(), split.length()))
+        : List.of(split);
   }
 
   /** The input of a split's map task: a whole file as it lies, or else a copy in this folder. */
@@ -118,7 +130,7 @@ public final class LocalFiles {
 
   private static void bundle(Split list, Path to) throws IOException {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(to))) {
-      for (Split file : FileList.files(read(FileList.pathOf(list), list.start(), list.length()))) {
+      for (Split file : files(list)) {
         out.write(FileList.bundled(file, read(file.path(), 0, file.length())));
       }
     }

@@ -11,9 +11,11 @@ import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +38,7 @@ public final class LocalRunner {
   private final Path folder;
   private final SortedMap<String, Long> counters = new TreeMap<>();
   private final List<List<ReduceTask.Segment>> partitions = new ArrayList<>();
+  private final LocalVersions versions = new LocalVersions();
   private int maps;
 
   private LocalRunner(JobSpec job, JobClasses classes, Path folder) {
@@ -109,15 +112,26 @@ public final class LocalRunner {
       long begun = System.currentTimeMillis();
       JobSpec ready = withBounds(withSideFiles(job, folder.path()), classes, folder.path());
       LocalRunner runner = new LocalRunner(ready, classes, folder.path());
-      runner.run(output);
+      runner.run(output, jars(loader));
       return runner.status(begun);
     } finally {
       thread.setContextClassLoader(before);
     }
   }
 
+  /** Classes are read from these as the job needs them. */
+  private static List<String> jars(ClassLoader loader) {
+    return loader instanceof JobClassLoader own
+        ? Arrays.stream(own.getURLs())
+            .map(url -> Path.of(URI.create(url.toString())))
+            .filter(Files::isRegularFile)
+            .map(Path::toString)
+            .toList()
+        : List.of();
+  }
+
   private static Path newOutput(String folder) {
-    Path output = Path.of(folder);
+    Path output = Path.of(NativeText.fileName(folder));
     if (Files.exists(output)) {
       throw new InvalidJobException("the output " + output + " is there already");
     }
@@ -131,11 +145,15 @@ public final class LocalRunner {
     }
     Path copies = Files.createDirectory(folder.resolve("side-files"));
     for (var file : files.entrySet()) {
-      Path original = Path.of(file.getValue());
-      if (!Files.isRegularFile(original)) {
+      Path original = Path.of(NativeText.fileName(file.getValue()));
+      Path copy = copies.resolve(NativeText.fileName(file.getKey()));
+      if (Files.isDirectory(original)) {
+        SideFolders.unpack(SideFolders.pack(original, folder.resolve("folder.zip")), copy);
+      } else if (Files.isRegularFile(original)) {
+        Files.copy(original, copy).toFile().setExecutable(true);
+      } else {
         throw new InvalidJobException("there is no side file " + original);
       }
-      Files.copy(original, copies.resolve(file.getKey())).toFile().setExecutable(true);
     }
     return SideFiles.in(copies, job);
   }
@@ -153,23 +171,29 @@ public final class LocalRunner {
   }
 
   /** The parts come together beside the output, so that it appears whole or not at all. */
-  private void run(Path output) throws IOException, TaskFailure {
+  private void run(Path output, List<String> jars) throws IOException, TaskFailure {
+    for (String jar : jars) {
+      versions.add(jar);
+    }
     List<JobSpec> inputs = MapperInputs.of(job);
     List<InputListing> listings = new ArrayList<>();
     for (JobSpec input : inputs) {
-      listings.add(LocalFiles.listing(input));
+      InputListing listing = LocalFiles.listing(input);
+      versions.add(listing);
+      listings.add(listing);
     }
     count(InputNotes.counters(InputNotes.noted(job, listings), new TreeMap<>()));
     try (TemporaryFolder beside = TemporaryFolder.beside(output)) {
       Path parts = Files.createDirectory(beside.path().resolve("output"));
       for (int i = 0; i < inputs.size(); i++) {
         for (Split split : LocalFiles.tasks(inputs.get(i), listings.get(i), folder)) {
-          keep(map(inputs.get(i), split), parts);
+          keep(mapUnchanged(inputs.get(i), split), parts);
         }
       }
       for (int i = 0; i < job.reducers(); i++) {
         Files.move(reduce(i, partitions.get(i)).output(), part(parts, partName(i)));
       }
+      versions.check(jars);
       beside.moveOut(parts, output);
     }
   }
@@ -211,6 +235,16 @@ public final class LocalRunner {
   /** The name of an output file. */
   public static String partName(int partition) {
     return String.format(Locale.ROOT, "part-r-%05d", partition);
+  }
+
+  private MapResult mapUnchanged(JobSpec ofInput, Split split) throws IOException, TaskFailure {
+    List<String> files = LocalFiles.paths(split);
+    versions.check(files);
+    try {
+      return map(ofInput, split);
+    } finally {
+      versions.check(files); // a change also explains a failure
+    }
   }
 
   private MapResult map(JobSpec ofInput, Split split) throws IOException, TaskFailure {

@@ -75,6 +75,9 @@ final class LocalTree implements FileTree {
     List<Entry> entries = new ArrayList<>();
     try (Stream<Path> inside = Files.list(path)) {
       for (Path one : inside.toList()) {
+        if (!one.getFileName().toString().matches("(?s)[_.].*")) {
+          NativeText.checked(one); // jobs skip the others
+        }
         if (!leadsBack(one)) {
           entry(one).ifPresent(entries::add);
         }

@@ -3,6 +3,11 @@ package dev.troupe.mapreduce.cluster;
 import dev.troupe.mapreduce.JobFiles;
 import dev.troupe.mapreduce.task.Libraries;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.SideFolders;
+import dev.troupe.mapreduce.task.TemporaryFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +20,7 @@ import org.apache.pekko.annotation.InternalApi;
  * Local files that go into a folder of GFS before a job starts.
  *
  * @param jars the job's own, and then its libraries
- * @param sideFiles by their names
+ * @param sideFiles files and folders, by their names
  */
 @InternalApi
 public record JobAttachments(List<Path> jars, Map<String, Path> sideFiles) {
@@ -41,6 +46,9 @@ public record JobAttachments(List<Path> jars, Map<String, Path> sideFiles) {
       all.put(Libraries.parameter(i), jar(folder, i));
     }
     sideFiles.keySet().forEach(name -> all.put(SideFiles.PREFIX + name, sideFile(folder, name)));
+    sideFiles.keySet().stream()
+        .filter(name -> Files.isDirectory(sideFiles.get(name)))
+        .forEach(name -> all.put(SideFolders.PREFIX + name, "true"));
     return all;
   }
 
@@ -50,7 +58,23 @@ public record JobAttachments(List<Path> jars, Map<String, Path> sideFiles) {
     for (int i = 0; i < jars.size(); i++) {
       all.put(jar(folder, i), jars.get(i));
     }
-    sideFiles.forEach((name, file) -> all.put(sideFile(folder, name), file));
-    all.forEach((path, file) -> files.save(file, path, bytes -> {}).toCompletableFuture().join());
+    all.forEach((path, file) -> save(files, file, path));
+    sideFiles.forEach((name, file) -> saveSideFile(files, file, sideFile(folder, name)));
+  }
+
+  private static void saveSideFile(JobFiles files, Path file, String path) {
+    if (!Files.isDirectory(file)) {
+      save(files, file, path);
+      return;
+    }
+    try (TemporaryFolder folder = TemporaryFolder.named("troupe-folder-")) {
+      save(files, SideFolders.pack(file, folder.path().resolve("folder.zip")), path);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void save(JobFiles files, Path file, String path) {
+    files.save(file, path, bytes -> {}).toCompletableFuture().join();
   }
 }

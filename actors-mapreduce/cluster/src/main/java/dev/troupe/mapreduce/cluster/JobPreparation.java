@@ -7,7 +7,9 @@ import dev.troupe.mapreduce.task.JobClasses;
 import dev.troupe.mapreduce.task.KeySample;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.NativeText;
 import dev.troupe.mapreduce.task.SideFiles;
+import dev.troupe.mapreduce.task.SideFolders;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TemporaryFolder;
@@ -51,7 +53,11 @@ public final class JobPreparation {
     try (TemporaryFolder folder = TemporaryFolder.named("troupe-sample-")) {
       Path sideFiles = Files.createDirectory(folder.path().resolve("side-files"));
       for (var file : SideFiles.of(spec.parameters()).entrySet()) {
-        files.fetch(file.getValue(), sideFiles.resolve(file.getKey())).toCompletableFuture().join();
+        Path copy = sideFiles.resolve(NativeText.fileName(file.getKey()));
+        files.fetch(file.getValue(), copy).toCompletableFuture().join();
+        if (SideFolders.isFolder(spec, file.getKey())) {
+          SideFolders.unpack(Files.move(copy, folder.path().resolve("folder.zip")), copy);
+        }
       }
       List<MapTask> samples = new ArrayList<>();
       for (JobSpec input : MapperInputs.of(SideFiles.in(sideFiles, spec))) {

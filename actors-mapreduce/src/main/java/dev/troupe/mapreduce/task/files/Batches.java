@@ -5,16 +5,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Asks a file system many things, a few at once. Local runs have no ActorSystem for a stream. */
-final class Batches {
+@InternalApi
+public final class Batches {
 
   private static final int AT_ONCE = 16;
 
   private Batches() {}
 
   /** All answers, in the order of the questions. */
-  static <A, B> CompletionStage<List<B>> flatMap(
+  public static <A, B> CompletionStage<List<B>> flatMap(
       List<A> questions, Function<A, CompletionStage<List<B>>> ask) {
     CompletionStage<List<B>> all = CompletableFuture.completedFuture(new ArrayList<>());
     for (int from = 0; from < questions.size(); from += AT_ONCE) {

@@ -7,13 +7,15 @@ import dev.troupe.mapreduce.task.Split;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Names the small files that share map tasks. The list is a file in the job's folder, so that no
- * message or event grows with their number. Such a task's split is a range of the list.
+ * message or event grows with their number. Such a task's split is a range of the list. If its
+ * files have ids, those follow the range, where workers of 08f2418d do not look.
  *
  * <p>The worker fetches the task's files into one local bundle. There each file's entry is followed
  * by its content in blocks, and by a block of no bytes.
@@ -34,6 +36,9 @@ public record FileList(List<Split> splits, String path, byte[] bytes) {
    * No file has such a path, so a worker that knows no lists fails instead of reading it as text.
    */
   private static final String PREFIX = "list:";
+
+  /** Ends the name of a list that has ids. */
+  private static final String WITH_IDS = "-with-ids";
 
   /** False gives each file its own task, and so its own time limit. */
   private static final String SHARE_TASKS = "input.share-tasks";
@@ -56,22 +61,49 @@ public record FileList(List<Split> splits, String path, byte[] bytes) {
   public static FileList of(List<List<Split>> tasks, String folder) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     int[] starts = new int[tasks.size() + 1];
+    int[] ends = new int[tasks.size()];
+    boolean ids = tasks.stream().anyMatch(files -> files.get(0).fileId() != 0);
     for (int i = 0; i < tasks.size(); i++) {
       if (tasks.get(i).size() > 1) {
         tasks.get(i).forEach(file -> out.writeBytes(entry(file)));
+        ends[i] = out.size();
+        if (ids) {
+          out.writeBytes(ids(tasks.get(i)));
+        }
       }
       starts[i + 1] = out.size();
     }
     byte[] bytes = out.toByteArray();
-    String path = folder + "/files-" + UUID.nameUUIDFromBytes(bytes);
+    String path = folder + "/files-" + UUID.nameUUIDFromBytes(bytes) + (ids ? WITH_IDS : "");
     List<Split> splits = new ArrayList<>();
     for (int i = 0; i < tasks.size(); i++) {
       splits.add(
           tasks.get(i).size() > 1
-              ? new Split(PREFIX + path, starts[i], starts[i + 1], bytes.length)
+              ? new Split(PREFIX + path, starts[i], ends[i], bytes.length)
               : tasks.get(i).get(0));
     }
     return new FileList(splits, path, bytes);
+  }
+
+  private static byte[] ids(List<Split> files) {
+    ByteBuffer ids = ByteBuffer.allocate(Long.BYTES * files.size());
+    files.forEach(file -> ids.putLong(file.fileId()));
+    return ids.array();
+  }
+
+  /** How much to read for a range and its ids: an id is shorter than an entry. */
+  public static long lengthWithIds(Split range) {
+    return 2 * range.length();
+  }
+
+  /** The files of a range with their ids, from the list's bytes that begin with it. */
+  public static List<Split> filesWithIds(Split range, byte[] bytes) {
+    List<Split> files = files(Arrays.copyOf(bytes, (int) range.length()));
+    if (range.path().endsWith(WITH_IDS)) {
+      ByteBuffer ids = ByteBuffer.wrap(bytes).position((int) range.length());
+      files.replaceAll(file -> file.withFileId(ids.getLong()));
+    }
+    return files;
   }
 
   /** Whether a split's path is that of a list. */

@@ -21,9 +21,14 @@ public interface FileTree {
    * A file or folder.
    *
    * @param chunkBytes length of a file's chunks, but for the last
+   * @param fileId tells it from later files of the same path; 0 if the file system has none
    */
   @InternalApi
-  record Entry(String path, Kind kind, long length, long chunkBytes) {
+  record Entry(String path, Kind kind, long length, long chunkBytes, long fileId) {
+
+    public Entry(String path, Kind kind, long length, long chunkBytes) {
+      this(path, kind, length, chunkBytes, 0);
+    }
 
     public boolean isFolder() {
       return kind == Kind.FOLDER;

@@ -147,7 +147,7 @@ public final class SplitPlan {
     List<Split> shared = null;
     long sharedBytes = 0;
     for (Entry file : files) {
-      Split whole = FileList.whole(file.path(), file.length());
+      Split whole = FileList.whole(file.path(), file.length()).withFileId(file.fileId());
       if (isSmall(file)) {
         sharedBytes += file.length();
         if (shared == null
@@ -161,7 +161,7 @@ public final class SplitPlan {
       } else {
         List<Split> splits = packed.contains(file.path()) ? List.of(whole) : splits(file);
         for (int i = 0; i < splits.size() && tasks.size() <= most; i++) {
-          tasks.add(List.of(splits.get(i)));
+          tasks.add(List.of(splits.get(i).withFileId(file.fileId())));
           shared = null;
         }
       }
