@@ -42,6 +42,13 @@ final class RocksStore extends RocksRows implements Store {
     } else if (!rows.isEmpty()) {
       run(database -> writeBatch(database, rows, durability));
     }
+    recordIfSynced(durability);
+  }
+
+  private void recordIfSynced(Durability durability) {
+    if (durability == Durability.SYNCED) {
+      recordSync();
+    }
   }
 
   private void writeBatch(RocksDB database, List<Row> rows, Durability durability)
@@ -61,6 +68,7 @@ final class RocksStore extends RocksRows implements Store {
   @Override
   public void clear(byte[] from, byte[] to, Durability durability) {
     deleteRange(from, to, with(durability));
+    recordIfSynced(durability);
   }
 
   @Override
@@ -68,6 +76,7 @@ final class RocksStore extends RocksRows implements Store {
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       run(database -> database.flush(flush));
     }
+    recordSync();
   }
 
   /** A compaction that ran out of room would stop the store, and with it the reads. */

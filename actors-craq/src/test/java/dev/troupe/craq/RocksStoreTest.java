@@ -60,7 +60,7 @@ class RocksStoreTest {
   void aDamagedLogIsRefusedAndATornOneLosesOnlyItsLastWrite() throws IOException {
     Store store = RocksStore.open(folder, SETTINGS);
     for (int key = 1; key <= 3; key++) {
-      store.write(List.of(row(key)), Durability.SYNCED);
+      store.write(List.of(row(key)), key < 3 ? Durability.SYNCED : Durability.LOGGED);
     }
     store.close();
     Path log;

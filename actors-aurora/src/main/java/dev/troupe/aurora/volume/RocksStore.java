@@ -45,6 +45,9 @@ final class RocksStore extends RocksRows implements Store {
             database.syncWal();
           }
         });
+    if (sync) {
+      recordSync();
+    }
   }
 
   @Override

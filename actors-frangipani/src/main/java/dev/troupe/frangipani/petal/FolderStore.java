@@ -4,6 +4,7 @@ import dev.troupe.frangipani.petal.PhysicalMap.Access;
 import dev.troupe.frangipani.petal.PhysicalMap.Batch;
 import dev.troupe.journal.Disk;
 import dev.troupe.journal.NativeLibrary;
+import dev.troupe.journal.RocksRecovery;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -60,7 +61,11 @@ public final class FolderStore implements BlockStore {
     try {
       Disk.real().createFolders(folder);
       NativeLibrary.load(folder);
-      store.load(new Inspection(folder, reader), reader);
+      Path map = folder.resolve(PhysicalMap.NAME);
+      Inspection found =
+          RocksRecovery.checkWithoutTornManifest(map, () -> new Inspection(folder, reader));
+      RocksRecovery.setAsideBadRecords(map);
+      store.load(found, reader);
       return store;
     } catch (RocksDBException | IOException e) {
       store.close();

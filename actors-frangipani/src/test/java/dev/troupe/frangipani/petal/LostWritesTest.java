@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.LongStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A folder that lacks an acknowledged write is refused; one that a crash has left is not. */
 class LostWritesTest {
@@ -112,6 +115,57 @@ class LostWritesTest {
       assertHas(written);
       assertHas(written);
     }
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("power.seed", 1);
+    return LongStream.range(first, first + Long.getLong("power.seeds", 8));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void holesInTheLastWriteAreSetAsideUnlessItWasAcknowledged(long seed) throws IOException {
+    Random random = new Random(seed);
+    Path before = dir.resolve("before");
+    try (FolderStore store = FolderStore.open(dir.resolve("running"))) {
+      write(store, 1, 30_000);
+      write(store, 2, random.nextInt(1, 16_000));
+      Folders.copy(dir.resolve("running"), before);
+      store.write(
+          LongStream.rangeClosed(1, random.nextInt(1, 12))
+              .mapToObj(block -> version(block, 70 + block, random.nextInt(1, 20_000)))
+              .toList());
+      Folders.copy(dir.resolve("running"), folder);
+    }
+    Path log = Folders.inMap(folder, ".log");
+    int synced = (int) Files.size(Folders.inMap(before, ".log"));
+    byte[] whole = Files.readAllBytes(log);
+    byte[] torn = whole.clone();
+    int unit = random.nextBoolean() ? 512 : 4096;
+    while (Arrays.equals(torn, whole) || random.nextBoolean()) {
+      int at = random.nextInt(synced, torn.length) / unit * unit;
+      Arrays.fill(torn, Math.max(synced, at), Math.min(torn.length, at + unit), (byte) 0);
+    }
+    Files.write(log, torn);
+    assertRefused("map has 3 of the 4 writes");
+
+    replace("label", before);
+
+    assertHas(written);
+    assertThat(Folders.inMap(folder, ".damaged"))
+        .hasBinaryContent(Arrays.copyOfRange(torn, synced, torn.length));
+  }
+
+  @Test
+  void aHoleInTheLastWriteOfTheManifestIsSetAside() throws IOException {
+    write(folder);
+    write(folder);
+    String manifest = Files.readString(folder.resolve("map/CURRENT")).strip();
+    byte[] onlyAHeader = Arrays.copyOf(new byte[] {9, 9, 9, 9, 0, 4, 1}, 7 + 1024);
+    Files.write(folder.resolve("map/" + manifest), onlyAHeader, StandardOpenOption.APPEND);
+
+    assertHas(written);
+    assertThat(Folders.inMap(folder, ".damaged")).hasBinaryContent(onlyAHeader);
   }
 
   @Test

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Judges a data folder without changing a byte of it. RocksDB, once it opens tables for writing,
- * deletes every file that its manifest does not name; so a folder has to pass here first.
+ * Judges a data folder and leaves one that it refuses as it is. RocksDB, once it opens tables for
+ * writing, deletes every file that its manifest does not name; so a folder has to pass here first.
  */
 final class Inspection {
   private static final String ADVICE =
@@ -33,7 +33,12 @@ final class Inspection {
   void run() throws IOException {
     try {
       checkNames();
-      checkContent();
+      RocksRecovery.checkWithoutTornManifest(
+          settings.tablesFolder(),
+          () -> {
+            checkContent();
+            return null;
+          });
     } catch (DamagedJournalException damage) {
       throw damage.withAdvice(ADVICE);
     }

@@ -90,6 +90,7 @@ final class Recovery {
       }
       if (torn > 0 && tidies) {
         JournalLog.tornTail(before.file(), before.offset(), torn);
+        TornTails.setAside(before.file(), before.offset(), before.offset() + torn);
       }
     }
     target.flush();

@@ -41,6 +41,7 @@ public abstract class RocksRows {
   private final BloomFilter filter;
   private final Options options;
   private final RocksDB database;
+  private final SyncedLengths syncedLengths;
 
   /** A call into a closed RocksDB would end the JVM. */
   private final StampedLock closing = new StampedLock();
@@ -99,11 +100,44 @@ public abstract class RocksRows {
             .setTableFormatConfig(
                 new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
     try {
+      RocksRecovery.dropUnsynced(folder, () -> checkTables(folder));
       database = RocksDB.open(options, folder.toString());
-    } catch (RocksDBException e) {
+    } catch (RocksDBException | IOException e) {
       closeOptions();
       throw failure(folder, e);
     }
+    syncedLengths = new SyncedLengths(folder);
+    try {
+      syncedLengths.sync();
+    } catch (IOException e) {
+      close();
+      throw failure(folder, e);
+    }
+  }
+
+  /** Opened for writing, RocksDB would delete the tables that its MANIFEST does not name. */
+  private static Void checkTables(Path folder) throws IOException {
+    try (Options opensAllTables = new Options().setMaxOpenFiles(-1)) {
+      RocksDB.openReadOnly(opensAllTables, folder.toString()).close();
+      return null;
+    } catch (RocksDBException e) {
+      throw new IOException("the MANIFEST file is damaged: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Follows each sync or flush that a caller relies on. A start then refuses a bad record among the
+   * earlier writes, and takes one among the later writes for the work of a power failure.
+   */
+  protected final void recordSync() {
+    run(
+        open -> {
+          try {
+            syncedLengths.sync();
+          } catch (IOException e) {
+            throw failure(folder, e);
+          }
+        });
   }
 
   /** Visits the keys from one to below another, in order, while the visitor says true. */

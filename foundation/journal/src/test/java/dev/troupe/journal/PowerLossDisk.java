@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 
 /**
  * A disk whose power can fail: what was written to a file reaches it only with a sync. When the
@@ -18,9 +19,16 @@ final class PowerLossDisk implements Disk {
   private final Random random;
   private final List<Cached> open = new ArrayList<>();
   private boolean off;
+  private boolean failsInNextSync;
+  final CountDownLatch failed = new CountDownLatch(1);
 
   PowerLossDisk(long seed) {
     random = new Random(seed);
+  }
+
+  /** Then a write is sure to be under way. */
+  synchronized void failInNextSync() {
+    failsInNextSync = true;
   }
 
   /** From now on nothing works; some unsynced sectors have made it. */
@@ -29,6 +37,7 @@ final class PowerLossDisk implements Disk {
     for (Cached file : open) {
       file.keepSome();
     }
+    failed.countDown();
   }
 
   private void checkPower() throws IOException {
@@ -124,6 +133,9 @@ final class PowerLossDisk implements Disk {
     @Override
     public void sync() throws IOException {
       synchronized (PowerLossDisk.this) {
+        if (failsInNextSync && !off) {
+          fail();
+        }
         checkPower();
         for (Written written : unsynced) {
           file.write(ByteBuffer.wrap(written.bytes), written.offset);
@@ -133,12 +145,16 @@ final class PowerLossDisk implements Disk {
     }
 
     void keepSome() throws IOException {
+      int unit = random.nextBoolean() ? SECTOR : 8 * SECTOR;
+      double share = random.nextDouble();
       for (Written written : unsynced) {
-        for (int from = 0; from < written.bytes.length; from += SECTOR) {
-          if (random.nextBoolean()) {
-            int length = Math.min(SECTOR, written.bytes.length - from);
-            file.write(ByteBuffer.wrap(written.bytes, from, length), written.offset + from);
+        for (int from = 0; from < written.bytes.length; ) {
+          long at = written.offset + from;
+          int length = (int) Math.min(unit - at % unit, written.bytes.length - from);
+          if (random.nextDouble() < share) {
+            file.write(ByteBuffer.wrap(written.bytes, from, length), at);
           }
+          from += length;
         }
       }
       file.close();

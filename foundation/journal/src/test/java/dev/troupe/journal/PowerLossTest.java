@@ -1,7 +1,9 @@
 package dev.troupe.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tables' files do not lose anything here: RocksDB syncs them by itself.)
  */
 class PowerLossTest {
-  private static final int ROUNDS = 25;
+  private static final int ROUNDS = Integer.getInteger("power.seeds", 25);
   private static final int WRITERS = 16;
   private static final long SEED = Long.getLong("power.seed", 5);
 
@@ -39,6 +41,34 @@ class PowerLossTest {
     }
     assertThat(acknowledged.values().stream().mapToLong(Long::longValue).sum())
         .isGreaterThan(ROUNDS * WRITERS);
+    assertThat(Holes.setAside(dir.resolve("wal"))).hasSizeBetween(1, 4);
+  }
+
+  @Test
+  void aSnapshotWithHolesNeverTakesThePlaceOfTheOneBefore() throws IOException {
+    Random random = new Random(SEED);
+    SnapshotFolder found = new SnapshotFolder(Disk.real(), dir);
+    for (int round = 0; round < ROUNDS; round++) {
+      PowerLossDisk disk = new PowerLossDisk(random.nextLong());
+      SnapshotFolder folder = new SnapshotFolder(disk, dir);
+      Snapshot saved = snapshot(2L * round, random);
+      Snapshot torn = snapshot(2L * round + 1, random);
+      folder.save(saved);
+      disk.failInNextSync();
+      assertThatThrownBy(() -> folder.save(torn)).hasMessage("the power is off");
+
+      SnapshotFolder.Entry latest = found.list("a").get(0);
+      assertThat(found.load("a", latest).bytes()).isEqualTo(saved.bytes());
+      found.dropUnfinished("a");
+      Holes.punch(latest.file(), 0, saved.bytes().length, random);
+      assertThatThrownBy(() -> found.load("a", latest)).isInstanceOf(DamagedJournalException.class);
+    }
+  }
+
+  private static Snapshot snapshot(long sequence, Random random) {
+    byte[] bytes = new byte[random.nextInt(100, 20_000)];
+    random.nextBytes(bytes);
+    return new Snapshot("a", sequence, 0, new byte[0], 1, "", bytes);
   }
 
   private void writeUntilThePowerFails(Random random) throws Exception {
@@ -49,7 +79,8 @@ class PowerLossTest {
       write(store, "w" + i, acknowledged.getOrDefault("w" + i, 0L) + 1, enough);
     }
     assertThat(enough.await(60, TimeUnit.SECONDS)).isTrue();
-    disk.fail();
+    disk.failInNextSync();
+    assertThat(disk.failed.await(60, TimeUnit.SECONDS)).isTrue();
     store.abandon();
   }
 
