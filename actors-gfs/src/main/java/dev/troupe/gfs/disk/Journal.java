@@ -31,6 +31,8 @@ final class Journal {
   /** By handle, the entries of an earlier process that are not replayed yet. */
   private final Map<Long, List<JournalEntry>> unreplayed = new ConcurrentSkipListMap<>();
 
+  private final List<JournalTail> tails = new ArrayList<>();
+
   /** One without entries. */
   Journal(ChunkFiles files, JournalLimits limits) {
     this.files = files;
@@ -48,17 +50,14 @@ final class Journal {
       throws IOException {
     Journal journal = new Journal(files, limits);
     for (long number : numbers) {
-      journal.read(new JournalSegment(number));
+      journal.read(new JournalSegment(number), number == numbers.last());
     }
     return journal;
   }
 
-  private void read(JournalSegment segment) throws IOException {
-    String name = segment.name();
-    JournalEntry.Source source =
-        (offset, count) -> ReadErrors.judged(files, name, () -> files.read(name, offset, count));
+  private void read(JournalSegment segment, boolean last) throws IOException {
     JournalEntry entry;
-    while ((entry = JournalEntry.read(name, source, segment.length)) != null) {
+    while ((entry = next(segment, last)) != null) {
       segment.length = entry.end();
       if (entry.kind() == Kind.RELEASED) {
         unreplayed.remove(entry.handle());
@@ -71,6 +70,51 @@ final class Journal {
     }
     syncFound(segment); // That process may have been killed between a write and its sync.
     segments.found(segment);
+  }
+
+  /** Null where the whole entries end. */
+  private JournalEntry next(JournalSegment segment, boolean last) throws IOException {
+    String name = segment.name();
+    JournalEntry.Source source = JournalEntry.Source.of(files, name);
+    try {
+      JournalEntry entry = JournalEntry.read(name, source, segment.length);
+      if (entry == null && files.length(name) > segment.length) {
+        tails.add(new JournalTail(name, segment.length, false, Set.of()));
+      }
+      return entry;
+    } catch (DamagedException bad) {
+      if (!last || bad.isUnreadable()) {
+        throw bad;
+      }
+      tails.add(JournalTail.withHole(name, source, segment.length).orElseThrow(() -> bad));
+      return null;
+    }
+  }
+
+  /** The torn ends of the earlier process's segments. */
+  List<JournalTail> tails() {
+    return tails;
+  }
+
+  /**
+   * A replica's log gets a record only after its entry, or a release, was synced. So a log that is
+   * ahead of the entries shows that a tail was once whole.
+   */
+  void checkNoLogIsAhead() throws DamagedException {
+    for (Map.Entry<Long, List<JournalEntry>> replica : unreplayed.entrySet()) {
+      String log = FileNames.log(replica.getKey());
+      if (lengthOrZero(log) > JournalEntry.logEnd(replica.getValue())) {
+        throw new DamagedException("a confirmed entry for " + log + " is bad");
+      }
+    }
+  }
+
+  private long lengthOrZero(String file) {
+    try {
+      return files.length(file);
+    } catch (IOException failed) {
+      return 0; // The replay judges that.
+    }
   }
 
   private void syncFound(JournalSegment segment) throws IOException {

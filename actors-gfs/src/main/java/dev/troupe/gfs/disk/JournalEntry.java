@@ -13,7 +13,8 @@ import java.util.List;
  * the log's bytes | the data | check 4
  * </pre>
  *
- * <p>Numbers have their high byte first. Each check is the CRC-32C of the entry up to there.
+ * <p>Numbers have their high byte first. Each check is the CRC-32C of the entry up to there. The
+ * format is 1 for the first entry of a batch, and 2 for those that share its sync.
  *
  * @param logAt where the replica's log ended before
  * @param log what was appended to it
@@ -45,11 +46,65 @@ record JournalEntry(
   /** The bytes of a segment; fewer only where it ends. */
   interface Source {
     byte[] read(long offset, int count) throws IOException;
+
+    static Source of(ChunkFiles files, String segment) {
+      return (at, count) -> ReadErrors.judged(files, segment, () -> files.read(segment, at, count));
+    }
   }
 
+  /** The fields before the first check, which can be whole in a bad entry. */
+  record Header(
+      boolean beginsBatch,
+      Kind kind,
+      long handle,
+      int logAt,
+      int logBytes,
+      long dataAt,
+      int dataBytes) {
+
+    /** Null unless a whole header of a known format stands there. */
+    static Header at(byte[] bytes, int from) {
+      Header header = bytes.length - from < HEADER ? null : unchecked(bytes, from);
+      int checked = HEADER - CHECK;
+      return header != null
+              && ByteBuffer.wrap(bytes).getInt(from + checked) == Checksums.of(bytes, from, checked)
+          ? header
+          : null;
+    }
+
+    private static Header unchecked(byte[] bytes, int from) {
+      ByteBuffer in = ByteBuffer.wrap(bytes, from, HEADER);
+      short format = in.getShort();
+      int kind = Short.toUnsignedInt(in.getShort());
+      if ((format != FORMAT && format != CONTINUES_BATCH) || kind >= KINDS.size()) {
+        return null;
+      }
+      Header header =
+          new Header(
+              format == FORMAT,
+              KINDS.get(kind),
+              in.getLong(),
+              in.getInt(),
+              in.getInt(),
+              in.getLong(),
+              in.getInt());
+      return isSize(header.logBytes) && isSize(header.dataBytes) ? header : null;
+    }
+
+    private static boolean isSize(int bytes) {
+      return bytes >= 0 && bytes <= ChunkStore.BATCH;
+    }
+
+    int entryBytes() {
+      return HEADER + logBytes + dataBytes + CHECK;
+    }
+  }
+
+  private static final List<Kind> KINDS = List.of(Kind.values());
   private static final short FORMAT = 1;
+  private static final short CONTINUES_BATCH = 2;
   private static final int CHECK = 4;
-  private static final int HEADER = 32 + CHECK;
+  static final int HEADER = 32 + CHECK;
 
   /** Bytes that are read at once in the search for zeros. */
   private static final int STEP = 64 << 10;
@@ -66,40 +121,62 @@ record JournalEntry(
     return out.putInt(Checksums.of(out.array(), 0, out.position())).array();
   }
 
+  /** Joins entries that share a sync. */
+  static byte[] batch(List<byte[]> entries) {
+    ByteBuffer out = ByteBuffer.allocate(entries.stream().mapToInt(entry -> entry.length).sum());
+    for (byte[] entry : entries) {
+      int at = out.position();
+      out.put(entry);
+      if (at > 0) {
+        out.putShort(at, CONTINUES_BATCH);
+        out.putInt(at + HEADER - CHECK, Checksums.of(out.array(), at, HEADER - CHECK));
+        out.putInt(out.position() - CHECK, Checksums.of(out.array(), at, entry.length - CHECK));
+      }
+    }
+    return out.array();
+  }
+
+  /** Where a replica's log ends after these entries. */
+  static int logEnd(List<JournalEntry> entries) {
+    JournalEntry last = entries.get(entries.size() - 1);
+    return last.logAt + last.log.length;
+  }
+
   private static short number(Kind kind) {
-    return (short) List.of(Kind.values()).indexOf(kind);
+    return (short) KINDS.indexOf(kind);
   }
 
   /**
    * Reads the entry that begins at an offset.
    *
-   * @return null at the segment's end, which may be half an entry or zeros after a crash
-   * @throws DamagedException if anything else stands there
+   * @return null at the segment's end, which may be half an entry after a crash
+   * @throws DamagedException if anything else stands there, which may be a {@link JournalTail}
    */
   static JournalEntry read(String segment, Source source, long at) throws IOException {
-    byte[] header = checked(segment, source, at, HEADER);
-    if (header == null) {
+    byte[] first = checked(segment, source, at, HEADER);
+    if (first == null) {
       return null;
     }
-    ByteBuffer in = ByteBuffer.wrap(header);
-    short format = in.getShort();
-    int kind = Short.toUnsignedInt(in.getShort());
-    if (format != FORMAT || kind >= Kind.values().length) {
-      // No damage, for which the journal would be given up.
+    Header header = Header.unchecked(first, 0);
+    if (header == null) {
+      // No damage, for which the journal would be set aside.
       throw new IOException(segment + " was written by a later version of Troupe");
     }
-    long handle = in.getLong();
-    int logAt = in.getInt();
-    int logEnd = HEADER + in.getInt();
-    long dataAt = in.getLong();
-    int dataBytes = in.getInt();
-    byte[] all = checked(segment, source, at, logEnd + dataBytes + CHECK);
+    byte[] all = checked(segment, source, at, header.entryBytes());
     if (all == null) {
       return null;
     }
+    int logEnd = HEADER + header.logBytes;
     byte[] log = Arrays.copyOfRange(all, HEADER, logEnd);
     return new JournalEntry(
-        Kind.values()[kind], handle, logAt, log, dataAt, dataBytes, segment, at + logEnd);
+        header.kind,
+        header.handle,
+        header.logAt,
+        log,
+        header.dataAt,
+        header.dataBytes,
+        segment,
+        at + logEnd);
   }
 
   private static byte[] checked(String segment, Source source, long at, int count)
@@ -113,10 +190,8 @@ record JournalEntry(
     if (firstWrong < 0) {
       return bytes;
     }
-    if (isZero(source, at + count - CHECK)) {
-      return null; // A file can have got its length before its bytes.
-    }
-    if (isZero(source, at + count - CHECK + firstWrong)) {
+    long checkAt = at + count - CHECK;
+    if (!isZero(source, checkAt) && isZero(source, checkAt + firstWrong)) {
       // The zeros begin within the check, so all before it is there. It counts, because a flipped
       // bit can make a confirmed entry look the same.
       return bytes;
@@ -124,7 +199,8 @@ record JournalEntry(
     throw new DamagedException("the entry at " + at + " of " + segment + " fails its checksum");
   }
 
-  private static boolean isZero(Source source, long from) throws IOException {
+  /** Whether only zeros follow. */
+  static boolean isZero(Source source, long from) throws IOException {
     for (long at = from; ; at += STEP) {
       byte[] bytes = source.read(at, STEP);
       if (!Arrays.equals(bytes, new byte[bytes.length])) {

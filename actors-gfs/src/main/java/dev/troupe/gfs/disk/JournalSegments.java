@@ -1,7 +1,6 @@
 package dev.troupe.gfs.disk;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -140,13 +139,12 @@ final class JournalSegments {
   }
 
   private void write(JournalSegment segment, List<Commit> batch) throws IOException {
-    ByteBuffer all = ByteBuffer.allocate(size(batch));
-    batch.forEach(commit -> all.put(commit.bytes));
+    byte[] all = JournalEntry.batch(batch.stream().map(commit -> commit.bytes).toList());
     if (segment.length == 0) {
       files.create(segment.name());
       files.syncFolder(); // the segment's name
     }
-    files.append(segment.name(), segment.length, all.array(), all.capacity());
+    files.append(segment.name(), segment.length, all, all.length);
     files.sync(segment.name());
   }
 

@@ -148,7 +148,7 @@ final class ReplicaLog {
       long word = in.getLong();
       int sum = in.getInt();
       if (in.getInt() != check(check, bytes, at, RECORD - 4)) {
-        if (isZero(bytes, at)) {
+        if (isTornAppend(bytes, at, extent)) {
           in.position(at);
           break;
         }
@@ -197,8 +197,35 @@ final class ReplicaLog {
     return check;
   }
 
-  private static boolean isZero(byte[] bytes, int from) {
-    for (int i = from; i < bytes.length; i++) {
+  /**
+   * Whether a sector is missing here, and all that follows can be of the same write. An append has
+   * one record for each block, so any other record shows a later change, and this one was synced.
+   */
+  private static boolean isTornAppend(byte[] bytes, int from, Extent before) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    long block = before.length() / GfsLimits.BLOCK;
+    for (int at = from; at + RECORD <= bytes.length; at += RECORD, block++) {
+      long end = in.getLong(at) & ((1L << VALUE_BITS) - 1);
+      boolean inPlace = bytes[at] == GROWN && (end - 1) / GfsLimits.BLOCK == block;
+      if (!inPlace && !isZero(bytes, at)) {
+        return false;
+      }
+    }
+    return Sectors.isUnwritten(bytes, from, from);
+  }
+
+  /** Whether no record from there on is a version or a cut. */
+  static boolean onlyGrows(byte[] bytes, int from) {
+    for (int at = from; at < bytes.length; at += RECORD) {
+      if (bytes[at] == VERSION || bytes[at] == CUT) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isZero(byte[] bytes, int record) {
+    for (int i = record; i < record + RECORD; i++) {
       if (bytes[i] != 0) {
         return false;
       }

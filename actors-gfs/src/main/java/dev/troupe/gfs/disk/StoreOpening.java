@@ -1,7 +1,6 @@
 package dev.troupe.gfs.disk;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,28 +14,24 @@ final class StoreOpening {
   /** So many replicas do not all have bad sectors. */
   private static final int SEVERAL = 4;
 
-  /** So often a read error of the journal is taken for a passing one: it costs young replicas. */
-  private static final int JOURNAL_READS = 20;
-
   private static final Logger LOGGER = LoggerFactory.getLogger(StoreOpening.class);
 
   private final ChunkStore store;
   private final ChunkFiles files;
-  private final JournalLimits limits;
-  private int failedReads;
+  private final JournalRecovery recovery;
 
   StoreOpening(ChunkStore store, JournalLimits limits) {
     this.store = store;
     this.files = store.files;
-    this.limits = limits;
+    this.recovery = new JournalRecovery(store, limits);
   }
 
   List<StoredReplica> open() throws IOException {
     List<String> all = files.list();
     all.stream().filter(FileNames::isUnfinished).forEach(this::deleteLeftover);
     store.tornMarks.found(all);
-    store.journal = journal(all);
-    if (!store.journal.unreplayed().isEmpty()) {
+    store.journal = recovery.open(all);
+    if (!FileNames.numbers(all, FileNames.SEGMENT).isEmpty()) {
       for (long handle : store.journal.unreplayed()) {
         replayOrLeave(handle);
       }
@@ -61,33 +56,6 @@ final class StoreOpening {
     } catch (IOException failed) {
       LOGGER.warn("{} is not needed, and cannot be deleted: {}", file, failed.toString());
     }
-  }
-
-  private Journal journal(List<String> all) throws IOException {
-    NavigableSet<Long> segments = FileNames.numbers(all, FileNames.SEGMENT);
-    try {
-      Journal read = Journal.read(files, limits, segments);
-      failedReads = 0;
-      return read;
-    } catch (DamagedException damaged) {
-      if (damaged.isUnreadable() && (isForbidden(damaged) || ++failedReads < JOURNAL_READS)) {
-        throw new IOException(damaged.getMessage(), damaged);
-      }
-      LOGGER.error(
-          "The journal is given up, so the master compares each replica of this disk with the"
-              + " others of its chunk: {}",
-          damaged.getMessage());
-    }
-    // Not even the good entries are replayed: a lost one may have made them void.
-    store.tornMarks.add(FileNames.numbers(all, FileNames.DATA, FileNames.LOG));
-    for (long number : segments) {
-      files.delete(FileNames.of(number) + FileNames.SEGMENT);
-    }
-    return new Journal(files, limits);
-  }
-
-  private static boolean isForbidden(DamagedException damaged) {
-    return damaged.getCause() instanceof AccessDeniedException;
   }
 
   private void replayOrLeave(long handle) throws IOException {

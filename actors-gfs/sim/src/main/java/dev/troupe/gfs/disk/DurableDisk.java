@@ -62,7 +62,7 @@ final class DurableDisk {
         }
       }
     } catch (IOException damaged) {
-      journal.clear();
+      // The entries before a hole or damage are replayed.
     }
   }
 

@@ -57,11 +57,11 @@ class JournalDamageTest {
     }
     start().cut(BYTES.length);
     assertThat(start().isTorn()).isFalse();
-    assertThat(disk.list()).containsExactly(DATA, LOG);
+    assertThat(disk.list()).containsExactly(DATA, FileNames.of(1) + DamagedSegments.ENDING, LOG);
   }
 
   @Test
-  void theMarksAreDurableBeforeTheJournalIsDeleted() throws IOException {
+  void theMarksAreDurableBeforeTheJournalIsSetAside() throws IOException {
     losePowerAfterAnAppend();
     disk.rot(SEGMENT, 0);
     InterruptedFiles files = new InterruptedFiles(new SimulatedFolder(disk, 1 << 30));
@@ -100,7 +100,11 @@ class JournalDamageTest {
         losePowerAfterAnAppend();
         disk.append(SEGMENT, Arrays.copyOf(Arrays.copyOf(entry, kept), length));
         StoredReplica found = start();
-        assertThat(found.isTorn()).as("%s bytes", kept).isFalse();
+        // An append whose header is whole and whose check is zero may have been confirmed.
+        boolean inDoubt =
+            length > kept && kept >= JournalEntry.HEADER && kept <= entry.length - Integer.BYTES;
+        assertThat(found.isTorn()).as("%s bytes", kept).isEqualTo(inDoubt);
+        assertThat(disk.exists(SEGMENT)).isTrue();
         assertThat(found.read(0, 10).bytes()).containsExactly(1, 2, 3, 1, 2, 3);
       }
     }

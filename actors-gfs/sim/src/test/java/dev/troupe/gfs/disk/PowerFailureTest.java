@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class PowerFailureTest {
   private static final int SEEDS = Integer.getInteger("power.seeds", 400);
+  private static final long FIRST_SEED = Long.getLong("power.seed", 1);
   private static final int STEPS = 200;
   private static final int SMALL = 100;
 
@@ -71,6 +72,7 @@ class PowerFailureTest {
   private void begin(long seed, long journalBytes) throws IOException {
     random = new Random(seed);
     disk = SimFiles.standalone(seed);
+    disk.leavesHoles(true);
     limits = new JournalLimits(journalBytes, SMALL, Duration.ofNanos(3));
     chunks.clear();
     for (long handle = 1; handle <= 3; handle++) {
@@ -82,7 +84,7 @@ class PowerFailureTest {
 
   @Test
   void nothingThatWasConfirmedIsLost() throws IOException {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       begin(seed, List.of(0, 600, 3_000, 1 << 20).get((int) seed % 4));
       try {
         for (int i = 0; i < STEPS; i++) {
@@ -117,7 +119,7 @@ class PowerFailureTest {
   private void restart() throws IOException {
     while (true) {
       if (random.nextBoolean()) {
-        disk.losePower();
+        losePower();
       }
       arm();
       try {
@@ -127,6 +129,22 @@ class PowerFailureTest {
         assertThat(files.struck).as("%s", again).isTrue();
       }
     }
+  }
+
+  /** A hole in a write that had failed, and that a later segment follows, looks like damage. */
+  private void losePower() throws IOException {
+    // The removal of a mark is not synced.
+    chunks.forEach(
+        (handle, chunk) ->
+            chunk.mayBeTorn |= disk.durable(FileNames.of(handle) + FileNames.TORN) != null);
+    List<String> segments =
+        disk.list().stream().filter(it -> it.endsWith(FileNames.SEGMENT)).toList();
+    for (String earlier : segments.subList(0, Math.max(0, segments.size() - 1))) {
+      if (!Arrays.equals(disk.durable(earlier), disk.read(earlier))) {
+        chunks.values().forEach(chunk -> chunk.mayBeTorn = true);
+      }
+    }
+    disk.losePower();
   }
 
   private void start() throws IOException {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * A folder of files on a node's simulated disk, with the semantics that crash-safe code must live
  * with: bytes are durable after {@link #sync}, names (create, rename, delete) after {@link
  * #syncFolder}. A crash keeps a drawn prefix of the unsynced changes of names, and of each file a
- * drawn prefix of its unsynced bytes (a torn write).
+ * drawn prefix of its unsynced bytes (a torn write), which may have {@link #leavesHoles holes}.
  *
  * <p>Operations take no virtual time. They fail with the disk's faults.
  */
@@ -27,17 +27,35 @@ public final class SimFiles {
     /** What a crash may bring back: the durable bytes before a cut that is not synced. */
     byte[] uncut;
 
-    void crash(SplittableRandom random) {
+    void crash(SplittableRandom random, boolean holes) {
       if (uncut != null && random.nextBoolean()) {
         bytes = uncut;
       } else {
         int unsynced = bytes.length - synced;
-        bytes = Arrays.copyOf(bytes, synced + random.nextInt(unsynced + 1));
+        int kept = synced + random.nextInt(unsynced + 1);
+        if (holes && unsynced > 0 && random.nextBoolean()) {
+          loseSectors(random);
+          kept = random.nextBoolean() ? bytes.length : kept;
+        }
+        bytes = Arrays.copyOf(bytes, kept);
       }
       uncut = null;
       synced = bytes.length;
     }
+
+    private void loseSectors(SplittableRandom random) {
+      int unit = random.nextBoolean() ? SECTOR : PAGE;
+      double share = random.nextDouble();
+      for (int at = synced - synced % unit; at < bytes.length; at += unit) {
+        if (random.nextDouble() < share) {
+          Arrays.fill(bytes, Math.max(at, synced), Math.min(at + unit, bytes.length), (byte) 0);
+        }
+      }
+    }
   }
+
+  private static final int SECTOR = 512;
+  private static final int PAGE = 4096;
 
   /** Bytes that one read of an opened file gives at most. */
   private static final int PIECE = 4096;
@@ -48,6 +66,7 @@ public final class SimFiles {
   private final ArrayDeque<Runnable> unsyncedNames = new ArrayDeque<>();
   private TreeMap<String, Content> now = new TreeMap<>();
   private final TreeMap<String, Content> durable = new TreeMap<>();
+  private boolean holes;
 
   /**
    * @param point called before each change, a point at which the node may be paused
@@ -62,6 +81,14 @@ public final class SimFiles {
   public static SimFiles standalone(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     return new SimFiles(new DiskFaults(random.split()), random, () -> {});
+  }
+
+  /**
+   * Lets a crash also lose any sectors (512 bytes) or pages (4 KiB) within the unsynced bytes that
+   * it keeps, as a disk does that writes them in its own order. They then read as zeros.
+   */
+  public void leavesHoles(boolean leaves) {
+    holes = leaves;
   }
 
   /** What a node's crash does to its files; for those that are {@link #standalone}. */
@@ -228,7 +255,7 @@ public final class SimFiles {
     applyNames(random.nextInt(unsyncedNames.size() + 1));
     unsyncedNames.clear();
     for (Content content : durable.values()) {
-      content.crash(random);
+      content.crash(random, holes);
     }
     now = new TreeMap<>(durable);
   }

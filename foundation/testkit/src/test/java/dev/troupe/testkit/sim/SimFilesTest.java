@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -121,5 +122,27 @@ class SimFilesTest {
     files.sync("f");
     files.append("f", OLD);
     assertThat(files.durable("f")).isEqualTo(OLD);
+  }
+
+  @Test
+  void holesTakeAnyUnsyncedSectorsAndNoSyncedByte() throws IOException {
+    Set<String> kept = new HashSet<>();
+    byte[] ones = new byte[1_500];
+    Arrays.fill(ones, (byte) 1);
+    for (int seed = 0; seed < 1_000; seed++) {
+      SimFiles files = files(seed);
+      files.leavesHoles(true);
+      files.write("f", OLD);
+      files.sync("f");
+      files.syncFolder();
+      files.append("f", ones);
+      files.crash();
+      byte[] found = files.read("f");
+      assertThat(found).startsWith(OLD);
+      if (found.length > 1_024) {
+        kept.add("" + found[511] + found[512] + found[1_024]);
+      }
+    }
+    assertThat(kept).hasSize(8);
   }
 }
