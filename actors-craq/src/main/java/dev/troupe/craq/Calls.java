@@ -65,7 +65,8 @@ final class Calls {
 
   void fail(Call call, Reason reason, String why) {
     host.meters().failures.increment();
-    fail(call, new CraqException(reason, why));
+    fail(
+        call, new CraqException(reason, why + host.denial().get().map(it -> "; " + it).orElse("")));
   }
 
   void fail(Call call, Throwable failure) {

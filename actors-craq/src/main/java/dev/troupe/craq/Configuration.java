@@ -1,10 +1,12 @@
 package dev.troupe.craq;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The manager's durable state, which it sends to the nodes whole.
@@ -13,12 +15,20 @@ import java.util.TreeSet;
  * @param version grows with each event
  * @param longestLeaseNanos that any manager has granted; a new one waits it out
  * @param drained the nodes that take no chains
+ * @param ancestors the fingerprints of the versions before it, the newest last
  */
+@Growing
 record Configuration(
-    long cluster, long version, long longestLeaseNanos, List<Chain> chains, Set<String> drained)
+    long cluster,
+    long version,
+    long longestLeaseNanos,
+    List<Chain> chains,
+    Set<String> drained,
+    List<Integer> ancestors)
     implements KryoMessage {
 
-  static final Configuration NONE = new Configuration(0, 0, 0, List.of(), Set.of());
+  static final Configuration NONE = new Configuration(0, 0, 0, List.of(), Set.of(), List.of());
+  private static final int MOST_ANCESTORS = 1024;
 
   /** What the manager journals. */
   sealed interface Event extends KryoMessage {}
@@ -31,21 +41,53 @@ record Configuration(
 
   record LeaseRaised(long nanos) implements Event {}
 
+  /** The journal was older than the nodes, and this continues their newest configuration. */
+  record Replaced(Configuration by) implements Event {}
+
   Configuration after(Event event) {
+    if (event instanceof Replaced replaced) {
+      return replaced.by();
+    }
+    List<Integer> past =
+        Stream.concat(ancestors.stream(), Stream.of(fingerprint()))
+            .skip(ancestors.size() < MOST_ANCESTORS ? 0 : 1)
+            .toList();
     long next = version + 1;
     if (event instanceof Founded founded) {
       return new Configuration(
-          founded.cluster(), next, longestLeaseNanos, founded.chains(), drained);
+          founded.cluster(), next, longestLeaseNanos, founded.chains(), drained, past);
     }
     if (event instanceof ChainsChanged changed) {
       List<Chain> all = new ArrayList<>(chains);
       changed.chains().forEach(chain -> all.set(chain.number(), chain));
-      return new Configuration(cluster, next, longestLeaseNanos, List.copyOf(all), drained);
+      return new Configuration(cluster, next, longestLeaseNanos, List.copyOf(all), drained, past);
     }
     if (event instanceof DrainedChanged changed) {
-      return new Configuration(cluster, next, longestLeaseNanos, chains, changed.drained());
+      return new Configuration(cluster, next, longestLeaseNanos, chains, changed.drained(), past);
     }
-    return new Configuration(cluster, next, ((LeaseRaised) event).nanos(), chains, drained);
+    return new Configuration(cluster, next, ((LeaseRaised) event).nanos(), chains, drained, past);
+  }
+
+  /** Tells apart two configurations that got one version. It is never 0, and is stored. */
+  int fingerprint() {
+    int hash = drained.hashCode();
+    for (Chain chain : chains) {
+      List<Object> parts =
+          new ArrayList<>(List.of(chain.epoch(), chain.members().size(), chain.paused()));
+      chain.leaving().ifPresent(copy -> parts.add(copy.storage()));
+      chain.membersAndJoiner().forEach(copy -> parts.add(List.of(copy.storage(), copy.since())));
+      hash = 31 * hash + parts.hashCode();
+    }
+    return hash == 0 ? 1 : hash;
+  }
+
+  /** That of this version or an earlier one; 0 if it is unknown. */
+  int fingerprintOf(long wanted) {
+    long back = version - wanted;
+    if (back < 0 || back > ancestors.size()) {
+      return 0;
+    }
+    return back == 0 ? fingerprint() : ancestors.get(ancestors.size() - (int) back);
   }
 
   Event withDrained(String node, boolean is) {

@@ -71,5 +71,8 @@ public final class CraqKryo implements KryoModule {
     table.add(70_249, CraqMessage.Reconfigured.class);
     table.add(70_250, CraqMessage.Order.class);
     table.add(70_251, CraqMessage.Order.Kind.class);
+    table.add(70_252, Configuration.Replaced.class);
+    table.add(70_253, CraqMessage.Denied.class);
+    table.add(70_254, CraqMessage.Recalled.class);
   }
 }

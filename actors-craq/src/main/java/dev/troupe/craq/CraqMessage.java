@@ -3,6 +3,7 @@ package dev.troupe.craq;
 import dev.troupe.craq.CraqAdmin.Page;
 import dev.troupe.craq.CraqStatus.State;
 import dev.troupe.craq.Write.Totals;
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Bulk;
 import java.util.List;
@@ -174,7 +175,9 @@ interface CraqMessage extends KryoMessage {
    * @param urgent whether a report has changed that the manager may wait for
    * @param reports by chain
    * @param newestVersion of a configuration that its store has ever seen
+   * @param fingerprint of that configuration, or 0
    */
+  @Growing
   record Heartbeat(
       String node,
       long storage,
@@ -187,7 +190,8 @@ interface CraqMessage extends KryoMessage {
       boolean full,
       boolean urgent,
       List<Report> reports,
-      long newestVersion)
+      long newestVersion,
+      int fingerprint)
       implements ToManager {}
 
   /**
@@ -199,6 +203,16 @@ interface CraqMessage extends KryoMessage {
   record Grant(
       long life, long sentAt, long nanos, Optional<Configuration> configuration, List<String> full)
       implements ToServer {}
+
+  /**
+   * In place of a {@link Grant}.
+   *
+   * @param recalls whether the manager wants the node's newest configuration
+   */
+  record Denied(String why, boolean recalls) implements ToServer {}
+
+  /** For a manager that is older than the node. */
+  record Recalled(String node, Configuration configuration) implements ToManager {}
 
   /** Spares the nodes the wait for their next heartbeat. */
   record Reconfigured(Configuration configuration) implements ToServer {}

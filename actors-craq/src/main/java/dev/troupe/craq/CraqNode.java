@@ -120,6 +120,12 @@ public final class CraqNode implements Extension {
     return lease != null && !lease.replicas().isEmpty() && lease.isValid(host.now());
   }
 
+  /** Why the manager grants this node no lease, if it has said so. */
+  @InternalApi
+  public Optional<String> denial() {
+    return host.denial().get();
+  }
+
   /** The node that has the manager, where known. */
   public Optional<String> managerNode() {
     return host.manager().get();

@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
  * @param isKnown whether the network can find a node by its name
  * @param manager the node that has the manager, where known
  * @param lease the server's; null while it has none of this life
+ * @param denial why the manager grants none, if it has said so
  */
 record Host(
     String node,
@@ -29,7 +30,8 @@ record Host(
     Predicate<String> isKnown,
     Supplier<Optional<String>> manager,
     Meters meters,
-    AtomicReference<Lease> lease) {
+    AtomicReference<Lease> lease,
+    AtomicReference<Optional<String>> denial) {
 
   Host(
       String node,
@@ -48,12 +50,13 @@ record Host(
         isKnown,
         manager,
         new Meters(),
-        new AtomicReference<>());
+        new AtomicReference<>(),
+        new AtomicReference<>(Optional.empty()));
   }
 
   /** For one run of the manager, whose network is fenced. */
   Host on(Network other) {
-    return new Host(node, settings, other, clock, random, isKnown, manager, meters, lease);
+    return new Host(node, settings, other, clock, random, isKnown, manager, meters, lease, denial);
   }
 
   void send(String to, String actor, CraqMessage message) {

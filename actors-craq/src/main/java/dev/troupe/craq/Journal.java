@@ -2,6 +2,7 @@ package dev.troupe.craq;
 
 import dev.troupe.craq.Store.Durability;
 import dev.troupe.craq.Store.Row;
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoMessage;
 import java.util.ArrayDeque;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Props;
@@ -49,8 +51,11 @@ abstract class Journal extends AbstractPersistentActor {
    *
    * @param cluster 0 until it has learnt of chains
    * @param version of the newest configuration with chains that it has seen
+   * @param configuration that one, unless an earlier release has stored this
    */
-  record Identity(long storage, long cluster, long version) implements KryoMessage {}
+  @Growing
+  record Identity(long storage, long cluster, long version, Optional<Configuration> configuration)
+      implements KryoMessage {}
 
   record Append(Appended writes, ActorRef<Member.Input> member) {}
 
@@ -148,7 +153,7 @@ abstract class Journal extends AbstractPersistentActor {
   /** A new store gets its identity behind an event, so that the loss of the journal shows. */
   private void onRecovered() {
     if (identity == null) {
-      identity = new Identity(host.random().nextLong(1, Long.MAX_VALUE), 0, 0);
+      identity = new Identity(host.random().nextLong(1, Long.MAX_VALUE), 0, 0, Optional.empty());
       persist(new Written(identity.storage(), List.of()), first -> orStop(this::begin));
     } else if (lastSequenceNr() == 0) {
       throw new IllegalStateException(

@@ -1,21 +1,21 @@
 package dev.troupe.craq;
 
 import dev.troupe.craq.Configuration.Event;
+import dev.troupe.craq.CraqMessage.Denied;
 import dev.troupe.craq.CraqMessage.Described;
 import dev.troupe.craq.CraqMessage.Grant;
 import dev.troupe.craq.CraqMessage.Heartbeat;
 import dev.troupe.craq.CraqMessage.Order;
+import dev.troupe.craq.CraqMessage.Recalled;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.craq.CraqMessage.ToManager;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,6 +62,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
     public List<Event> decide(Configuration configuration) {
       if (nodes.leasesEndedSince(startedAt) && !nodes.expectsMore(startedAt)) {
         phase = new Serving();
+        check.stopWaiting();
       }
       return List.of();
     }
@@ -93,7 +94,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final StashGuard<Input> stash;
   private final Predicate<String> isSuspected;
   private final Map<Integer, Long> changedAt = new HashMap<>();
-  private final Set<String> strangers = new HashSet<>();
+  private JournalCheck check;
   private Phase phase;
   private Nodes nodes;
   private long startedAt;
@@ -164,12 +165,17 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   }
 
   private void onRecovered(Configuration configuration) {
+    begin(configuration);
+    host.network().register(NAME, ToManager.class, context.getSelf());
+    timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
+  }
+
+  private void begin(Configuration configuration) {
     startedAt = host.now();
+    check = new JournalCheck();
     nodes = new Nodes(host.settings(), configuration, isSuspected, startedAt);
     phase = new WaitingOutLeases();
     changedAt.clear();
-    host.network().register(NAME, ToManager.class, context.getSelf());
-    timers.startTimerWithFixedDelay(Signal.TICK, host.settings().tick());
   }
 
   @Override
@@ -183,20 +189,34 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
       if (input instanceof Order order) {
         return onOrder(configuration, order);
       }
-      nodes.forgetOld();
-      return persist(phase.decide(configuration), now -> {});
+      if (input instanceof Recalled answer) {
+        check.onRecalled(configuration, answer);
+        return Effect().none();
+      }
+      return onTick(configuration);
     };
   }
 
+  private Effect<Event, Configuration> onTick(Configuration configuration) {
+    Optional<Event> takenOver = check.onTick(configuration);
+    if (takenOver.isPresent()) {
+      return Effect().persist(takenOver.get()).thenRun(this::begin);
+    }
+    if (check.isBehind()) {
+      return Effect().none();
+    }
+    nodes.forgetOld();
+    return persist(phase.decide(configuration), now -> {});
+  }
+
   private Effect<Event, Configuration> onHeartbeat(Configuration configuration, Heartbeat beat) {
-    // An older state of the manager would bring back members that lack writes, or found them anew.
-    if ((beat.cluster() != 0 && beat.cluster() != configuration.cluster())
-        || beat.newestVersion() > configuration.version()) {
-      if (strangers.add(beat.node())) {
-        LOG.error(
-            "{} has seen chains that this manager does not know, and gets no lease. Put the masters' newest journal back, or delete that node's folder craq.",
-            beat.node());
-      }
+    Optional<Denied> denied = check.onHeartbeat(configuration, beat);
+    if (denied.isPresent()) {
+      host.send(beat.node(), Server.NAME, denied.get());
+      return Effect().none();
+    }
+    if (!check.isCurrent()) {
+      nodes.heard(beat);
       return Effect().none();
     }
     long lease = host.settings().lease().toNanos();
@@ -216,7 +236,8 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   }
 
   private Effect<Event, Configuration> onOrder(Configuration configuration, Order order) {
-    if (order.kind() == Order.Kind.ABANDON && phase instanceof WaitingOutLeases) {
+    if ((order.kind() != Order.Kind.STATUS && !check.isCurrent())
+        || (order.kind() == Order.Kind.ABANDON && phase instanceof WaitingOutLeases)) {
       return Effect().none(); // the router asks again
     }
     List<Event> events =

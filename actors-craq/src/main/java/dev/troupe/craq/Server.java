@@ -1,7 +1,9 @@
 package dev.troupe.craq;
 
+import dev.troupe.craq.CraqMessage.Denied;
 import dev.troupe.craq.CraqMessage.Grant;
 import dev.troupe.craq.CraqMessage.Heartbeat;
+import dev.troupe.craq.CraqMessage.Recalled;
 import dev.troupe.craq.CraqMessage.Reconfigured;
 import dev.troupe.craq.CraqMessage.ToMember;
 import dev.troupe.craq.CraqMessage.ToServer;
@@ -127,6 +129,7 @@ final class Server extends AbstractBehavior<Server.Input> {
     return newReceiveBuilder()
         .onMessageEquals(Signal.TICK, this::onTick)
         .onMessage(Grant.class, this::onGrant)
+        .onMessage(Denied.class, this::onDenied)
         .onMessage(Reconfigured.class, this::onReconfigured)
         .onMessageEquals(Signal.NEWS, this::onNews)
         .onMessageEquals(Signal.SEND_NEWS, () -> heartbeat(true))
@@ -181,13 +184,15 @@ final class Server extends AbstractBehavior<Server.Input> {
             full,
             urgent,
             lease == null ? List.of() : lease.replicas().stream().map(one -> one.report).toList(),
-            identity.version()));
+            identity.version(),
+            identity.configuration().map(Configuration::fingerprint).orElse(0)));
     return this;
   }
 
   /** The lease counts from before the manager has heard of it, so it ends here first. */
   private Behavior<Input> onGrant(Grant grant) {
     if (grant.life() == life) {
+      host.denial().set(Optional.empty());
       boolean regained = !isLeased();
       long until = grant.sentAt() + grant.nanos();
       hold(
@@ -198,6 +203,14 @@ final class Server extends AbstractBehavior<Server.Input> {
         tellMembers(Member.Signal.LOOK);
         heartbeat(false);
       }
+    }
+    return this;
+  }
+
+  private Behavior<Input> onDenied(Denied denied) {
+    host.denial().set(Optional.of(denied.why()));
+    if (denied.recalls()) {
+      identity.configuration().ifPresent(it -> host.sendToManager(new Recalled(host.node(), it)));
     }
     return this;
   }
@@ -221,7 +234,8 @@ final class Server extends AbstractBehavior<Server.Input> {
     if (first) {
       lease.replicas().forEach(this::spawn);
     }
-    if (identity.cluster() != 0 && configuration.version() > identity.version()) {
+    if (identity.cluster() != 0
+        && (configuration.version() > identity.version() || identity.configuration().isEmpty())) {
       identity = identityIn(configuration);
       tellJournal(identity); // a wait for the disk here would hold up the heartbeats
     }
@@ -233,7 +247,10 @@ final class Server extends AbstractBehavior<Server.Input> {
 
   private Journal.Identity identityIn(Configuration configuration) {
     return new Journal.Identity(
-        identity.storage(), configuration.cluster(), configuration.version());
+        identity.storage(),
+        configuration.cluster(),
+        configuration.version(),
+        Optional.of(configuration));
   }
 
   private List<Replica> replicas(Configuration configuration) {

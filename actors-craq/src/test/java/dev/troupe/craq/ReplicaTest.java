@@ -53,7 +53,8 @@ class ReplicaTest implements NodeClock {
 
   private void grant(long epoch) {
     var chains =
-        new Configuration(1, epoch, 0, List.of(Chain.found(0, epoch, List.of())), Set.of());
+        new Configuration(
+            1, epoch, 0, List.of(Chain.found(0, epoch, List.of())), Set.of(), List.of());
     host.lease().set(new Lease(chains, LEASE_END, List.of(), List.of()));
   }
 

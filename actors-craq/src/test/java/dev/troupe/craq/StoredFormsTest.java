@@ -2,6 +2,7 @@ package dev.troupe.craq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.craq.Chain.Copy;
 import dev.troupe.craq.Store.Row;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoTable;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +34,11 @@ class StoredFormsTest {
     forms.add(
         "chains " + IntStream.range(0, 8).mapToObj(key -> Key.of("k" + key).chain(64)).toList());
     forms.add("order " + Stream.of("n1", "n2", "n3", "n4").sorted(Placement.order(5)).toList());
+    Copy member = new Copy("n1", 7, 1);
+    Chain chain = Chain.found(0, 1, List.of(member)).withLeaving(Optional.of(member));
+    Configuration configuration =
+        new Configuration(1, 2, 3, List.of(chain), Set.of("n2"), List.of());
+    forms.add("fingerprint " + configuration.fingerprint() + ";");
 
     assertThat(StoredForms.changed(Path.of("src/test/resources/forms.txt"), forms)).isEmpty();
   }

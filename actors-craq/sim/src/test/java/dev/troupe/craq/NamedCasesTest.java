@@ -166,20 +166,6 @@ class NamedCasesTest extends OneChain {
   }
 
   @Test
-  void aManagerThatHasLostItsJournalDeletesNoItem() {
-    start("");
-    sim.runFor(Duration.ofMillis(10));
-    List<String> items = world.store("n1").items(0);
-
-    world.replaceDisk(CraqWorld.MANAGER);
-    world.addServer();
-    sim.runFor(Duration.ofSeconds(5));
-
-    assertThat(world.store("n1").items(0)).hasSize(1).isEqualTo(items);
-    assertThat(world.call(CLIENT, CraqClient::status).chainsOn("n1")).isZero();
-  }
-
-  @Test
   void theHeadSendsEachWriteOnceAndACleanReadTakesNoMessage() {
     start("");
     List<String> sent = new ArrayList<>();

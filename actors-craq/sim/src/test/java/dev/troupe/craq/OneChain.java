@@ -23,8 +23,12 @@ abstract class OneChain {
   int begun;
 
   void start(String settings) {
+    start(1, settings);
+  }
+
+  void start(long seed, String settings) {
     String own = "troupe.craq { chains = 1, call-timeout = 20s, replace-after = 30s }\n";
-    world = new CraqWorld(1, "", 3, CraqWorld.SMALL + own + settings);
+    world = new CraqWorld(seed, "", 3, CraqWorld.SMALL + own + settings);
     sim = world.sim;
     world.awaitSettled();
     set(CLIENT, KEY, "0");

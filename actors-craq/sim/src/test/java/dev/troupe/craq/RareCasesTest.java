@@ -145,7 +145,9 @@ class RareCasesTest extends OneChain {
               Rows.IDENTITY,
               bytes -> {
                 Identity was = (Identity) codec.fromBytes(bytes);
-                return codec.toBytes(new Identity(was.storage(), was.cluster(), was.version() + 1));
+                return codec.toBytes(
+                    new Identity(
+                        was.storage(), was.cluster(), was.version() + 1, Optional.empty()));
               });
     }
 

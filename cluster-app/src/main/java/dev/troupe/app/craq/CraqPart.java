@@ -24,7 +24,9 @@ record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port, ItemsR
     ServiceStatus status =
         craq.isReady()
             ? ServiceStatus.ready()
-            : ServiceStatus.unready("has no lease from the chains' manager");
+            : ServiceStatus.unready(
+                "has no lease from the chains' manager"
+                    + craq.denial().map(why -> ", because " + why).orElse(""));
     CraqCounters now = craq.counters();
     status
         .details()
