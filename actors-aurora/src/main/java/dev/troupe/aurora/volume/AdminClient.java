@@ -1,8 +1,14 @@
 package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.VolumeException.Reason;
+import dev.troupe.aurora.volume.VolumeMessage.AcceptLoss;
 import dev.troupe.aurora.volume.VolumeMessage.Described;
+import dev.troupe.aurora.volume.VolumeMessage.LossReported;
 import dev.troupe.aurora.volume.VolumeMessage.Order;
+import dev.troupe.aurora.volume.VolumeMessage.Refused;
+import dev.troupe.aurora.volume.VolumeMessage.ToAdmin;
+import dev.troupe.aurora.volume.VolumeMessage.ToManager;
+import dev.troupe.aurora.volume.VolumeMessage.Working;
 import dev.troupe.net.ResendBackoff;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -29,8 +37,9 @@ final class AdminClient implements VolumeAdmin {
     REPEAT
   }
 
-  private record Call(
-      Order order, long deadline, ResendBackoff backoff, CompletableFuture<VolumeStatus> to)
+  private record Caller(Consumer<ToAdmin> answer, Consumer<Exception> failure) {}
+
+  private record Call(long number, ToManager order, long deadline, ResendBackoff backoff, Caller to)
       implements Input {}
 
   private final Host host;
@@ -44,7 +53,7 @@ final class AdminClient implements VolumeAdmin {
     this.host = host;
     numbers = new AtomicLong(host.life / 2);
     actor = spawner.spawn(Behaviors.withTimers(this::serving), NAME, Props.empty());
-    host.network.register(NAME, Described.class, actor);
+    host.network.register(NAME, ToAdmin.class, actor);
   }
 
   @Override
@@ -62,12 +71,26 @@ final class AdminClient implements VolumeAdmin {
     return call(Order.Kind.UNDRAIN, node);
   }
 
+  @Override
+  public CompletionStage<VolumeLoss> acceptLoss(List<String> lost, boolean dryRun) {
+    AcceptLoss order =
+        new AcceptLoss(host.node, numbers.incrementAndGet(), List.copyOf(lost), dryRun);
+    return call(order.call(), order, answer -> ((LossReported) answer).loss());
+  }
+
   private CompletionStage<VolumeStatus> call(Order.Kind kind, String node) {
     Order order =
         new Order(host.node, numbers.incrementAndGet(), kind, Objects.requireNonNull(node));
-    Call call = new Call(order, host.deadline(), new ResendBackoff(), new CompletableFuture<>());
+    return call(order.call(), order, answer -> ((Described) answer).status());
+  }
+
+  private <T> CompletionStage<T> call(long number, ToManager order, Function<ToAdmin, T> read) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Caller to =
+        new Caller(answer -> result.complete(read.apply(answer)), result::completeExceptionally);
+    Call call = new Call(number, order, host.deadline(), new ResendBackoff(), to);
     actor.tell(call);
-    return call.to();
+    return result;
   }
 
   private Behavior<Input> serving(TimerScheduler<Input> timers) {
@@ -75,9 +98,9 @@ final class AdminClient implements VolumeAdmin {
         input -> {
           if (input instanceof Call call) {
             begin(call);
-          } else if (input instanceof Described answer) {
+          } else if (input instanceof ToAdmin answer) {
             Optional.ofNullable(calls.remove(answer.call()))
-                .ifPresent(call -> call.to().complete(answer.status()));
+                .ifPresent(call -> onAnswer(call, answer));
           } else {
             List.copyOf(calls.values()).forEach(this::repeat);
           }
@@ -90,16 +113,28 @@ final class AdminClient implements VolumeAdmin {
 
   private void begin(Call call) {
     if (calls.size() < MOST_CALLS) {
-      calls.put(call.order().call(), call);
+      calls.put(call.number(), call);
       host.sendToManager(call.order());
     } else {
       fail(call, MOST_CALLS + " calls are already waiting for the manager");
     }
   }
 
+  private void onAnswer(Call call, ToAdmin answer) {
+    if (answer instanceof Working) {
+      calls.put(
+          call.number(),
+          new Call(call.number(), call.order(), host.deadline(), new ResendBackoff(), call.to()));
+    } else if (answer instanceof Refused refused) {
+      call.to().failure().accept(new IllegalStateException(refused.why()));
+    } else {
+      call.to().answer().accept(answer);
+    }
+  }
+
   private void repeat(Call call) {
     if (host.now() > call.deadline()) {
-      calls.remove(call.order().call());
+      calls.remove(call.number());
       fail(call, "the manager has not answered in time");
     } else if (call.backoff().tick(host.manager())) {
       host.sendToManager(call.order());
@@ -107,6 +142,6 @@ final class AdminClient implements VolumeAdmin {
   }
 
   private static void fail(Call call, String why) {
-    call.to().completeExceptionally(new VolumeException(Reason.UNAVAILABLE, why));
+    call.to().failure().accept(new VolumeException(Reason.UNAVAILABLE, why));
   }
 }

@@ -2,6 +2,9 @@ package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.VolumeMessage.Configured;
 import dev.troupe.aurora.volume.VolumeMessage.Heartbeat;
+import dev.troupe.aurora.volume.VolumeMessage.Recall;
+import dev.troupe.aurora.volume.VolumeMessage.Recalled;
+import dev.troupe.aurora.volume.VolumeMessage.ToAgent;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -32,7 +35,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
     this.host = host;
     this.onConfiguration = onConfiguration;
 
-    host.network.register(NAME, Configured.class, context.getSelf());
+    host.network.register(NAME, ToAgent.class, context.getSelf());
   }
 
   static Behavior<Input> create(Host host, Runnable onConfiguration) {
@@ -48,6 +51,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
     return newReceiveBuilder()
         .onMessageEquals(Signal.TICK, this::onTick)
         .onMessage(Configured.class, this::onConfigured)
+        .onMessage(Recall.class, recall -> onRecall())
         .build();
   }
 
@@ -61,7 +65,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
 
   private void heartbeat() {
     long disk = host.disk; // first, so that it never comes without the volume that is on it
-    Configuration known = host.saved.isFounded() && isStranger() ? host.saved : host.configuration;
+    Configuration known = known();
     String zone = host.settings.zone();
     host.sendToManager(
         new Heartbeat(
@@ -76,6 +80,16 @@ final class Agent extends AbstractBehavior<Agent.Input> {
             host.isLaden(),
             host.instance,
             List.copyOf(host.segments.values())));
+  }
+
+  private Configuration known() {
+    adopt(host.saved);
+    return host.saved.isFounded() && isStranger() ? host.saved : host.configuration;
+  }
+
+  private Behavior<Input> onRecall() {
+    host.sendToManager(new Recalled(host.node, known()));
+    return this;
   }
 
   /** Whether the node's folder belongs to another volume than the one that it was told of. */
@@ -97,6 +111,7 @@ final class Agent extends AbstractBehavior<Agent.Input> {
   private void adopt(Configuration offered) {
     Configuration own = host.configuration;
     if (offered.version() > own.version()
+        && !offered.epoch().isBehind(own.epoch())
         && (!own.isFounded() || offered.volume() == own.volume())) {
       host.configuration = offered;
       onConfiguration.run();

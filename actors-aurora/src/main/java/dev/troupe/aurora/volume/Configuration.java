@@ -32,6 +32,9 @@ record Configuration(
   static final Configuration NONE =
       new Configuration(0, 0, new Layout(1, 1), List.of(), 1, Epoch.NONE, "", 0, Map.of());
 
+  /** More versions and segments than a lost part of the journal can have had. */
+  private static final long SKIPPED = 10_000_000;
+
   sealed interface Event extends KryoMessage {}
 
   record Founded(long volume, Layout layout, List<ProtectionGroup> groups) implements Event {}
@@ -43,6 +46,9 @@ record Configuration(
   record LogCut(Point at, long seenBelow) implements Event {}
 
   record DrainedChanged(String node, long disk, boolean drained) implements Event {}
+
+  /** After the loss of a part of the journal, or of a read quorum. */
+  record Replaced(Configuration by) implements Event {}
 
   boolean isFounded() {
     return volume != 0;
@@ -60,7 +66,30 @@ record Configuration(
     return groups.stream().flatMap(group -> group.copies().stream());
   }
 
+  /** False if no events can have made this one of the other. */
+  boolean mayDescendFrom(Configuration other) {
+    if (!other.isFounded()) {
+      return isFounded();
+    }
+    List<Copy> before = other.copies().map(Copy::asProven).toList();
+    return volume == other.volume
+        && version > other.version
+        && nextSegment >= other.nextSegment
+        && !epoch.isBehind(other.epoch)
+        && (epoch.number() > other.epoch.number() || writerLife == other.writerLife)
+        && copies().allMatch(it -> it.id() >= other.nextSegment || before.contains(it.asProven()));
+  }
+
+  /** A successor without a writer, which outranks all that an absent node may have seen. */
+  Configuration skipping(Epoch next, List<ProtectionGroup> all) {
+    return new Configuration(
+        volume, version + SKIPPED, layout, all, nextSegment + SKIPPED, next, "", 0, drained);
+  }
+
   Configuration after(Event event) {
+    if (event instanceof Replaced replaced) {
+      return replaced.by();
+    }
     if (event instanceof Founded founded) {
       return with(founded.volume(), founded.layout(), founded.groups());
     }

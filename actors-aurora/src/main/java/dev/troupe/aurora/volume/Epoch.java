@@ -21,6 +21,9 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
    */
   static final long ALLOCATION_LIMIT = 10_000_000;
 
+  /** More epochs than a lost part of the journal can have had. */
+  private static final long SKIPPED = 1_000_000;
+
   /** The LSNs above {@code after}, up to and with {@code through}. */
   record Range(long after, long through) {}
 
@@ -47,6 +50,36 @@ record Epoch(long number, boolean open, Point cut, long firstLsn, List<Range> an
     ranges.removeIf(range -> range.through() < seenBelow || range.after() >= point.lsn());
     ranges.add(new Range(point.lsn(), through));
     return new Epoch(number + 1, true, point, through + 1, List.copyOf(ranges));
+  }
+
+  /** A closed epoch beyond the numbers and LSNs of any that the manager has forgotten. */
+  Epoch skipping() {
+    return new Epoch(number + SKIPPED, false, cut, firstLsn + SKIPPED * ALLOCATION_LIMIT, annulled);
+  }
+
+  /**
+   * Also annuls all above the point, even what was durable. The point gets a new, highest LSN, so
+   * segments, caches and sessions that know a later one move forward to it.
+   */
+  Epoch skippingBackTo(Point point) {
+    Epoch next = skipping();
+    List<Range> ranges = new ArrayList<>(annulled);
+    ranges.removeIf(range -> range.after() >= point.lsn());
+    ranges.add(new Range(point.lsn(), next.firstLsn));
+    return new Epoch(
+        next.number,
+        false,
+        new Point(next.firstLsn, point.tails()),
+        next.firstLsn,
+        List.copyOf(ranges));
+  }
+
+  boolean isBehind(Epoch other) {
+    return number < other.number || firstLsn < other.firstLsn;
+  }
+
+  boolean annuls(long lsn) {
+    return annulled.stream().anyMatch(range -> range.after() < lsn && lsn <= range.through());
   }
 
   /** How many records lie between two points of the log. */

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.PageStore.Checkpoint;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -9,11 +10,17 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A segment's records that are on its disk and not yet merged (Figure 4, steps 2 and 3). */
 final class HotLog {
   /** The records that are missing after one LSN, through another. */
   record Hole(long after, long through) {}
+
+  private static final int EARLIER_POINTS = 16;
+
+  /** If the quorum is lost, the newest point that the survivors hold may be among these. */
+  private final ArrayDeque<Point> earlier = new ArrayDeque<>();
 
   private final int group;
   private final NavigableMap<Long, RedoRecord> records = new TreeMap<>();
@@ -52,7 +59,23 @@ final class HotLog {
 
   /** The point must come from this log's epoch or an earlier one. */
   void learn(Point point) {
-    durable = durable.orLater(point);
+    if (point.lsn() > durable.lsn()) {
+      if (earlier.size() == EARLIER_POINTS) {
+        earlier.remove();
+      }
+      earlier.add(durable);
+      durable = point;
+    }
+  }
+
+  /** The last few durable points. */
+  List<Point> points() {
+    return Stream.concat(earlier.stream(), Stream.of(durable)).toList();
+  }
+
+  /** Of a tail between the merged one and the SCL: whether an accepted loss has taken it away. */
+  boolean hasDropped(long tail) {
+    return tail != merged && !records.containsKey(tail);
   }
 
   /** A replay also brings epochs from before the checkpoint, whose ranges later ones may lack. */

@@ -5,22 +5,24 @@ import dev.troupe.aurora.volume.Configuration.Event;
 import dev.troupe.aurora.volume.Configuration.Founded;
 import dev.troupe.aurora.volume.Configuration.GroupChanged;
 import dev.troupe.aurora.volume.Configuration.LogCut;
+import dev.troupe.aurora.volume.Configuration.Replaced;
 import dev.troupe.aurora.volume.Configuration.WriterAppointed;
 import dev.troupe.aurora.volume.ProtectionGroup.Copy;
+import dev.troupe.aurora.volume.VolumeMessage.AcceptLoss;
 import dev.troupe.aurora.volume.VolumeMessage.Configured;
 import dev.troupe.aurora.volume.VolumeMessage.Cut;
 import dev.troupe.aurora.volume.VolumeMessage.Described;
 import dev.troupe.aurora.volume.VolumeMessage.Heartbeat;
+import dev.troupe.aurora.volume.VolumeMessage.Inspected;
 import dev.troupe.aurora.volume.VolumeMessage.Order;
+import dev.troupe.aurora.volume.VolumeMessage.Recalled;
 import dev.troupe.aurora.volume.VolumeMessage.ToManager;
 import dev.troupe.net.MastersJournal;
 import dev.troupe.net.StashGuard;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -58,9 +60,10 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private final Host host;
   private final MastersJournal journal;
   private final StashGuard<Input> stash;
-  private final Set<String> strangers = new HashSet<>();
   private Nodes nodes;
   private PromotionRules promotion;
+  private JournalCheck check;
+  private LossAcceptance loss;
   private long ticksWithNodes;
 
   private Manager(ActorContext<Input> context, TimerScheduler<Input> timers, Host host) {
@@ -121,6 +124,8 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private void serve(Configuration recovered) {
     nodes = new Nodes(host.settings);
     promotion = new PromotionRules(host.settings, nodes, host.node);
+    check = new JournalCheck(host, nodes);
+    loss = new LossAcceptance(host, nodes);
     host.network.register(NAME, ToManager.class, context.getSelf());
     timers.startSingleTimer(Signal.TICK, host.settings.tick());
   }
@@ -140,6 +145,9 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
         .onCommand(Heartbeat.class, this::onHeartbeat)
         .onCommand(Cut.class, this::onCut)
         .onCommand(Order.class, this::onOrder)
+        .onCommand(Recalled.class, this::onRecalled)
+        .onCommand(AcceptLoss.class, this::onAcceptLoss)
+        .onCommand(Inspected.class, this::onInspected)
         .onAnyCommand((configuration, tick) -> onTick(configuration));
   }
 
@@ -148,16 +156,25 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
    */
   private Effect<Event, Configuration> onTick(Configuration configuration) {
     timers.startSingleTimer(Signal.TICK, host.settings.tick());
-    nodes.onTick(configuration);
+    nodes.onTick(check.known(configuration));
+    loss.onTick();
+    Optional<Event> takenOver = check.onTick(configuration);
+    if (!check.isCurrent(configuration)) {
+      return persist(takenOver.stream().toList(), now -> {});
+    }
     PlacementRules placement = new PlacementRules(configuration, nodes);
     if (!configuration.isFounded()) {
       return persist(found(placement), now -> {});
     }
     List<Event> events = new ArrayList<>();
-    promotion.next(configuration).ifPresent(events::add);
+    // What only a minority learns could not be found again after the loss of the journal.
+    boolean hearsQuorums = configuration.groups().stream().allMatch(nodes::hearsQuorum);
+    promotion.next(configuration).filter(writer -> hearsQuorums).ifPresent(events::add);
     if (nodes.ticks() % 2 == 0) {
       for (ProtectionGroup group : configuration.groups()) {
-        placement.next(group).map(GroupChanged::new).ifPresent(events::add);
+        if (nodes.hearsQuorum(group)) {
+          placement.next(group).map(GroupChanged::new).ifPresent(events::add);
+        }
       }
     }
     return persist(events, now -> {});
@@ -166,7 +183,8 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   /** With fewer than three zones it waits a moment for more; later ones get their share anyway. */
   private List<Event> found(PlacementRules placement) {
     ticksWithNodes = placement.zones() == 0 ? 0 : ticksWithNodes + 1;
-    if (!strangers.isEmpty()
+    boolean mayHaveVolume = nodes.alive().stream().anyMatch(node -> node.disk() == 0);
+    if ((mayHaveVolume && ticksWithNodes < host.settings.ticks(host.settings.callTimeout()))
         || (placement.zones() < ZONES && ticksWithNodes < host.settings.timeoutTicks())) {
       return List.of();
     }
@@ -177,20 +195,16 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   }
 
   private Effect<Event, Configuration> onHeartbeat(Configuration configuration, Heartbeat beat) {
-    // An older state of the manager would give epochs and LSNs again, or found an empty volume.
-    if (beat.volume() != 0
-        && (beat.volume() != configuration.volume() || beat.version() > configuration.version())) {
-      if (strangers.add(beat.node())) {
-        LOG.error(
-            "{} has seen a volume that this manager does not know, and is left out. Put the masters' newest journal back, or delete that node's folder aurora.",
-            beat.node());
-      }
+    if (!check.admit(configuration, beat)) {
       return Effect().none();
     }
-    strangers.remove(beat.node());
     nodes.onHeartbeat(beat);
-    if (beat.version() < configuration.version()) {
-      tell(beat.node(), configuration);
+    Configuration known = check.known(configuration);
+    if (beat.version() < known.version()) {
+      tell(beat.node(), known);
+    }
+    if (!check.isCurrent(configuration)) {
+      return Effect().none();
     }
     List<Event> events = new ArrayList<>(proofs(configuration, beat));
     long drainedDisk = configuration.drained().getOrDefault(beat.node(), beat.disk());
@@ -221,7 +235,9 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   private Effect<Event, Configuration> onCut(Configuration configuration, Cut cut) {
     boolean current =
-        cut.volume() == configuration.volume() && cut.epoch() == configuration.epoch().number();
+        check.isCurrent(configuration)
+            && cut.volume() == configuration.volume()
+            && cut.epoch() == configuration.epoch().number();
     long seenBelow = configuration.copies().mapToLong(nodes::seenBelow).min().orElse(0);
     return persist(current ? List.of(new LogCut(cut.at(), seenBelow)) : List.of(), now -> {});
   }
@@ -229,16 +245,45 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
   private Effect<Event, Configuration> onOrder(Configuration configuration, Order order) {
     boolean drain = order.kind() == Order.Kind.DRAIN;
     boolean changes =
-        order.kind() != Order.Kind.STATUS && drain != configuration.isDrained(order.node());
+        order.kind() != Order.Kind.STATUS
+            && drain != check.known(configuration).isDrained(order.node());
+    if (changes && !check.isCurrent(configuration)) {
+      return Effect().none(); // the caller asks again
+    }
     return persist(
         changes
             ? List.of(
                 new DrainedChanged(order.node(), nodes.diskOf(order.node(), configuration), drain))
             : List.of(),
         now -> {
-          VolumeStatus status = new StatusRules(now, nodes).status();
+          VolumeStatus status = new StatusRules(check.known(now), nodes).status(problem(now));
           host.send(order.from(), AdminClient.NAME, new Described(order.call(), status));
         });
+  }
+
+  private Optional<String> problem(Configuration stored) {
+    return check
+        .conflict()
+        .or(check::strangers)
+        .or(new LossRules(check.known(stored), nodes)::problem)
+        .or(() -> check.catchingUp(stored));
+  }
+
+  private Effect<Event, Configuration> onRecalled(Configuration configuration, Recalled answer) {
+    check.onRecalled(configuration, answer);
+    return Effect().none();
+  }
+
+  private Effect<Event, Configuration> onInspected(Inspected answer) {
+    loss.onInspected(answer);
+    return Effect().none();
+  }
+
+  private Effect<Event, Configuration> onAcceptLoss(Configuration configuration, AcceptLoss order) {
+    LossAcceptance.Decision decision =
+        loss.decide(check.known(configuration), check.conflict(), order);
+    return persist(
+        decision.events(), now -> host.send(order.from(), AdminClient.NAME, decision.answer()));
   }
 
   private Effect<Event, Configuration> persist(List<Event> events, Consumer<Configuration> then) {
@@ -249,7 +294,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
         .persist(events)
         .thenRun(
             (Configuration now) -> {
-              events.forEach(Manager::log);
+              events.forEach(this::onPersisted);
               nodes.alive().forEach(node -> tell(node.node(), now));
               then.accept(now);
             });
@@ -259,9 +304,12 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
     host.send(node, Agent.NAME, new Configured(host.node, configuration));
   }
 
-  private static void log(Event event) {
+  private void onPersisted(Event event) {
     if (event instanceof WriterAppointed appointed) {
       LOG.info("Appointing {} as the writer", appointed.node());
+    } else if (event instanceof Replaced replaced) {
+      check.onReplaced();
+      LOG.warn("Aurora goes on from what its segments have, in {}", replaced.by().epoch());
     } else {
       LOG.debug("{}", event);
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -116,11 +117,23 @@ final class Nodes {
     return state(copy) != SegmentState.AWAY;
   }
 
-  /** Whether its node has another disk now, it has lost its journal, or it is away for too long. */
+  /** Whether so many members' disks are heard that a change cannot stay with a minority. */
+  boolean hearsQuorum(ProtectionGroup group) {
+    Predicate<Copy> isHeard =
+        copy -> alive(copy.node()).filter(it -> it.disk() == copy.disk()).isPresent();
+    List<Long> ids = group.members().stream().filter(isHeard).map(Copy::id).toList();
+    return group.isReadQuorum(ids::contains) || group.isWriteQuorum(isHeard);
+  }
+
+  /** Whether it is erased, or away for too long. */
   boolean isLost(Copy copy) {
     long away = ticks - seenAt.getOrDefault(copy.id(), ticks);
+    return isErased(copy) || away > settings.ticks(settings.replaceAfter());
+  }
+
+  /** Whether its node has another disk now, or it has lost its journal. */
+  boolean isErased(Copy copy) {
     return alive(copy.node()).filter(it -> it.disk() != 0 && it.disk() != copy.disk()).isPresent()
-        || report(copy).filter(report -> report.state() == SegmentState.AWAY).isPresent()
-        || away > settings.ticks(settings.replaceAfter());
+        || report(copy).filter(report -> report.state() == SegmentState.AWAY).isPresent();
   }
 }

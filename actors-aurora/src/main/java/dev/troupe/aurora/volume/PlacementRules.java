@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Where the segments lie, and which are replaced (§2.2; 2018 §4). A group is spread over the zones
@@ -57,15 +58,16 @@ final class PlacementRules {
 
   /** The groups of an empty volume. There must be a zone. */
   List<ProtectionGroup> found(int groups) {
-    List<ProtectionGroup> all = new ArrayList<>();
-    for (int number = 0; number < groups; number++) {
-      List<Copy> members = new ArrayList<>();
-      while (members.size() < ProtectionGroup.SEGMENTS) {
-        members.add(place(cheapest(members).orElseThrow()).asProven());
-      }
-      all.add(new ProtectionGroup(number, List.copyOf(members), List.of()));
+    return IntStream.range(0, groups).mapToObj(number -> fill(number, List.of())).toList();
+  }
+
+  /** A group of these members and as many new ones as it lacks. There must be a zone. */
+  ProtectionGroup fill(int number, List<Copy> kept) {
+    List<Copy> members = new ArrayList<>(kept);
+    while (members.size() < ProtectionGroup.SEGMENTS) {
+      members.add(place(cheapest(members).orElseThrow()).asProven());
     }
-    return all;
+    return new ProtectionGroup(number, List.copyOf(members), List.of());
   }
 
   /** The group after its next step, if one is due. */

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class PromotionRules {
   /** By then a new manager has heard each node that is there. */
-  private static final int FIRST_TICKS = 4;
+  static final int FIRST_TICKS = 4;
 
   /** A writer with much redo on its heap may be silent for so many timeouts. */
   private static final int LADEN_TIMEOUTS = 4;

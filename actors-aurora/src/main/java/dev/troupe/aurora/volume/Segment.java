@@ -9,6 +9,7 @@ import dev.troupe.aurora.volume.VolumeMessage.CopyPages;
 import dev.troupe.aurora.volume.VolumeMessage.Durable;
 import dev.troupe.aurora.volume.VolumeMessage.Gossip;
 import dev.troupe.aurora.volume.VolumeMessage.InEpoch;
+import dev.troupe.aurora.volume.VolumeMessage.Inspect;
 import dev.troupe.aurora.volume.VolumeMessage.PageRead;
 import dev.troupe.aurora.volume.VolumeMessage.Pull;
 import dev.troupe.aurora.volume.VolumeMessage.ReadPage;
@@ -230,7 +231,7 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
 
     @Override
     void onCopied(Copied copied) {
-      if (done || copied.from() != next || pages.isWriting() || host.full) {
+      if (done || copied.from() != next || !pages.mayWrite()) {
         return;
       }
       if (copied.merged() < hot.merged()) {
@@ -251,6 +252,12 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
           });
     }
 
+    /** After an accepted loss no peer has the state that it was to copy. */
+    @Override
+    Segment onEpoch() {
+      return hot.epoch().annuls(target) ? new FillingHoles(memory, true) : this;
+    }
+
     private void finish() {
       done = true;
       acknowledge();
@@ -265,6 +272,11 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
   void onNews(Point durable) {}
 
   void onCopied(Copied copied) {}
+
+  /** A new epoch is on the disk. */
+  Segment onEpoch() {
+    return this;
+  }
 
   Segment onGossip(Gossip gossip) {
     if (gossip.merged() > hot.scl() && !pages.isWriting()) {
@@ -361,6 +373,8 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
                   group,
                   copy.asker(),
                   new Copied(epoch, durable, merged, copy.from(), scan)));
+    } else if (request instanceof Inspect question) {
+      pages.inspect(question);
     } else if (request instanceof Copied copied) {
       onCopied(copied);
     } else if (request instanceof Gossip gossip) {
@@ -391,11 +405,15 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
   private Behavior<Input> onStored(Stored stored) {
     log.onStored(stored);
     acknowledge();
+    if (stored.event() instanceof RedoJournal.EpochEntered) {
+      pages.thaw();
+      return onEpoch();
+    }
     return this;
   }
 
   final void acknowledge() {
-    if (log.isEpochDurable()) {
+    if (log.isEpochDurable() && !memory.configuration.writer().isEmpty()) {
       Ack ack = new Ack(log.epoch(), group, id, hot.scl(), host.full, memory.sentAt);
       host.send(memory.configuration.writer(), Instance.NAME, ack);
     }
@@ -417,6 +435,10 @@ abstract sealed class Segment extends AbstractBehavior<Segment.Input> {
     Configuration now = told.configuration();
     if (SegmentLife.isRemoved(id, now)) {
       return SegmentLife.removing(memory.parts, pages::isWriting);
+    }
+    if (now.epoch().annuls(hot.merged())) { // a restart has ended the freeze of its pages
+      return SegmentLife.lost(
+          memory.parts, "has merged commits that were given up", pages::isWriting);
     }
     memory.configuration = now;
     memory.sentAt = now.epoch().number() > log.epoch() ? 0 : memory.sentAt;

@@ -93,7 +93,7 @@ final class SegmentLife {
       return removing(parts, () -> false);
     }
     if (lastEvent < saved.event()) {
-      return lost();
+      return lost(parts, "has lost its journal", () -> false);
     }
     if (saved.event() > 0) {
       return serve();
@@ -107,15 +107,19 @@ final class SegmentLife {
     return new Segment.FillingHoles(new Segment.Memory(parts, log, configuration), false);
   }
 
-  /** It has forgotten what it acknowledged, so it answers nobody until it is replaced. */
-  private Behavior<Input> lost() {
-    LOG.warn("Segment {} has lost its journal, and waits to be replaced", parts.id());
+  /** Its disk does not have what the others count on, so it answers nobody until it is replaced. */
+  static Behavior<Input> lost(Segment.Parts parts, String why, BooleanSupplier isWriting) {
+    LOG.warn("Segment {} {}, and waits to be replaced", parts.id(), why);
     parts.host().segments.put(parts.id(), SegmentReport.away(parts.id()));
     return Behaviors.receiveMessage(
-        input ->
-            input instanceof Reconfigured told && isRemoved(parts.id(), told.configuration())
-                ? removing(parts, () -> false)
-                : Behaviors.same());
+        input -> {
+          if (input instanceof Segment.Finished job) {
+            job.then().run();
+          }
+          return input instanceof Reconfigured told && isRemoved(parts.id(), told.configuration())
+              ? removing(parts, isWriting)
+              : Behaviors.same();
+        });
   }
 
   /** A configuration from before the segment was made does not remove it. */

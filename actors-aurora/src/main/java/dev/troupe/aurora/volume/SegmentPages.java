@@ -2,10 +2,15 @@ package dev.troupe.aurora.volume;
 
 import dev.troupe.aurora.volume.PageStore.Checkpoint;
 import dev.troupe.aurora.volume.PageStore.Scan;
+import dev.troupe.aurora.volume.VolumeMessage.Inspect;
+import dev.troupe.aurora.volume.VolumeMessage.Inspected;
+import dev.troupe.aurora.volume.VolumeMessage.Link;
 import dev.troupe.aurora.volume.VolumeMessage.PageRead;
 import dev.troupe.aurora.volume.VolumeMessage.PageRead.Outcome;
 import dev.troupe.aurora.volume.VolumeMessage.ReadPage;
 import dev.troupe.aurora.volume.VolumeMessage.Request;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +28,7 @@ final class SegmentPages {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentPages.class);
   private static final int MOST_DAMAGED = 64;
   private static final int MOST_SCANS = 4;
+  private static final int MOST_LINKS = 1024;
 
   /** A read point takes so long from a replica to a segment. */
   private static final int READERS_GRACE_TICKS = 5;
@@ -39,6 +45,8 @@ final class SegmentPages {
   private long ticksSinceScrub;
   private long ticksHeldBack;
   private long scrubFrom;
+  private long frozenUntil;
+  private long freeze;
 
   SegmentPages(Segment.Parts parts, SegmentLog log) {
     this.parts = parts;
@@ -55,6 +63,9 @@ final class SegmentPages {
   PageRead read(long page, long tail) {
     if (tail > log.hot.scl() || tail < log.hot.merged()) {
       return refusal(page, tail, tail > log.hot.scl() ? Outcome.BEHIND : Outcome.MERGED_PAST);
+    }
+    if (log.hot.hasDropped(tail)) {
+      return refusal(page, tail, Outcome.MERGED_PAST);
     }
     List<RedoRecord> records = log.hot.ofPage(page, tail);
     StoredPage base = store.base(id, page, records);
@@ -75,6 +86,59 @@ final class SegmentPages {
     return writing;
   }
 
+  boolean mayWrite() {
+    return !writing && !host.full && !isFrozen();
+  }
+
+  private boolean isFrozen() {
+    return frozenUntil != 0 && host.now() < frozenUntil;
+  }
+
+  void thaw() {
+    frozenUntil = 0;
+  }
+
+  /** Freezes the pages, so that none passes the state which the manager is about to accept. */
+  void inspect(Inspect question) {
+    freeze = isFrozen() ? freeze : host.random.nextLong();
+    frozenUntil = host.deadline();
+    if (writing) {
+      return;
+    }
+    if (question.fromPage() == Scan.END) {
+      answer(question, new Scan(List.of(), Scan.END));
+    } else {
+      scan(question.fromPage(), log.hot.merged(), scan -> answer(question, scan));
+    }
+  }
+
+  private void answer(Inspect question, Scan scan) {
+    HotLog hot = log.hot;
+    List<Link> links = new ArrayList<>();
+    Iterator<RedoRecord> rest = hot.between(question.after(), hot.scl());
+    while (rest.hasNext() && links.size() < MOST_LINKS) {
+      RedoRecord record = rest.next();
+      links.add(new Link(record.lsn(), record.previous(), record.ends()));
+    }
+    long newest =
+        scan.pages().stream()
+            .filter(StoredPage::isIntact)
+            .mapToLong(StoredPage::lsn)
+            .reduce(hot.merged(), Math::max);
+    host.sendToManager(
+        new Inspected(
+            id,
+            question,
+            freeze,
+            hot.scl(),
+            hot.merged(),
+            hot.points(),
+            links,
+            rest.hasNext(),
+            newest,
+            scan.next()));
+  }
+
   /**
    * Merges when enough has gathered, or has waited long enough. It passes the oldest reader only
    * when the node stays crowded although all below that reader is merged.
@@ -86,7 +150,7 @@ final class SegmentPages {
     boolean isTime = ++ticksSinceMerge >= host.settings.ticks(host.settings.mergeEvery());
     boolean isMuch = crowded || log.hot.bytes() >= host.settings.mergeBytes();
     boolean isDue = through > log.hot.merged() ? isTime || isMuch : isTime && log.hasSpentEvents();
-    if (isDue && !writing && !host.full) {
+    if (isDue && mayWrite()) {
       ticksSinceMerge = 0;
       Map<Long, List<RedoRecord>> byPage = log.hot.byPage(through);
       checkpoint(Math.max(through, log.hot.merged()), () -> store.merge(id, byPage), () -> {});
@@ -165,8 +229,8 @@ final class SegmentPages {
   void mend(PageRead answer) {
     if (answer.outcome() == Outcome.FOUND
         && answer.tail() >= log.hot.merged()
-        && !writing
-        && !host.full
+        && !log.hot.epoch().annuls(answer.tail())
+        && mayWrite()
         && damaged.remove(answer.page())) {
       copy(List.of(StoredPage.of(answer.page(), answer.tail(), answer.image())), () -> {});
       host.meters.repairedPages.increment();

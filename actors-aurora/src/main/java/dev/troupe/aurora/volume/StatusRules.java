@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /** The status, from the configuration and the last heartbeats. */
 record StatusRules(Configuration configuration, Nodes nodes) {
 
-  VolumeStatus status() {
+  VolumeStatus status(Optional<String> problem) {
     Optional<InstanceReport> writer =
         nodes
             .alive(configuration.writer())
@@ -41,7 +41,10 @@ record StatusRules(Configuration configuration, Nodes nodes) {
         replicas(writer.map(InstanceReport::replicas).orElse(List.of()), vdl),
         configuration.groups().stream().map(this::group).toList(),
         nodeList(),
-        state == WriterState.OPEN && configuration.groups().stream().allMatch(this::isSettled));
+        problem.isEmpty()
+            && state == WriterState.OPEN
+            && configuration.groups().stream().allMatch(this::isSettled),
+        problem);
   }
 
   private WriterState writerState(InstanceReport report) {

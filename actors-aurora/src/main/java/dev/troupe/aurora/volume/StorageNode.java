@@ -53,6 +53,9 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
 
   private Configuration configuration;
 
+  /** Whether the disk was too full for the configuration. An older manager may ask for it. */
+  private boolean isUnsaved;
+
   /** Counts down from the end of a segment to a look for what it could not delete. */
   private long ticksToSweep;
 
@@ -152,13 +155,17 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     Configuration now = host.configuration;
     boolean isOwn = !configuration.isFounded() || configuration.volume() == now.volume();
     if (isOwn && now.version() > configuration.version()) {
-      if (!host.full || !configuration.isFounded()) {
+      isUnsaved = host.full && configuration.isFounded();
+      if (!isUnsaved) {
         store.save(new Identity(host.disk, now));
       }
       configuration = now;
       host.saved = now;
       segments.values().forEach(child -> child.actor().tell(new Segment.Reconfigured(now)));
       spawnNew();
+    } else if (isUnsaved && !host.full) {
+      store.save(new Identity(host.disk, configuration));
+      isUnsaved = false;
     }
     return this;
   }

@@ -1,5 +1,7 @@
 package dev.troupe.aurora.volume;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What an operator does with the volume. A stage fails with {@link VolumeException}. */
@@ -16,4 +18,20 @@ public interface VolumeAdmin {
 
   /** Lets a drained node take segments again. */
   CompletionStage<VolumeStatus> undrain(String node);
+
+  /**
+   * Goes on with the surviving segments after a group has lost its read quorum for good. Commits
+   * that they lack are given up, and a lost node that returns deletes its segments. The call lasts
+   * until the survivors have read all their pages.
+   *
+   * <p>The stage fails with {@link IllegalStateException} if no quorum is lost, a node with
+   * segments is merely away, or the survivors have no common state.
+   *
+   * @param lost nodes that are stopped for good; one that runs with an empty folder needs no
+   *     mention
+   * @param dryRun only tells what would be kept
+   */
+  default CompletionStage<VolumeLoss> acceptLoss(List<String> lost, boolean dryRun) {
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("acceptLoss"));
+  }
 }

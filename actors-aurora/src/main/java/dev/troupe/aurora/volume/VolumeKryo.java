@@ -72,5 +72,16 @@ public final class VolumeKryo implements KryoModule {
     table.add(70_450, VolumeMessage.Cut.class);
     table.add(70_451, VolumeMessage.Order.class);
     table.add(70_452, VolumeMessage.Order.Kind.class);
+    table.add(70_453, Configuration.Replaced.class);
+    table.add(70_454, VolumeLoss.class);
+    table.add(70_455, VolumeMessage.Recall.class);
+    table.add(70_456, VolumeMessage.Recalled.class);
+    table.add(70_457, VolumeMessage.Inspect.class);
+    table.add(70_458, VolumeMessage.Link.class);
+    table.add(70_459, VolumeMessage.Inspected.class);
+    table.add(70_460, VolumeMessage.AcceptLoss.class);
+    table.add(70_461, VolumeMessage.Working.class);
+    table.add(70_462, VolumeMessage.Refused.class);
+    table.add(70_463, VolumeMessage.LossReported.class);
   }
 }

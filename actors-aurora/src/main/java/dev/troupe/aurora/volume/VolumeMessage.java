@@ -77,6 +77,34 @@ interface VolumeMessage extends KryoMessage {
   record Copied(long epoch, Point durable, long merged, long from, PageStore.Scan scan)
       implements InEpoch {}
 
+  /**
+   * The manager asks a survivor for its records above an LSN, and its pages from a number on. The
+   * segment then writes no page for a while.
+   */
+  record Inspect(long epoch, long after, long fromPage) implements InEpoch {}
+
+  /** A record without its change. */
+  record Link(long lsn, long previous, boolean ends) {}
+
+  /**
+   * The answer to {@link Inspect}.
+   *
+   * @param freeze no page was written between two answers with the same one
+   * @param newestPage the highest LSN of the pages before {@code nextPage}, at least {@code merged}
+   */
+  record Inspected(
+      long segment,
+      Inspect question,
+      long freeze,
+      long scl,
+      long merged,
+      List<Point> points,
+      List<Link> links,
+      boolean moreLinks,
+      long newestPage,
+      long nextPage)
+      implements ToManager {}
+
   /** To the writer or a replica. */
   interface ToInstance extends VolumeMessage, Instance.Input {}
 
@@ -130,12 +158,33 @@ interface VolumeMessage extends KryoMessage {
   record Follow(long volume, String node, long lsn, Point oldestRead, long askedAt)
       implements ToInstance {}
 
+  /** To the {@link Agent}. */
+  interface ToAgent extends VolumeMessage, Agent.Input {}
+
+  /** A manager that is older than the node asks for its configuration. */
+  record Recall() implements ToAgent {}
+
+  /** The answer to {@link Recall}. */
+  record Recalled(String node, Configuration configuration) implements ToManager {}
+
   /** The sender's configuration. A receiver with a newer one answers with that. */
-  record Configured(String from, Configuration configuration)
-      implements VolumeMessage, Agent.Input {}
+  record Configured(String from, Configuration configuration) implements ToAgent {}
 
   /** The answer to an {@link Order}. */
-  record Described(long call, VolumeStatus status) implements VolumeMessage, AdminClient.Input {}
+  record Described(long call, VolumeStatus status) implements ToAdmin {}
+
+  /** To the {@link AdminClient}. */
+  interface ToAdmin extends VolumeMessage, AdminClient.Input {
+    long call();
+  }
+
+  /** The call makes progress, and is to be repeated. */
+  record Working(long call) implements ToAdmin {}
+
+  record Refused(long call, String why) implements ToAdmin {}
+
+  /** The answer to {@link AcceptLoss}. */
+  record LossReported(long call, VolumeLoss loss) implements ToAdmin {}
 
   /** To the {@link Manager}. */
   interface ToManager extends VolumeMessage, Manager.Input {}
@@ -205,4 +254,8 @@ interface VolumeMessage extends KryoMessage {
       UNDRAIN
     }
   }
+
+  /** See {@link VolumeAdmin#acceptLoss}. */
+  record AcceptLoss(String from, long call, List<String> lost, boolean dryRun)
+      implements ToManager {}
 }

@@ -1,6 +1,8 @@
 package dev.troupe.aurora.volume;
 
+import dev.troupe.kryo.Growing;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The volume as the manager sees it. The numbers come from the nodes' last heartbeats.
@@ -14,7 +16,9 @@ import java.util.List;
  * @param nodes those that hold segments or were heard lately, by name
  * @param settled whether the writer is open, and each group has six segments in their places of
  *     which none is away, full or in repair
+ * @param problem what the manager cannot mend by itself, and what an operator can do
  */
+@Growing
 public record VolumeStatus(
     long epoch,
     String writer,
@@ -24,7 +28,22 @@ public record VolumeStatus(
     List<ReplicaStatus> replicas,
     List<GroupStatus> groups,
     List<NodeStatus> nodes,
-    boolean settled) {
+    boolean settled,
+    Optional<String> problem) {
+
+  /** A status without a problem. */
+  public VolumeStatus(
+      long epoch,
+      String writer,
+      WriterState writerState,
+      long vcl,
+      long vdl,
+      List<ReplicaStatus> replicas,
+      List<GroupStatus> groups,
+      List<NodeStatus> nodes,
+      boolean settled) {
+    this(epoch, writer, writerState, vcl, vdl, replicas, groups, nodes, settled, Optional.empty());
+  }
 
   /** What the writer does. */
   public enum WriterState {

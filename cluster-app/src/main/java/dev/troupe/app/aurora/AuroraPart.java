@@ -55,10 +55,13 @@ final class AuroraPart implements NodeService.Running {
 
   private ServiceStatus status(Optional<VolumeStatus> volume) {
     meters.ifPresent(it -> it.show(self, volume));
+    Optional<String> problem = volume.flatMap(VolumeStatus::problem);
     ServiceStatus status =
         aurora.isReady()
             ? ServiceStatus.ready()
-            : ServiceStatus.unready("is neither a writer with a quorum nor a replica that follows");
+            : ServiceStatus.unready(
+                problem.orElse("is neither a writer with a quorum nor a replica that follows"));
+    problem.filter(it -> status.problem().isEmpty()).ifPresent(status::degrade);
     status.details().put("manager", aurora.managerNode().orElse(null));
     volume.ifPresent(it -> describe(it, status.details()));
     return status;

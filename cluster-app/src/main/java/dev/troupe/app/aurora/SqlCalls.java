@@ -45,10 +45,16 @@ final class SqlCalls implements AutoCloseable {
   NodeService.Route route() {
     return calls.route(
         Map.of(
-            "/sql", this::execute,
-            "/sql/status", call -> call.answer(VolumeJson.of(call.await(aurora.admin().status()))),
-            "/sql/import", this::load,
-            "/sql/export", this::save));
+            "/sql",
+            this::execute,
+            "/sql/status",
+            call -> call.answer(VolumeJson.of(call.await(aurora.admin().status()))),
+            "/sql/accept-loss",
+            this::acceptLoss,
+            "/sql/import",
+            this::load,
+            "/sql/export",
+            this::save));
   }
 
   private static int statusOf(Exception failure) {
@@ -59,6 +65,17 @@ final class SqlCalls implements AutoCloseable {
       };
     }
     return failure instanceof VolumeException ? 503 : 500;
+  }
+
+  private void acceptLoss(Call call) throws IOException {
+    boolean dryRun = call.query().get("dry-run").isPresent();
+    try {
+      call.answer(
+          VolumeJson.of(
+              call.await(aurora.admin().acceptLoss(call.query().getAll("lost"), dryRun))));
+    } catch (IllegalStateException refused) {
+      throw new SqlException(SqlException.Reason.CONFLICT, refused.getMessage());
+    }
   }
 
   private void execute(Call call) throws IOException {

@@ -11,9 +11,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.annotation.InternalApi;
@@ -67,6 +69,22 @@ public final class SqlClient {
   /** The writer, the replicas and all segments. */
   public JsonNode status() throws IOException {
     return service.call("/sql/status");
+  }
+
+  /** Goes on with the surviving segments, and tells what they have. */
+  public JsonNode acceptLoss(List<String> lost, boolean dryRun) throws IOException {
+    StringJoiner path = new StringJoiner("&", "/sql/accept-loss?", "");
+    lost.forEach(node -> path.add("lost=" + URLEncoder.encode(node, UTF_8)));
+    if (dryRun) {
+      path.add("dry-run");
+    }
+    String doing = "the surviving segments check their pages";
+    try (var answer =
+        service.open(path.toString(), 0, none -> {}, now -> screen.progress(doing, doing))) {
+      return answer.result();
+    } finally {
+      screen.clear();
+    }
   }
 
   /**

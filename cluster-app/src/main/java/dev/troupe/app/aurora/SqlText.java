@@ -107,6 +107,29 @@ public final class SqlText {
                   replica.path("lag"),
                   replica.path("lagMillis")));
     }
+    if (volume.hasNonNull("problem")) {
+      text.append(volume.path("problem").asText()).append('\n');
+    }
     return text + (volume.path("settled").asBoolean() ? "settled\n" : "not settled\n");
+  }
+
+  /** The commits that an accepted loss keeps, and those that may be missing. */
+  public static String loss(JsonNode loss) {
+    String survivors = String.join(", ", cells(loss.path("survivors")));
+    String lost = String.join(", ", cells(loss.path("lost")));
+    return String.join(
+        "\n",
+        "Kept: each transaction up to LSN %s, from the segments of %s."
+            .formatted(loss.path("keptLsn"), survivors),
+        loss.path("certain").asBoolean()
+            ? "Missing: the commits after it, at least up to LSN %s."
+                .formatted(loss.path("durableLsn"))
+            : "May be missing: later commits that reached only %s, in the last moments or while a survivor was away. None is known."
+                .formatted(lost),
+        loss.path("accepted").asBoolean()
+            ? "Accepted. Writes go on when the pages are copied; see `troupe sql status`. If %s return, their old segments are deleted."
+                .formatted("the folders of " + lost)
+            : "Nothing was changed.",
+        "");
   }
 }

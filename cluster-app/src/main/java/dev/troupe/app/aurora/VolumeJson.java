@@ -3,6 +3,7 @@ package dev.troupe.app.aurora;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.Json;
+import dev.troupe.aurora.volume.VolumeLoss;
 import dev.troupe.aurora.volume.VolumeStatus;
 import dev.troupe.aurora.volume.VolumeStatus.GroupStatus;
 import dev.troupe.aurora.volume.VolumeStatus.NodeStatus;
@@ -19,6 +20,7 @@ final class VolumeJson {
         Json.MAPPER
             .createObjectNode()
             .put("settled", status.settled())
+            .put("problem", status.problem().orElse(null))
             .put("epoch", status.epoch())
             .put("writer", status.writer().isEmpty() ? null : status.writer())
             .put("writerState", word(status.writerState()))
@@ -63,6 +65,17 @@ final class VolumeJson {
         .put("scl", segment.scl())
         .put("merged", segment.merged())
         .put("redoBytes", segment.redoBytes());
+  }
+
+  static ObjectNode of(VolumeLoss loss) {
+    return Json.MAPPER
+        .createObjectNode()
+        .put("accepted", loss.accepted())
+        .put("keptLsn", loss.keptLsn())
+        .put("durableLsn", loss.durableLsn())
+        .put("certain", loss.isCertain())
+        .putPOJO("survivors", loss.survivors())
+        .putPOJO("lost", loss.lost());
   }
 
   static String word(Enum<?> state) {

@@ -115,6 +115,26 @@ final class SqlCommand implements Callable<Integer> {
   }
 
   @Command(
+      name = "accept-loss",
+      description = {
+        "Goes on with the surviving segments after most disks are lost.",
+        "Commits that they lack are given up for good. It refuses while a repair is possible."
+      })
+  int acceptLoss(
+      @Option(
+              names = "--lost",
+              paramLabel = "NODE",
+              split = ",",
+              description =
+                  "A node that is stopped for good. One that runs with an empty folder needs no mention.")
+          List<String> lost,
+      @Option(names = "--dry-run", description = "Only tell what would be kept.") boolean dryRun)
+      throws IOException {
+    JsonNode loss = client().acceptLoss(lost == null ? List.of() : lost, dryRun);
+    return print(loss, SqlText.loss(loss));
+  }
+
+  @Command(
       name = "import",
       description = {
         "Makes a SQLite file the database's content.",

@@ -73,6 +73,8 @@ class AuroraServiceTest {
         "troupe.node { roles = [store, gfs], with = [aurora] }\ntroupe.aurora.clients.password-file = \"%s\""
             .formatted(password));
     statements();
+    assertThat(troupe.run(FAILED, "sql", "accept-loss", "--lost", "n1"))
+        .contains("no loss to accept");
     files();
     backups();
     guard(nodes.places().get(0));

@@ -12,9 +12,11 @@ import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
 import dev.troupe.aurora.volume.VolumeMessage.Write;
 import dev.troupe.testkit.sim.Sim;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -36,6 +38,7 @@ final class Invariants {
   private final Map<Long, NavigableMap<Long, byte[]>> versions = new TreeMap<>();
   private final Map<Long, Ack> lastAck = new HashMap<>();
   private final Map<Integer, Map<Long, Long>> highestAck = new HashMap<>();
+  private final List<Epoch.Range> givenUp = new ArrayList<>();
   private Configuration configuration = Configuration.NONE;
 
   Invariants(Sim sim, Consumer<String> count) {
@@ -116,6 +119,11 @@ final class Invariants {
       return;
     }
     configuration = now;
+    if (!now.epoch().open()
+        && now.epoch().cut().lsn() > before.epoch().cut().lsn()
+        && now.epoch().cut().lsn() == now.epoch().firstLsn()) {
+      onLossAccepted(now.epoch().annulled().get(now.epoch().annulled().size() - 1));
+    }
     if (now.epoch().open() && now.epoch().number() > before.epoch().number()) {
       long cut = now.epoch().cut().lsn();
       require(cut >= durableLsn(), "a recovery keeps all that was durable", now.epoch());
@@ -134,6 +142,28 @@ final class Invariants {
     }
   }
 
+  /**
+   * The log becomes the chain of records that ends before the range, under the range's last LSN.
+   */
+  private void onLossAccepted(Epoch.Range range) {
+    ArrayDeque<RedoRecord> kept = new ArrayDeque<>();
+    for (long at = range.after(); at > 0; at = given.get(at).previous()) {
+      kept.addFirst(given.get(at));
+    }
+    require(kept.isEmpty() || kept.getLast().ends(), "a loss takes whole transactions", range);
+    durable.clear();
+    durableOfGroup.clear();
+    versions.clear();
+    kept.forEach(this::apply);
+    durable.put(range.through(), kept.peekLast());
+    givenUp.add(range);
+  }
+
+  /** A node that has not yet heard of an accepted loss still speaks of such LSNs. */
+  private boolean isGivenUp(long lsn) {
+    return givenUp.stream().anyMatch(range -> range.after() < lsn && lsn < range.through());
+  }
+
   /** Somebody takes the state at this LSN for durable. */
   void onReadPoint(long lsn) {
     onDurable(lsn);
@@ -142,6 +172,9 @@ final class Invariants {
   }
 
   private void onDurable(long lsn) {
+    if (isGivenUp(lsn)) {
+      return;
+    }
     ArrayDeque<RedoRecord> fresh = new ArrayDeque<>();
     long at = lsn;
     while (at > durableLsn() && given.containsKey(at)) {
@@ -154,18 +187,25 @@ final class Invariants {
   }
 
   private void append(RedoRecord record) {
-    Layout layout = configuration.layout();
-    int group = (int) (record.page() / layout.rangePages() % layout.groups());
     long copies =
-        highestAck.getOrDefault(group, Map.of()).values().stream()
+        highestAck.getOrDefault(groupOf(record), Map.of()).values().stream()
             .filter(scl -> scl >= record.lsn())
             .count();
     require(copies >= 4, "what is durable is on four segments", record);
+    apply(record);
+  }
+
+  private int groupOf(RedoRecord record) {
+    Layout layout = configuration.layout();
+    return (int) (record.page() / layout.rangePages() % layout.groups());
+  }
+
+  private void apply(RedoRecord record) {
     byte[] image = page(record.page(), record.lsn()).clone();
     record.change().applyTo(image);
     versions.computeIfAbsent(record.page(), page -> new TreeMap<>()).put(record.lsn(), image);
     durable.put(record.lsn(), record);
-    ofGroup(group).add(record.lsn());
+    ofGroup(groupOf(record)).add(record.lsn());
   }
 
   private NavigableSet<Long> ofGroup(int group) {

@@ -212,7 +212,7 @@ final class VolumeWorld implements AutoCloseable {
     return task(node, () -> call.apply(running.get(node).volume()));
   }
 
-  CompletableFuture<VolumeStatus> order(Function<VolumeAdmin, CompletionStage<VolumeStatus>> call) {
+  <T> CompletableFuture<T> order(Function<VolumeAdmin, CompletionStage<T>> call) {
     return task(MANAGER, () -> call.apply(admin));
   }
 

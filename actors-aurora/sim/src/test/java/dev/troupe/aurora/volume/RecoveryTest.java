@@ -383,22 +383,9 @@ class RecoveryTest extends Scripted {
     crash(List.of(old, others.get(1), others.get(2)));
     world.carries = sent -> true;
     sim.runFor(Duration.ofSeconds(3));
-    assertThat(world.configuration().epoch().open()).isFalse();
+    assertThat(world.writer()).as("nobody could recover").isEqualTo(old);
     sim.node(others.get(1)).restart();
 
     assertThat(read(awaitWriter(), 0, 0)).containsExactly(1);
-  }
-
-  @Test
-  void aManagerThatHasLostItsJournalFoundsNoSecondVolume() {
-    start(3, "");
-    write(1, 0);
-
-    sim.node(VolumeWorld.MANAGER).replaceDisk();
-    sim.node(VolumeWorld.MANAGER).restart();
-    sim.runFor(Duration.ofSeconds(2));
-
-    assertThat(await(world.order(VolumeAdmin::status)).groups()).isEmpty();
-    assertThat(read(world.writer(), write(2, 0), 0)).containsExactly(2);
   }
 }

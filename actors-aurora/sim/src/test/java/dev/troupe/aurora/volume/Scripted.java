@@ -20,7 +20,11 @@ abstract class Scripted {
   Sim sim;
 
   void start(int nodes, String settings) {
-    world = new VolumeWorld(1, "run this test again", nodes, settings);
+    start(1, nodes, settings);
+  }
+
+  void start(long seed, int nodes, String settings) {
+    world = new VolumeWorld(seed, "run this test again", nodes, settings);
     sim = world.sim;
     world.awaitSettled();
   }
