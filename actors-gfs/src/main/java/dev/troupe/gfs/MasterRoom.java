@@ -18,6 +18,14 @@ final class MasterRoom {
   /** What the master takes to know where a chunk's replicas are. */
   private static final long LOCATION_BYTES = 24;
 
+  /** How the names begin that {@code troupe backup} gives its snapshots in the root. */
+  private static final String BACKUP = ".troupe-backup-";
+
+  private static final double SHORT = 0.9;
+
+  /** A backup leaves the rest to the writers. */
+  private static final double MOST_WITH_BACKUP = 0.95;
+
   private final int files;
   private final boolean followsHeap;
 
@@ -39,15 +47,27 @@ final class MasterRoom {
   /** Why these events cannot happen; empty if they can. */
   Optional<Refused> refusal(MasterState state, long id, List<GfsEvent> events) {
     long more = events.stream().mapToLong(event -> namesMade(state.names(), event)).sum();
+    if (events.stream().anyMatch(MasterRoom::isBackup)
+        && exceeds(state, state.names().size() + more, MOST_WITH_BACKUP)) {
+      // Unlike NO_ROOM, this is not asked again: the backup goes on without a snapshot.
+      String why =
+          "the master has too little room for a copy of the names; see troupe.gfs.master.files";
+      return Optional.of(new Refused(id, Refusal.FAILED, why));
+    }
     return more > 0
         ? refusal(state, id, state.names().size() + more, "files and folders")
         : Optional.empty();
   }
 
+  private static boolean isBackup(GfsEvent event) {
+    return event instanceof GfsEvent.SnapshotTaken taken
+        && taken.from().equals("/")
+        && taken.to().startsWith("/" + BACKUP);
+  }
+
   private static long namesMade(Namespace names, GfsEvent event) {
     if (event instanceof GfsEvent.SnapshotTaken taken) {
-      FolderRow.Totals tree = names.totals(names.entry(NamespacePath.of(taken.from())));
-      return tree.files() + tree.folders();
+      return count(names.totals(names.entry(NamespacePath.of(taken.from()))));
     }
     boolean makesOne =
         event instanceof GfsEvent.DraftOpened
@@ -65,10 +85,42 @@ final class MasterRoom {
     return refusal(state, id, state.chunks().size() + 1L, "chunks");
   }
 
-  /** Whether less than a tenth of the room is left. */
+  /**
+   * Whether less than a tenth of the room is left. A backup's snapshot does not count, since it
+   * soon goes. Nor do the names that it then leaves to be forgotten, unless there are more of those
+   * than a backup can leave.
+   */
   boolean isShort(MasterState state) {
-    long count = Math.max(state.names().size(), state.chunks().size());
-    return count > most(state) * 0.9 || isAbove(state, 0.9);
+    Namespace names = state.names();
+    long ofBackups = namesOfBackups(names);
+    long lasting =
+        count(names.folder(FolderRow.ROOT).below())
+            + count(names.folder(FolderRow.HIDDEN).below())
+            - ofBackups;
+    return state.chunks().size() > most(state) * SHORT
+        || exceeds(state, lasting, SHORT)
+        || (ofBackups == 0 && exceeds(state, names.size(), MOST_WITH_BACKUP));
+  }
+
+  private static long namesOfBackups(Namespace names) {
+    long count = 0;
+    for (Namespace.Child child : names.children(FolderRow.ROOT, BACKUP)) {
+      if (!child.name().startsWith(BACKUP)) {
+        break;
+      }
+      count += count(names.totals(child.entry()));
+    }
+    return count;
+  }
+
+  private static long count(FolderRow.Totals tree) {
+    return tree.files() + tree.folders();
+  }
+
+  /** Whether so many names, of the present mean size, take more than this part of the room. */
+  private boolean exceeds(MasterState state, long names, double part) {
+    return names > most(state) * part
+        || isAbove(state, part * (state.names().size() + 1) / (names + 1));
   }
 
   private Optional<Refused> refusal(MasterState state, long id, long count, String what) {

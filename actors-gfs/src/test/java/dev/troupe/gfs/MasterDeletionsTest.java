@@ -156,6 +156,27 @@ class MasterDeletionsTest {
     }
   }
 
+  @Test
+  void aBackupsSnapshotPurgesNothingAndLeavesRoomForWriters() {
+    String settings = "troupe.gfs.master { keep-deleted = 1h, garbage-delay = 20s, files = 100 }";
+    try (MasterWorld world = new MasterWorld(5, 3, settings)) {
+      for (int i = 0; i < 46; i++) {
+        world.published("/" + i, 3);
+      }
+      delete(world, "/0");
+      String copy = "/.troupe-backup-1";
+      assertThat(why(world.ask(id -> new GfsMessage.Snapshot(client(), id, "/", copy)))).isNull();
+      world.sim.runFor(Duration.ofSeconds(60));
+      assertThat(why(world.ask(id -> new Delete(client(), id, copy, true, true)))).isNull();
+      world.sim.runFor(Duration.ofSeconds(60));
+      assertThat(deleted(world, "/")).containsExactly("/0");
+
+      world.ask(id -> new MakeFolder(client(), id, "/a/b/c"));
+      assertThat(why(world.ask(id -> new GfsMessage.Snapshot(client(), id, "/", copy))))
+          .isEqualTo(Refusal.FAILED);
+    }
+  }
+
   /** A file that was deleted long enough ago to go early, on disks that tell their use. */
   private static long hide(MasterWorld world, String path) {
     long handle = world.place(world.published(path, 3)).handle();
