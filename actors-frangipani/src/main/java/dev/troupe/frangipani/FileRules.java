@@ -34,8 +34,8 @@ final class FileRules {
     if (file.kind == FileKind.SYMLINK || (file.isDirectory() && writes)) {
       throw (file.isDirectory() ? Reason.IS_DIRECTORY : Reason.LOOP).at(path);
     }
-    file.require(
-        (writes ? Inode.WRITE : 0) | (flags.contains(OpenFlag.READ) ? Inode.READ : 0), path);
+    tx.require(
+        file, (writes ? Inode.WRITE : 0) | (flags.contains(OpenFlag.READ) ? Inode.READ : 0), path);
     if (writes && flags.contains(OpenFlag.TRUNCATE)) {
       resize(tx, file, 0);
     }

@@ -25,6 +25,7 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A workstation, for any thread. Each call is atomic and linearizable across all workstations. It
@@ -51,6 +52,7 @@ public final class FrangipaniClient {
   private final Map<Long, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
   private final AtomicLong calls = new AtomicLong();
   private final CompletableFuture<FrangipaniException> stopped = new CompletableFuture<>();
+  private volatile boolean privileged;
 
   private FrangipaniClient(
       ActorSystem<?> system,
@@ -100,6 +102,12 @@ public final class FrangipaniClient {
   /** Starts another workstation, which reads a snapshot of this disk. */
   public FrangipaniClient mountSnapshot(String name) {
     return new FrangipaniClient(system, settings, world, hints, Optional.of(name));
+  }
+
+  /** For backups. It grants nothing new, since each workstation may change every permission. */
+  @InternalApi
+  public void ignorePermissions() {
+    privileged = true;
   }
 
   /**
@@ -331,7 +339,8 @@ public final class FrangipaniClient {
   }
 
   <T> CompletionStage<T> run(String subject, Operation<T> operation) {
-    return call(subject, operation::execute);
+    Operation<T> work = privileged ? tx -> operation.run(tx.privileged()) : operation;
+    return call(subject, work::execute);
   }
 
   <T> CompletionStage<T> call(String subject, BiConsumer<Mount, Call<T>> work) {

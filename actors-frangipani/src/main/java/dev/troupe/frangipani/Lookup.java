@@ -19,7 +19,13 @@ import java.util.function.IntFunction;
  * @param endsInSlash the path does, or the target of its last link. It then names only a directory
  *     (POSIX, "Pathname Resolution")
  */
-record Lookup(String path, List<Inode> directories, String name, Inode inode, boolean endsInSlash) {
+record Lookup(
+    String path,
+    List<Inode> directories,
+    String name,
+    Inode inode,
+    boolean endsInSlash,
+    boolean privileged) {
   static final int MAX_PATH = 4096;
   private static final int MAX_NAME_BYTES = 255;
   private static final int MAX_LINKS = 40;
@@ -47,7 +53,7 @@ record Lookup(String path, List<Inode> directories, String name, Inode inode, bo
     boolean endsInSlash = path.endsWith("/");
     for (int links = 0; !names.isEmpty(); ) {
       name = names.pop();
-      requireSearchable(at, path);
+      requireSearchable(tx, at, path);
       if (name.equals("..")) {
         at = directories.isEmpty() ? root : directories.remove(directories.size() - 1);
       } else if (!name.equals(".")) {
@@ -68,14 +74,14 @@ record Lookup(String path, List<Inode> directories, String name, Inode inode, bo
         }
       }
     }
-    return new Lookup(path, directories, name, at, endsInSlash);
+    return new Lookup(path, directories, name, at, endsInSlash, tx.isPrivileged());
   }
 
-  private static void requireSearchable(Inode directory, String path) {
+  private static void requireSearchable(Transaction tx, Inode directory, String path) {
     if (directory == null || !directory.isDirectory()) {
       throw (directory == null ? Reason.NOT_FOUND : Reason.NOT_DIRECTORY).at(path);
     }
-    directory.require(Inode.SEARCH, path);
+    tx.require(directory, Inode.SEARCH, path);
   }
 
   private static void push(Deque<String> names, String more, String path) {
@@ -122,7 +128,9 @@ record Lookup(String path, List<Inode> directories, String name, Inode inode, bo
       throw Reason.INVALID.at(path, "a name is Unicode text without NUL");
     }
     Inode parent = directories.get(directories.size() - 1);
-    parent.require(Inode.WRITE, path);
+    if (!privileged) {
+      parent.require(Inode.WRITE, path);
+    }
     return parent;
   }
 }

@@ -103,7 +103,7 @@ final class NameRules {
     if (!directory.isDirectory()) {
       throw Reason.NOT_DIRECTORY.at(path);
     }
-    directory.require(Inode.READ, path);
+    tx.require(directory, Inode.READ, path);
     return new DirectoryHandle(path, directory);
   }
 
@@ -119,7 +119,7 @@ final class NameRules {
   static FileStatus stat(Transaction tx, DirectoryHandle handle, String name) {
     String path = handle.path + "/" + name;
     Inode directory = unlessDeleted(tx, handle).orElseThrow(() -> Reason.NOT_FOUND.at(path));
-    directory.require(Inode.SEARCH, path);
+    tx.require(directory, Inode.SEARCH, path);
     DirectoryEntry entry = Directory.find(tx, directory, name);
     if (entry == null) {
       throw Reason.NOT_FOUND.at(path);

@@ -33,11 +33,27 @@ final class Transaction {
   private final List<Metadata> edited = new ArrayList<>();
   private final List<Runnable> effects = new ArrayList<>();
   private Instant now;
+  private boolean privileged;
 
   Transaction(Mount mount, String subject, Set<Long> acquired) {
     this.mount = mount;
     this.subject = subject;
     this.acquired = acquired;
+  }
+
+  Transaction privileged() {
+    privileged = true;
+    return this;
+  }
+
+  boolean isPrivileged() {
+    return privileged;
+  }
+
+  void require(Inode inode, int permission, String path) {
+    if (!privileged) {
+      inode.require(permission, path);
+    }
   }
 
   List<Need> needs() {
