@@ -11,9 +11,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Writes a file of znodes that {@link ZooKeeperMember#restore} takes. It has a header, the znodes,
@@ -94,6 +97,28 @@ public final class Backup {
     long[] znodes = {0};
     read(stream, (path, leaf) -> znodes[0] += Paths.isFixed(path) ? 0 : 1);
     return znodes[0];
+  }
+
+  /**
+   * Writes a backup with some znodes of another, and returns their number.
+   *
+   * @param paths gives a znode's path in the copy, or nothing to leave it out
+   */
+  @InternalApi
+  public static long copy(
+      InputStream from, OutputStream to, Function<String, Optional<String>> paths)
+      throws IOException {
+    Backup copy = new Backup(to);
+    copy.zxid =
+        read(
+            from,
+            (path, leaf) -> {
+              Optional<String> target = Paths.isFixed(path) ? Optional.of(path) : paths.apply(path);
+              if (target.isPresent()) {
+                copy.add(target.get(), leaf);
+              }
+            });
+    return copy.finish();
   }
 
   /** Hands over each znode, and returns the highest zxid if the whole file is sound. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Copies one state of the store into a file, page by page, while clients go on writing. */
 public final class Backup {
@@ -40,11 +41,23 @@ public final class Backup {
 
   /** Replaces the file once the whole backup is on disk; only its owner may read it. */
   public Header to(Path file) throws IOException {
+    return to(file, header -> {});
+  }
+
+  /** Sees the new backup before it replaces the file, and throws to keep the former one. */
+  @InternalApi
+  public interface Approval {
+    void check(Header header) throws IOException;
+  }
+
+  @InternalApi
+  public Header to(Path file, Approval approval) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     Path draft = Files.createTempFile(folder, ".troupe-backup-", ".part");
     draft.toFile().deleteOnExit(); // Ctrl-C
     try {
       Header header = write(draft);
+      approval.check(header);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       try (FileChannel names = FileChannel.open(folder)) {
         names.force(true);

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
-import dev.troupe.app.frangipani.FsConnection;
-import dev.troupe.app.gfs.GfsConnection;
-import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.backup.Manifest.Part;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,27 +15,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * A folder with the latest backup of each service: {@code store.bak}, {@code craq.gz}, {@code
- * aurora.db.gz}, {@code gfs} and {@code frangipani}. Its file {@code troupe-backup} is its lock,
- * and has the name of its snapshots, so that a backup finds the one that a killed one has left.
+ * An open folder of backups, which has their {@link Generations}. Its file {@code troupe-backup} is
+ * its lock, and has the name of its snapshots, so that a backup finds the one that a killed one has
+ * left.
  */
 @InternalApi
 public final class BackupFolder implements Closeable {
   static final String SNAPSHOT_PREFIX = "troupe-backup-";
 
   private static final String MARK = "troupe-backup";
-  private static final Duration FRANGIPANI_LIMIT = Duration.ofSeconds(60);
+  private static final String SUCCESSORS = "restored-into";
 
   /** What a backup can hold. */
   public enum Service {
@@ -45,7 +44,8 @@ public final class BackupFolder implements Closeable {
     FRANGIPANI("frangipani", "files"),
     STORE("store.bak", "keys"),
     CRAQ("craq.gz", "items"),
-    AURORA("aurora.db.gz", "pages");
+    AURORA("aurora.db.gz", "pages"),
+    ZOOKEEPER("zookeeper.gz", "znodes");
 
     private final String file;
     private final String things;
@@ -58,6 +58,15 @@ public final class BackupFolder implements Closeable {
     /** Its file or folder in the folder of a backup. */
     public Path in(Path folder) {
       return folder.resolve(file);
+    }
+
+    /** Its file, or its list of files. */
+    Path fileIn(Path folder) {
+      return hasPieces() ? in(folder).resolve("files.json.gz") : in(folder);
+    }
+
+    boolean hasPieces() {
+      return this == GFS || this == FRANGIPANI;
     }
 
     /** What a report counts. */
@@ -78,22 +87,32 @@ public final class BackupFolder implements Closeable {
    * @param taken when its snapshot was
    * @param bytes of all files
    * @param copied bytes that this run has written
+   * @param lacking files that the backup could not read
    */
-  public record Report(Instant taken, long files, long bytes, long copied) {}
+  public record Report(Instant taken, long files, long bytes, long copied, long lacking) {
+    Report(Instant taken, long files, long bytes, long copied) {
+      this(taken, files, bytes, copied, 0);
+    }
+  }
 
   private final Path folder;
   private final FileChannel mark;
   private final Screen screen;
+  private final Clients clients;
+  private final String snapshot;
+  private final Map<Service, FileCheck> checks = new EnumMap<>(Service.class);
 
-  private BackupFolder(Path folder, FileChannel mark, boolean shared, Screen screen)
+  private BackupFolder(Path folder, FileChannel mark, boolean shared, Clients clients)
       throws IOException {
     this.folder = folder;
     this.mark = mark;
-    this.screen = screen;
+    this.clients = clients;
+    this.screen = clients.screen();
     if (!lock(mark, shared)) {
       mark.close();
       throw new CommandFailure(ExitCode.FAILED, "another command is using " + folder);
     }
+    this.snapshot = shared ? "" : snapshotName();
   }
 
   private static boolean lock(FileChannel mark, boolean shared) throws IOException {
@@ -105,7 +124,7 @@ public final class BackupFolder implements Closeable {
   }
 
   /** Opens the folder of earlier backups, or makes one of a new or empty folder. */
-  public static BackupFolder toWrite(Path folder, Screen screen) throws IOException {
+  public static BackupFolder toWrite(Path folder, Clients clients) throws IOException {
     if (!Files.exists(folder.resolve(MARK))) {
       if (Files.exists(folder) && !isEmptyFolder(folder)) {
         throw CommandFailure.usage(folder + " is neither an empty folder nor one of a backup");
@@ -120,7 +139,7 @@ public final class BackupFolder implements Closeable {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE);
-    return new BackupFolder(folder, mark, /* shared= */ false, screen);
+    return new BackupFolder(folder, mark, /* shared= */ false, clients);
   }
 
   private static boolean isEmptyFolder(Path folder) throws IOException {
@@ -132,28 +151,22 @@ public final class BackupFolder implements Closeable {
     }
   }
 
-  public static BackupFolder toRead(Path folder, Screen screen) throws IOException {
+  /** Opens the folder of earlier backups, for one command alone. */
+  public static BackupFolder toChange(Path folder, Clients clients) throws IOException {
+    requireMark(folder);
+    return toWrite(folder, clients);
+  }
+
+  private static void requireMark(Path folder) {
     if (!Files.exists(folder.resolve(MARK))) {
       throw CommandFailure.usage(folder + " is not the folder of a backup");
     }
+  }
+
+  public static BackupFolder toRead(Path folder, Clients clients) throws IOException {
+    requireMark(folder);
     FileChannel mark = FileChannel.open(folder.resolve(MARK));
-    return new BackupFolder(folder, mark, /* shared= */ true, screen);
-  }
-
-  /** The file that {@link Backup} writes and {@link Restore} reads. */
-  public Path storeFile() {
-    return Service.STORE.in(folder);
-  }
-
-  public boolean has(Service service) {
-    return service == Service.STORE ? Files.exists(storeFile()) : part(service).exists();
-  }
-
-  /** Brings the backup of a service up to date. */
-  public Report save(Service service, KnownCluster cluster) throws IOException {
-    Report report = part(service).save(cluster);
-    GzipFile.sync(folder);
-    return report;
+    return new BackupFolder(folder, mark, /* shared= */ true, clients);
   }
 
   /** It uses the locked channel, since closing another one of the file would end the lock. */
@@ -167,84 +180,75 @@ public final class BackupFolder implements Closeable {
     return SNAPSHOT_PREFIX + new String(name.array(), UTF_8);
   }
 
-  /**
-   * Reads the backup of a service.
-   *
-   * @throws CommandFailure if it is damaged
-   */
-  public Report check(Service service) {
-    return part(service).check();
+  Generations generations() {
+    return new Generations(folder);
   }
 
-  /** Throws a {@link CommandFailure} if a restore would meet data that are there. */
-  public void requireFree(Service service, KnownCluster cluster) throws IOException {
-    part(service).requireFree(cluster);
-  }
-
-  /** Writes the backup of a service; with {@code resume}, data that are there stay. */
-  public Report restore(Service service, KnownCluster cluster, boolean resume) throws IOException {
-    return part(service).restore(cluster, resume);
-  }
-
-  private ServiceBackup part(Service service) {
+  ServiceBackup part(Service service, Path generation, Selection selection) {
+    Path file = service.fileIn(generation);
     return switch (service) {
-      case GFS -> new OfFiles(service, it -> new GfsBackup(GfsConnection.open(it)));
-      case FRANGIPANI ->
-          new OfFiles(
-              service,
-              it -> new FrangipaniBackup(new FsConnection(it, Optional.empty(), FRANGIPANI_LIMIT)));
-      case CRAQ -> new ItemBackup(service.in(folder), screen);
-      case AURORA -> new DatabaseBackup(service.in(folder), screen);
-      case STORE -> throw new IllegalArgumentException("Backup and Restore copy the store");
+      case GFS, FRANGIPANI -> {
+        Pieces pieces = generations().pieces(service);
+        FileCheck check = checks.computeIfAbsent(service, none -> new FileCheck(pieces, screen));
+        yield new FileBackup(
+            service,
+            new SelectedFiles(new FileList(file), selection),
+            pieces,
+            check,
+            snapshot,
+            screen);
+      }
+      case STORE -> new KeyBackup(file, clients);
+      case CRAQ -> new ItemBackup(file, screen);
+      case AURORA -> new DatabaseBackup(file, screen);
+      case ZOOKEEPER -> new TreeBackup(file, selection, clients);
     };
   }
 
-  /** A file system, which is copied from a snapshot. */
-  private final class OfFiles implements ServiceBackup {
-    private final Service service;
-    private final Function<KnownCluster, FileService> connect;
-    private final FileBackup files;
-
-    OfFiles(Service service, Function<KnownCluster, FileService> connect) {
-      this.service = service;
-      this.connect = connect;
-      this.files = new FileBackup(service.in(folder), screen);
+  /** Its manifest, or else what its files tell. */
+  Manifest describe(Generation generation) {
+    if (generation.manifest().isPresent()) {
+      return generation.manifest().get();
     }
-
-    @Override
-    public boolean exists() {
-      return files.exists();
-    }
-
-    @Override
-    public Report save(KnownCluster cluster) throws IOException {
-      String snapshot = snapshotName();
-      FileService live = connect.apply(cluster);
-      Closeable taken = () -> live.deleteSnapshot(snapshot);
-      try (live;
-          taken) {
-        return files.save(live, snapshot);
+    Instant taken = Instant.EPOCH;
+    Map<String, Part> parts = new TreeMap<>();
+    Map<String, String> failed = new TreeMap<>();
+    for (Service service : generation.services()) {
+      try {
+        Report report = part(service, generation.folder(), Selection.ALL).summary();
+        parts.put(service.toString(), Part.of(report));
+        taken = report.taken().isAfter(taken) ? report.taken() : taken;
+      } catch (IOException | CommandFailure e) {
+        failed.put(service.toString(), Failures.text(e));
       }
     }
+    return new Manifest(
+        taken.toString(), generation.number(), List.of(), FolderSave.USUAL_KEEP, parts, failed);
+  }
 
-    @Override
-    public Report check() {
-      return files.check();
-    }
+  /** The voters of the clusters into which all was restored since the last backup. */
+  List<String> successors() throws IOException {
+    Path file = folder.resolve(SUCCESSORS);
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
 
-    @Override
-    public void requireFree(KnownCluster cluster) throws IOException {
-      try (FileService live = connect.apply(cluster)) {
-        files.requireFree(live, service.toString());
-      }
+  /** The folder is not yet that cluster's, since the restore may have been a drill. */
+  void addSuccessor(LiveCluster cluster) {
+    try {
+      Files.write(
+          folder.resolve(SUCCESSORS),
+          cluster.ids(),
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND,
+          StandardOpenOption.SYNC);
+    } catch (IOException e) {
+      screen.line(
+          folder + " cannot be written, so a new cluster's first backup into it needs --force");
     }
+  }
 
-    @Override
-    public Report restore(KnownCluster cluster, boolean resume) throws IOException {
-      try (FileService live = connect.apply(cluster)) {
-        return files.restore(live, resume);
-      }
-    }
+  void forgetSuccessors() throws IOException {
+    Files.deleteIfExists(folder.resolve(SUCCESSORS));
   }
 
   @Override

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -20,11 +19,6 @@ import java.util.Arrays;
 /** One snapshot of Aurora's database: a SQLite file in gzip, whose header has the time. */
 record DatabaseBackup(Path file, Screen screen) implements ServiceBackup {
   private static final byte[] MAGIC = SqlClient.MAGIC.getBytes(UTF_8);
-
-  @Override
-  public boolean exists() {
-    return Files.exists(file);
-  }
 
   @Override
   public Report save(KnownCluster cluster) throws IOException {

@@ -1,6 +1,7 @@
 package dev.troupe.app.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -8,7 +9,8 @@ import java.util.List;
  *
  * @param modified as {@link java.time.Instant} prints it; so is {@code accessed}
  * @param permission -1 if none was set
- * @param target what a link says, or the path of a hard link's file
+ * @param target what a link says, or the path of a hard link's file. Of a file in GFS it is the id,
+ *     because release 08f2418d refuses a list with further fields
  * @param pieces the names of the pieces that hold its bytes, in their order
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,6 +28,13 @@ record Entry(
     String target,
     List<String> pieces) {
 
+  Entry {
+    // Gzip finds damage only at the list's end, so it must not be tripped over before.
+    if (path == null || kind == null || !pieces.stream().allMatch(Pieces::isName)) {
+      throw new IllegalArgumentException("a damaged entry");
+    }
+  }
+
   enum Kind {
     FOLDER,
     FILE,
@@ -39,7 +48,30 @@ record Entry(
     return path.substring(0, path.lastIndexOf('/')) + "/.troupe-" + Pieces.name(path) + ".part";
   }
 
-  boolean isAtTop() {
-    return path.length() > 1 && path.lastIndexOf('/') == 0;
+  /** Of a file in GFS; 0 in a list of release 08f2418d. */
+  long fileId() {
+    return target == null ? 0 : Long.parseLong(target);
+  }
+
+  /** With how many equal pieces both begin. */
+  int piecesInCommon(Entry other) {
+    int first = Arrays.mismatch(pieces.toArray(), other.pieces.toArray());
+    return first < 0 ? pieces.size() : first;
+  }
+
+  Entry at(String newPath, String newTarget) {
+    return new Entry(
+        newPath,
+        kind,
+        length,
+        modified,
+        accessed,
+        permission,
+        owner,
+        group,
+        replication,
+        chunkSize,
+        newTarget,
+        pieces);
   }
 }

@@ -2,185 +2,86 @@ package dev.troupe.app.backup;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.Parallel;
 import dev.troupe.app.Screen;
-import dev.troupe.app.backup.Entry.Kind;
-import dev.troupe.app.backup.FileService.Found;
-import dev.troupe.app.backup.Pieces.Piece;
+import dev.troupe.app.backup.BackupFolder.Report;
+import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.app.frangipani.FsConnection;
+import dev.troupe.app.gfs.GfsConnection;
+import dev.troupe.app.ops.KnownCluster;
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
+import java.time.Duration;
+import java.util.Optional;
 
-/** The backup of one file system, for one run of saving, checking or restoring it. */
-final class FileBackup {
-  private static final Parallel PARALLEL = new Parallel(8);
+/**
+ * A file system's part of a generation: a list of files, whose pieces all generations share.
+ *
+ * @param snapshot the name of the snapshot from which it is copied
+ */
+record FileBackup(
+    Service service,
+    SelectedFiles files,
+    Pieces pieces,
+    FileCheck checker,
+    String snapshot,
+    Screen screen)
+    implements ServiceBackup {
+  private static final Duration FRANGIPANI_LIMIT = Duration.ofSeconds(60);
 
-  private final FileList list;
-  private final Pieces pieces;
-  private final Screen screen;
-  private final AtomicLong files = new AtomicLong();
-  private final AtomicLong bytes = new AtomicLong();
-  private final AtomicLong copied = new AtomicLong();
-
-  FileBackup(Path folder, Screen screen) {
-    this.list = new FileList(folder.resolve("files.json.gz"));
-    this.pieces = new Pieces(folder.resolve("pieces"));
-    this.screen = screen;
+  private FileService connect(KnownCluster cluster) {
+    return service == Service.GFS
+        ? new GfsBackup(GfsConnection.open(cluster), screen)
+        : new FrangipaniBackup(new FsConnection(cluster, Optional.empty(), FRANGIPANI_LIMIT));
   }
 
-  boolean exists() {
-    return Files.exists(list.file());
-  }
-
-  /** The former backup stays whole until the new list is on disk. */
-  BackupFolder.Report save(FileService service, String snapshot) throws IOException {
-    Files.createDirectories(pieces.folder());
-    LongStream.Builder used = LongStream.builder();
-    Instant taken = Instant.now();
-    service.takeSnapshot(snapshot);
-    list.write(
-        taken,
-        entries -> {
-          List<Supplier<Found>> batch = new ArrayList<>();
-          service.walk(
-              file -> {
-                batch.add(file);
-                if (batch.size() == FileList.BATCH) {
-                  entries.take(save(batch, used));
-                  batch.clear();
-                }
-              });
-          entries.take(save(batch, used));
-          pieces.sync();
-        });
-    pieces.keepOnly(used.build());
-    return report(taken);
-  }
-
-  private List<Entry> save(List<Supplier<Found>> batch, LongStream.Builder used)
-      throws IOException {
-    List<Found> all = PARALLEL.map(batch, file -> 0L, Supplier::get);
-    Map<String, Piece> missing = new LinkedHashMap<>();
-    for (Found found : all) {
-      count(found.entry());
-      for (Piece piece : found.pieces()) {
-        used.add(Pieces.shortName(piece.name()));
-        if (!pieces.has(piece)) {
-          missing.put(piece.name(), piece);
-        }
-      }
-    }
-    PARALLEL.map(List.copyOf(missing.values()), piece -> 0L, piece -> copied(pieces.add(piece)));
-    return all.stream().map(Found::entry).toList();
-  }
-
-  /** Reads all of the backup. */
-  BackupFolder.Report check() {
-    try {
-      return report(list.read(batch -> PARALLEL.map(batch, entry -> 0L, this::check)));
-    } catch (IOException e) {
-      throw damaged(list.file().toString(), e);
+  @Override
+  public Report save(KnownCluster cluster) throws IOException {
+    FileService live = connect(cluster);
+    Closeable taken = () -> live.deleteSnapshot(snapshot);
+    try (live;
+        taken) {
+      return new FileSave(files.list(), pieces, screen).from(live, snapshot);
     }
   }
 
-  private Entry check(Entry entry) throws IOException {
-    for (String name : entry.pieces()) {
-      try (InputStream in = pieces.open(name)) {
-        in.transferTo(OutputStream.nullOutputStream());
-      } catch (IOException e) {
-        throw damaged(pieces.file(name) + ", a piece of " + entry.path(), e);
-      }
-    }
-    count(entry);
-    return entry;
+  @Override
+  public Report check() {
+    return checker.of(files);
   }
 
-  private static CommandFailure damaged(String what, IOException e) {
-    String reason = e instanceof NoSuchFileException ? "it is missing" : e.getMessage();
-    return new CommandFailure(ExitCode.FAILED, what + ": " + reason + "; nothing was written", e);
+  @Override
+  public Report summary() throws IOException {
+    FileCount count = new FileCount(screen);
+    return count.report(
+        files.read(batch -> batch.forEach(count::add)), files.list().lacking().size());
   }
 
-  /** Refuses a file system that has one of the names at the top of the backup. */
-  void requireFree(FileService service, String name) throws IOException {
-    list.read(
-        batch -> {
-          for (Entry entry : batch) {
-            if (entry.isAtTop() && service.exists(entry.path())) {
-              throw new CommandFailure(
-                  ExitCode.FAILED,
-                  "%s has %s already; nothing was written. Move it away, or add --resume to keep the files that are there"
-                      .formatted(name, entry.path()));
-            }
-          }
-        });
+  @Override
+  public boolean hasSelected() throws IOException {
+    return !files.list().find(entry -> entry.path().equals(files.selection().path())).isEmpty();
   }
 
-  /**
-   * @param resume whether files that are there stay
-   */
-  BackupFolder.Report restore(FileService service, boolean resume) throws IOException {
-    Deque<Entry> folders = new ArrayDeque<>();
-    Parallel.Task<Entry, Entry> restore = entry -> restore(service, entry, resume);
-    Instant taken =
-        list.read(
-            batch -> {
-              for (Entry folder : only(batch, Kind.FOLDER)) {
-                folders.push(restore.run(folder));
+  @Override
+  public void requireFree(KnownCluster cluster) throws IOException {
+    try (FileService live = connect(cluster)) {
+      files.read(
+          batch -> {
+            for (Entry entry : batch) {
+              if (files.selection().isTop(entry.path()) && live.exists(entry.path())) {
+                throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "%s has %s already; nothing was written. Move it away, or add --resume to keep the files that are there"
+                        .formatted(service, entry.path()));
               }
-              PARALLEL.map(only(batch, Kind.FILE, Kind.RECORDS, Kind.LINK), Entry::length, restore);
-              PARALLEL.map(only(batch, Kind.HARD_LINK), Entry::length, restore);
-            });
-    // Last, and the inner ones first: a folder's permission may forbid to fill it.
-    folders.forEach(folder -> service.setAttributes(folder.path(), folder));
-    return report(taken);
-  }
-
-  private static List<Entry> only(List<Entry> batch, Kind... kinds) {
-    return batch.stream().filter(entry -> List.of(kinds).contains(entry.kind())).toList();
-  }
-
-  private Entry restore(FileService service, Entry entry, boolean resume) throws IOException {
-    if (!entry.path().equals("/") && !(resume && service.exists(entry.path()))) {
-      service.create(entry, pieces);
-      copied(entry.length());
+            }
+          });
     }
-    count(entry);
-    return entry;
   }
 
-  private void count(Entry entry) {
-    files.addAndGet(entry.kind() == Kind.FOLDER ? 0 : 1);
-    bytes.addAndGet(entry.length());
-    copied(0);
-  }
-
-  private long copied(long more) {
-    String text =
-        String.format(
-            Locale.ROOT,
-            "%,d files, %,d MB copied",
-            files.get(),
-            copied.addAndGet(more) / 1_000_000);
-    screen.progress(text, text);
-    return more;
-  }
-
-  private BackupFolder.Report report(Instant taken) {
-    screen.clear();
-    return new BackupFolder.Report(taken, files.get(), bytes.get(), copied.get());
+  @Override
+  public Report restore(KnownCluster cluster, boolean resume) throws IOException {
+    try (FileService live = connect(cluster)) {
+      return new FileRestore(files, pieces, live, resume, screen).run();
+    }
   }
 }

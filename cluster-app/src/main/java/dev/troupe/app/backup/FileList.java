@@ -2,15 +2,20 @@ package dev.troupe.app.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The names in a backup of a file system: a line of JSON for a header, and one for each entry. */
 record FileList(Path file) {
@@ -49,6 +54,30 @@ record FileList(Path file) {
   private static void line(Object value, OutputStream out) throws IOException {
     out.write(Json.MAPPER.writeValueAsBytes(value));
     out.write('\n');
+  }
+
+  /** Notes the paths that could not be read. */
+  void writeLacking(Set<String> paths) throws IOException {
+    if (!paths.isEmpty()) {
+      Disk.replace(lackingFile(), Json.MAPPER.writeValueAsString(new TreeSet<>(paths)) + "\n");
+    }
+  }
+
+  List<String> lacking() throws IOException {
+    return Files.exists(lackingFile())
+        ? List.of(Json.MAPPER.readValue(lackingFile().toFile(), String[].class))
+        : List.of();
+  }
+
+  private Path lackingFile() {
+    return file.resolveSibling("lacking.json");
+  }
+
+  /** For a condition that few entries meet. */
+  List<Entry> find(Predicate<Entry> wanted) throws IOException {
+    List<Entry> found = new ArrayList<>();
+    read(batch -> batch.stream().filter(wanted).forEach(found::add));
+    return found;
   }
 
   /** Returns when the snapshot was taken. */

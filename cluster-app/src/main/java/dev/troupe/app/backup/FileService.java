@@ -3,6 +3,7 @@ package dev.troupe.app.backup;
 import dev.troupe.app.backup.Pieces.Piece;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What a backup needs of GFS or Frangipani. Several threads call it, for different files. */
@@ -12,8 +13,11 @@ interface FileService extends AutoCloseable {
   record Found(Entry entry, List<Piece> pieces) {}
 
   interface Visitor {
-    /** Takes the work of describing one name, which may run on another thread. */
-    void visit(Supplier<Found> file) throws IOException;
+    /**
+     * Takes the work of describing one name, which may run on another thread, and finds nothing if
+     * the name is gone.
+     */
+    void visit(String path, Supplier<Optional<Found>> file) throws IOException;
   }
 
   /** Takes a snapshot of all files, in place of one of this name that a killed backup has left. */
@@ -32,6 +36,21 @@ interface FileService extends AutoCloseable {
    * attributes, or not at all.
    */
   void create(Entry entry, Pieces pieces) throws IOException;
+
+  /**
+   * Makes a plain file that shares its first pieces with one of these. Returns the bytes written.
+   */
+  default long createFrom(List<Entry> bases, Entry entry, Pieces pieces) throws IOException {
+    return createTogether(List.of(entry), pieces);
+  }
+
+  /** Makes files of records that share their first pieces. Returns the bytes written. */
+  default long createTogether(List<Entry> entries, Pieces pieces) throws IOException {
+    for (Entry entry : entries) {
+      create(entry, pieces);
+    }
+    return entries.stream().mapToLong(Entry::length).sum();
+  }
 
   /** Gives a path the times, owner and permission of an entry. */
   void setAttributes(String path, Entry entry);

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -42,6 +43,7 @@ final class FrangipaniBackup implements FileService {
   FrangipaniBackup(FsConnection connection) {
     this.connection = connection;
     this.live = connection.client();
+    live.ignorePermissions();
   }
 
   @Override
@@ -49,6 +51,7 @@ final class FrangipaniBackup implements FileService {
     deleteSnapshot(name);
     live.await(fs -> fs.snapshot(name));
     snapshot = live.mountSnapshot(name);
+    snapshot.ignorePermissions();
   }
 
   @Override
@@ -67,7 +70,7 @@ final class FrangipaniBackup implements FileService {
   private void walk(String path, Visitor visitor) throws IOException {
     FileStatus file = snapshot.await(fs -> fs.stat(path, false));
     Found found = describe(path, file);
-    visitor.visit(() -> found);
+    visitor.visit(path, () -> Optional.of(found));
     OptionalLong next =
         file.kind() == FileKind.DIRECTORY ? OptionalLong.of(0) : OptionalLong.empty();
     while (next.isPresent()) {

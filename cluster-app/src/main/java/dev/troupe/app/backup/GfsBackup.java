@@ -2,6 +2,7 @@ package dev.troupe.app.backup;
 
 import static dev.troupe.app.gfs.GfsConnection.await;
 
+import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Entry.Kind;
 import dev.troupe.app.backup.Pieces.Piece;
 import dev.troupe.app.gfs.GfsConnection;
@@ -11,20 +12,19 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
-import dev.troupe.gfs.RecordFormat;
-import dev.troupe.gfs.WriteOptions;
+import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Refusal;
 import dev.troupe.mapreduce.JobPaths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.pekko.stream.ActorAttributes;
-import org.apache.pekko.stream.javadsl.Framing;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.StreamConverters;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -33,19 +33,18 @@ import org.apache.pekko.util.ByteString;
  */
 final class GfsBackup implements FileService {
   private static final int PAGE = 1_000;
-  private static final int READ_BYTES = 256 << 10;
-
-  /** Records of so many bytes are appended at once: well below what the client queues. */
-  private static final long APPEND_BYTES = 4 << 20;
-
-  /** What a record counts beside its bytes, so that the number of small ones is bounded too. */
-  private static final int RECORD_COST = 1 << 10;
+  private static final int ATTEMPTS = 5;
 
   private final GfsConnection connection;
   private final Gfs gfs;
+  private final Screen screen;
+  private String snapshot;
+
+  /** The snapshot, or empty if the live files are read. */
   private String root;
 
-  GfsBackup(GfsConnection connection) {
+  GfsBackup(GfsConnection connection, Screen screen) {
+    this.screen = screen;
     this.connection = connection;
     this.gfs = connection.gfs();
   }
@@ -53,8 +52,17 @@ final class GfsBackup implements FileService {
   @Override
   public void takeSnapshot(String name) {
     deleteSnapshot(name);
-    root = "/." + name;
-    await(gfs.snapshot("/", root));
+    snapshot = "/." + name;
+    try {
+      await(gfs.snapshot("/", snapshot));
+      root = snapshot;
+    } catch (GfsException e) {
+      screen.line(
+          "gfs: no snapshot ("
+              + e.getMessage()
+              + "), so each file is copied as of its own moment, and one that is renamed meanwhile may be missed");
+      root = "";
+    }
   }
 
   @Override
@@ -66,23 +74,70 @@ final class GfsBackup implements FileService {
 
   @Override
   public void walk(Visitor visitor) throws IOException {
-    walk(root, visitor);
+    walk(root.isEmpty() ? "/" : root, visitor);
   }
 
   private void walk(String folder, Visitor visitor) throws IOException {
-    List<FileStatus> page = await(gfs.list(folder, "", PAGE));
+    List<FileStatus> page = page(folder, "");
     while (!page.isEmpty()) {
       for (FileStatus file : page) {
-        if (!isScratch(file.path().substring(root.length()))) {
-          visitor.visit(() -> describe(file));
+        String path = file.path().substring(root.length());
+        if (!isScratch(path)) {
+          visitor.visit(
+              path,
+              () ->
+                  unlessDeleted(() -> root.isEmpty() ? describeLive(file) : describe(path, file)));
           if (file.kind() == FileKind.FOLDER) {
             walk(file.path(), visitor);
           }
         }
       }
       String last = GfsGlob.name(page.get(page.size() - 1));
-      page = page.size() < PAGE ? List.of() : await(gfs.list(folder, last, PAGE));
+      page = page.size() < PAGE ? List.of() : page(folder, last);
     }
+  }
+
+  private List<FileStatus> page(String folder, String after) {
+    return unlessDeleted(() -> await(gfs.list(folder, after, PAGE))).orElse(List.of());
+  }
+
+  private <T> Optional<T> unlessDeleted(Supplier<T> question) {
+    try {
+      return Optional.of(question.get());
+    } catch (GfsException e) {
+      if (root.isEmpty() && e.why() == Refusal.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** The chunks of a plain file never change. Only a snapshot ends the growth of one of records. */
+  private Found describeLive(FileStatus listed) {
+    String path = listed.path();
+    FileStatus file = listed;
+    for (int attempt = 0; attempt < ATTEMPTS && file.kind() != FileKind.RECORDS; attempt++) {
+      Found found = describe(path, file);
+      FileStatus now = file.chunks() == 0 ? file : await(gfs.stat(path));
+      if (now.equals(file)) {
+        return found;
+      }
+      file = now;
+    }
+    String copy = snapshot + "/" + Pieces.name(path);
+    await(gfs.snapshot(path, copy));
+    return describe(path, await(gfs.stat(copy)));
+  }
+
+  /**
+   * The id of the live file, by which a restore tells originals from their snapshots. Ours has
+   * numbered all files anew.
+   */
+  private long liveId(String path, FileStatus file) {
+    if (path.equals(file.path())) {
+      return file.fileId();
+    }
+    return new GfsGlob(gfs).stat(path).orElse(file).fileId();
   }
 
   /** Other backups' snapshots, and the files of running jobs, which no restored cluster knows. */
@@ -90,13 +145,13 @@ final class GfsBackup implements FileService {
     return path.startsWith("/." + BackupFolder.SNAPSHOT_PREFIX) || path.equals(JobPaths.ROOT);
   }
 
-  private Found describe(FileStatus file) {
+  private Found describe(String path, FileStatus file) {
     List<FileChunk> chunks = file.chunks() == 0 ? List.of() : await(gfs.locations(file.path()));
     List<Piece> pieces = chunks.stream().map(chunk -> piece(file, chunk)).toList();
     FileAttributes attributes = file.attributes();
     Entry entry =
         new Entry(
-            file.path().substring(root.length()),
+            path,
             switch (file.kind()) {
               case FOLDER -> Kind.FOLDER;
               case PLAIN -> Kind.FILE;
@@ -110,7 +165,7 @@ final class GfsBackup implements FileService {
             attributes.group(),
             file.replication(),
             file.chunkSize(),
-            null,
+            pieces.isEmpty() ? null : Long.toString(liveId(path, file)),
             pieces.stream().map(Piece::name).toList());
     return new Found(entry, pieces);
   }
@@ -150,67 +205,26 @@ final class GfsBackup implements FileService {
 
   @Override
   public void create(Entry entry, Pieces pieces) {
-    if (entry.kind() == Kind.FOLDER) {
-      await(gfs.mkdirs(entry.path()));
-      return;
+    switch (entry.kind()) {
+      case FOLDER -> await(gfs.mkdirs(entry.path()));
+      case RECORDS -> createTogether(List.of(entry), pieces);
+      default -> new GfsWriter(connection, pieces).writePlain(entry);
     }
-    Source<ByteString, ?> bytes =
-        Source.from(entry.pieces())
-            .flatMapConcat(
-                name -> StreamConverters.fromInputStream(() -> pieces.open(name), READ_BYTES));
-    String draft = entry.draftPath();
-    if (entry.kind() == Kind.FILE) {
-      WriteOptions options = new WriteOptions(true, entry.replication(), entry.chunkSize());
-      await(bytes.runWith(gfs.write(draft, options), connection.system()));
-    } else if (appendRecords(draft, bytes)) {
-      await(gfs.setReplication(draft, entry.replication()));
-    } else {
-      return; // Only a record makes a file of records.
-    }
-    setAttributes(draft, entry);
-    await(gfs.rename(draft, entry.path(), false));
   }
 
-  /** Returns whether there were any. */
-  private boolean appendRecords(String draft, Source<ByteString, ?> bytes) {
-    if (exists(draft)) {
-      await(gfs.deleteForGood(draft, false));
-    }
-    int header = Integer.BYTES;
-    await(
-        bytes
-            .via(Framing.lengthField(header, 0, header + RecordFormat.MOST, ByteOrder.BIG_ENDIAN))
-            .map(record -> record.drop(header))
-            .groupedWeighted(APPEND_BYTES, record -> (long) record.size() + RECORD_COST)
-            .mapAsync(1, records -> appendAll(draft, records).thenApply(none -> records.size()))
-            .run(connection.system()));
-    return exists(draft);
+  @Override
+  public long createFrom(List<Entry> bases, Entry entry, Pieces pieces) {
+    return new GfsWriter(connection, pieces).writePlain(entry, bases);
   }
 
-  private CompletableFuture<Void> appendAll(String path, List<ByteString> records) {
-    return CompletableFuture.allOf(
-        records.stream()
-            .map(record -> gfs.append(path, record).toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new));
+  @Override
+  public long createTogether(List<Entry> entries, Pieces pieces) {
+    return new GfsWriter(connection, pieces).writeRecords(entries);
   }
 
   @Override
   public void setAttributes(String path, Entry entry) {
-    if (!entry.owner().isEmpty() || !entry.group().isEmpty()) {
-      await(gfs.setOwner(path, orNull(entry.owner()), orNull(entry.group())));
-    }
-    if (entry.permission() >= 0) {
-      await(gfs.setPermission(path, entry.permission()));
-    }
-    await(gfs.setTimes(path, millis(entry.modified()), millis(entry.accessed())));
-  }
-
-  private static String orNull(String name) {
-    return name.isEmpty() ? null : name;
-  }
-
-  private static long millis(String time) {
-    return Instant.parse(time).toEpochMilli();
+    GfsWriter.setAttributes(gfs, path, entry);
   }
 
   @Override

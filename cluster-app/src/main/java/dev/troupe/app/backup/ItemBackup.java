@@ -20,7 +20,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,11 +50,6 @@ final class ItemBackup implements ServiceBackup {
   ItemBackup(Path file, Screen screen) {
     this.file = file;
     this.screen = screen;
-  }
-
-  @Override
-  public boolean exists() {
-    return Files.exists(file);
   }
 
   @Override

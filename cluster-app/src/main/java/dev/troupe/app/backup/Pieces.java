@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ record Pieces(Path folder) {
     return folder.resolve(name.substring(0, 2)).resolve(name);
   }
 
-  private static boolean isName(String text) {
+  static boolean isName(String text) {
     return text.length() == 32 && text.chars().allMatch(HexFormat::isHexDigit);
   }
 
@@ -67,13 +68,25 @@ record Pieces(Path folder) {
     return HexFormat.fromHexDigitsToLong(name, 0, 16);
   }
 
-  /** Deletes all other pieces, and what a killed backup has left of one. */
-  void keepOnly(LongStream shortNames) throws IOException {
-    long[] kept = shortNames.sorted().toArray();
+  /** Sorted, and each short name once. */
+  static long[] union(long[] some, LongStream more) {
+    long[] all = LongStream.concat(LongStream.of(some), more).sorted().toArray();
+    return IntStream.range(0, all.length)
+        .filter(i -> i == 0 || all[i] != all[i - 1])
+        .mapToLong(i -> all[i])
+        .toArray();
+  }
+
+  /**
+   * Takes sorted short names. Deletes all other pieces, and what a killed backup has left of one.
+   */
+  void keepOnly(long[] kept) throws IOException {
     for (Path group : list(folder)) {
       for (Path file : list(group)) {
         String name = file.getFileName().toString();
-        if (!isName(name) || Arrays.binarySearch(kept, shortName(name)) < 0) {
+        if (isName(name)
+            ? Arrays.binarySearch(kept, shortName(name)) < 0
+            : isName(name.replace(".part", ""))) {
           Files.delete(file);
         }
       }
@@ -81,6 +94,9 @@ record Pieces(Path folder) {
   }
 
   private static List<Path> list(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
     try (Stream<Path> all = Files.list(folder)) {
       return all.toList();
     }

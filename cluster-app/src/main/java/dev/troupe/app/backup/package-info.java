@@ -1,2 +1,2 @@
-/** The store, GFS and Frangipani to this machine's disk and back. */
+/** The services' data to this machine's disk and back. Begin at {@code FolderSave}. */
 package dev.troupe.app.backup;

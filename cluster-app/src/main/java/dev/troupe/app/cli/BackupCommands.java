@@ -6,7 +6,10 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Backup;
 import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.app.backup.FolderSave;
+import dev.troupe.app.backup.FormerFile;
 import dev.troupe.app.backup.Restore;
+import dev.troupe.app.backup.Selection;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.Json;
@@ -20,7 +23,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,6 +53,13 @@ final class BackupCommands {
         description = "Only these services of a folder: ${COMPLETION-CANDIDATES}.")
     List<Service> only = new ArrayList<>();
 
+    @Option(
+        names = "--auth",
+        paramLabel = "FILE",
+        description =
+            "A file with USER:PASSWORD of a super-user of ZooKeeper (default: the value of TROUPE_ZK_AUTH).")
+    Path authFile;
+
     @Option(names = "--json", description = "Print one JSON object and nothing else.")
     private boolean json;
 
@@ -62,7 +74,13 @@ final class BackupCommands {
         spec.commandLine().getOut().println(result.toPrettyString());
         spec.commandLine().getOut().flush();
       }
-      return ExitCode.OK;
+      return result.has("failed") ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    /** Tells of a failure after which the command goes on. */
+    void fail(Screen screen, String what, String why) {
+      result.withObject("/failed").put(what, why);
+      screen.line("troupe: " + (why.startsWith(what + ":") ? why : what + ": " + why));
     }
 
     Screen progress() {
@@ -95,12 +113,13 @@ final class BackupCommands {
     void restore(Path name, Restore restore) {
       try (StoreClient store = options.client()) {
         restore.into(store);
-        report(
-            name,
-            restore.header(),
-            String.format(
-                Locale.ROOT, "restored; the store has %,d now", (Long) store.read("DBSIZE")));
+        report(name, restore.header(), restored(store));
       }
+    }
+
+    static String restored(StoreClient store) {
+      return String.format(
+          Locale.ROOT, "restored; the store has %,d now", (Long) store.read("DBSIZE"));
     }
 
     void saved(Path name, Header header) throws IOException {
@@ -124,7 +143,7 @@ final class BackupCommands {
   @Command(
       name = "backup",
       description = {
-        "Copies the store, GFS and Frangipani while the cluster serves.",
+        "Copies the services' data while the cluster serves.",
         "Without --all or --only, FILE gets the store's keys, values and deadlines of one moment. "
             + "An existing backup is replaced only when the new one is whole."
       })
@@ -132,19 +151,71 @@ final class BackupCommands {
     @Option(
         names = "--all",
         description =
-            "FILE is a folder for the store, GFS, Frangipani, CRAQ and Aurora. "
-                + "A later backup into it copies only the files' new bytes.")
+            "FILE is a folder for the store, GFS, Frangipani, ZooKeeper, CRAQ and Aurora. "
+                + "Each backup adds a generation, and copies only the files' new bytes.")
     private boolean all;
+
+    @Option(
+        names = "--keep",
+        paramLabel = "N",
+        description =
+            "How many generations the folder keeps from now on (at first "
+                + FolderSave.USUAL_KEEP
+                + ").")
+    private Integer keep;
+
+    @Option(
+        names = "--force",
+        description = "Go on in another cluster's folder, or replace a file by an empty backup.")
+    private boolean force;
+
+    @Option(names = "--list", description = "Only list the folder's generations.")
+    private boolean list;
+
+    @Option(
+        names = "--verify",
+        description = "Only read all generations, and name what is damaged.")
+    private boolean verify;
+
+    @Option(names = "--delete", paramLabel = "N", description = "Only delete this generation.")
+    private Integer delete;
 
     @Override
     void work() throws IOException {
-      if (all || !only.isEmpty()) {
-        new FolderBackups(this, progress()).save();
-        return;
+      boolean toFolder = all || !only.isEmpty();
+      if (Stream.of(toFolder || force, list, verify, delete != null).filter(given -> given).count()
+          > 1) {
+        throw CommandFailure.usage("--list, --verify and --delete each stand alone");
+      } else if (keep != null && (keep < 1 || !toFolder)) {
+        throw CommandFailure.usage("--keep must be at least 1, and needs --all or --only");
       }
-      Path target = regularFile();
+      FolderBackups folder = new FolderBackups(this, progress());
+      if (list) {
+        folder.list();
+      } else if (verify) {
+        folder.verify();
+      } else if (delete != null) {
+        folder.delete(delete);
+      } else if (toFolder) {
+        folder.save(Optional.ofNullable(keep), force);
+      } else {
+        saveStore(regularFile(), progress());
+      }
+    }
+
+    private void saveStore(Path target, Screen screen) throws IOException {
+      Backup.Approval approval =
+          header -> {
+            if (!force) {
+              FormerFile.ofStore(target)
+                  .protect(
+                      header.keys(),
+                      options.isRemote() ? Optional.empty() : Optional.of(options.localCluster()),
+                      screen);
+            }
+          };
       try (StoreClient store = options.client()) {
-        saved(file, new Backup(store::read, progress()).to(target));
+        saved(file, new Backup(store::read, screen).to(target, approval));
       }
     }
   }
@@ -162,14 +233,32 @@ final class BackupCommands {
     @Option(names = "--resume", description = "Keep the files that are there, and add the others.")
     private boolean resume;
 
+    @Option(
+        names = "--generation",
+        paramLabel = "N",
+        description = "One of `backup --list` (default: the newest backup of each service).")
+    private Integer generation;
+
+    @Option(
+        names = "--path",
+        paramLabel = "PATH",
+        description = "Only this file, folder or znode, with all below it.")
+    private String path = "/";
+
+    @Option(names = "--to", paramLabel = "PATH", description = "Restore --path under this path.")
+    private String to;
+
     @Override
     void work() throws IOException {
+      Selection selection = new Selection(path, to == null ? path : to);
       if (Files.isDirectory(file)) {
-        new FolderBackups(this, progress()).load(check, resume);
+        new FolderBackups(this, progress())
+            .load(Optional.ofNullable(generation), selection, check, resume);
         return;
       }
-      if (resume || !only.isEmpty()) {
-        throw CommandFailure.usage("--only and --resume need the folder of a backup, not " + file);
+      if (resume || !only.isEmpty() || generation != null || !selection.equals(Selection.ALL)) {
+        throw CommandFailure.usage(
+            "--generation, --path, --only and --resume need the folder of a backup, not " + file);
       }
       try (FileChannel channel = FileChannel.open(regularFile())) {
         Restore restore = checked(file, channel);

@@ -18,6 +18,10 @@ final class ConfigOption {
       description = "Use the local node that runs with this configuration file.")
   private Path file;
 
+  Optional<Path> file() {
+    return Optional.ofNullable(file).map(Path::toAbsolutePath);
+  }
+
   /** The node of the file, with the others that it lists; nothing if no file was given. */
   Optional<KnownCluster> cluster(ClusterOptions others) {
     if (file != null && others.isGiven()) {

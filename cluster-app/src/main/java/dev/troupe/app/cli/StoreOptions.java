@@ -6,6 +6,7 @@ import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.kv.StoreClient;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeTls;
 import dev.troupe.app.ops.Place;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientTls;
@@ -74,7 +75,7 @@ final class StoreOptions {
   StoreClient client() {
     TimeLimit.check(timeoutSeconds, 1);
     Duration limit = Duration.ofSeconds(timeoutSeconds);
-    if (node != null && node.contains(":")) {
+    if (isRemote()) {
       Optional<KnownCluster> named = config.cluster(cluster);
       return new StoreClient(List.of(address(node)), password(named), tls(), limit);
     }
@@ -84,9 +85,14 @@ final class StoreOptions {
     return new StoreClient(endpoints(places), password(Optional.of(found)), tls(), limit);
   }
 
+  /** Whether the store is named by an address. */
+  boolean isRemote() {
+    return node != null && node.contains(":");
+  }
+
   /** The cluster of this machine; only the store can be reached by its address alone. */
   KnownCluster localCluster() {
-    if (node != null && node.contains(":")) {
+    if (isRemote()) {
       throw CommandFailure.usage(
           "--node HOST:PORT reaches only the store; for files, run this on a node's machine");
     }
@@ -119,7 +125,9 @@ final class StoreOptions {
 
   private Optional<ClientTls> tls() {
     if (trust.cacert == null) {
-      return trust.tls ? Optional.of(ClientTls.ofSystem()) : Optional.empty();
+      return trust.tls
+          ? Optional.of(ClientTls.ofSystem())
+          : config.file().flatMap(NodeTls::ofRedisPorts);
     }
     try {
       return Optional.of(ClientTls.trusting(trust.cacert));

@@ -3,12 +3,14 @@ package dev.troupe.app.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.backup.FormerFile;
 import dev.troupe.app.zk.Draft;
 import dev.troupe.app.zk.ZkAdmin;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -67,6 +69,9 @@ final class ZkAdminCommands {
     @Parameters(paramLabel = "FILE", description = "The backup, or - for standard output.")
     private Path file;
 
+    @Option(names = "--force", description = "Replace FILE even by an empty backup.")
+    private boolean force;
+
     @Override
     int work() throws IOException {
       if (file.toString().equals(STANDARD)) {
@@ -75,6 +80,9 @@ final class ZkAdminCommands {
       Path target = regular(file);
       try (Draft draft = new Draft(target.getParent())) {
         long znodes = fetch(draft);
+        if (!force) {
+          FormerFile.ofTree(target).protect(znodes, Optional.of(zk.localCluster()), screen());
+        }
         draft.keepAs(target);
         long bytes = Files.size(target);
         result.put("file", target.toString()).put("znodes", znodes).put("bytes", bytes);

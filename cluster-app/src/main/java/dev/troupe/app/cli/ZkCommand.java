@@ -3,6 +3,7 @@ package dev.troupe.app.cli;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.kv.Password;
+import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkLogin;
 import dev.troupe.app.zk.ZkNodes;
@@ -148,7 +149,11 @@ final class ZkCommand implements Runnable {
     if (servers != null) {
       throw CommandFailure.usage("this command needs a node of this machine, not --server");
     }
-    return new ZkNodes(cluster.require());
+    return new ZkNodes(localCluster());
+  }
+
+  KnownCluster localCluster() {
+    return cluster.require();
   }
 
   ZkConnection connect() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.VoterFolder;
 import dev.troupe.cluster.Directory;
 import dev.troupe.raft.RaftStatus;
 import java.time.Instant;
@@ -38,6 +39,7 @@ final class StatusJson {
     json.put("votes", settings.votes());
     json.set("cluster", cluster(node));
     if (settings.votes()) {
+      VoterFolder.read(settings.data()).ifPresent(folder -> folder.addTo(json));
       ObjectNode others = json.putObject(ClusterView.NON_VOTERS);
       NonVoterList.of(node.system())
           .current(node.cluster())

@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.VoterFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ final class VoterIds {
 
   /** A voter's own; empty while its disk cannot keep one. */
   static String ofVoter(Path data) {
-    Path own = data.resolve("voter-id");
+    Path own = data.resolve(VoterFolder.FILE);
     try {
       if (!Files.exists(own)) {
         Disk.replace(own, UUID.randomUUID() + "\n");

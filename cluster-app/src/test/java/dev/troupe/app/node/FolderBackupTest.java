@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.gfs.FileAttributes;
+import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -22,6 +24,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -36,15 +39,20 @@ import org.junit.jupiter.api.io.TempDir;
 class FolderBackupTest {
   private static final int CHUNK = 100_000;
 
+  private static final Path PEM =
+      Path.of("../foundation/net/src/test/resources/dev/troupe/net/tls").toAbsolutePath();
+
   @TempDir Path here;
   private Path data;
   private NodesInThisJvm nodes;
 
-  private void startAnew(String name) throws Exception {
+  private void startAnew(String name, String settings) throws Exception {
     stop();
     data = Files.createDirectory(here.resolve(name));
     NodesInThisJvm.configure(
-        data, "troupe.node.roles = [store, gfs, frangipani]\ntroupe.gfs.replication = 1");
+        data,
+        "troupe.node.roles = [store, gfs, frangipani, zookeeper, mapreduce]\ntroupe.gfs.replication = 1\n"
+            + settings);
     nodes = new NodesInThisJvm(data, 1, AllServices::start);
     nodes.remember();
   }
@@ -63,7 +71,7 @@ class FolderBackupTest {
     String[] words =
         Stream.concat(
                 Stream.of(line.split(" ")).map(word -> word.replace("~", here.toString())),
-                Stream.of("--data=" + data))
+                Stream.of(line.contains("--config") ? "--timeout=30" : "--data=" + data))
             .toArray(String[]::new);
     assertThat(
             TroupeCommand.commandLine()
@@ -119,6 +127,10 @@ class FolderBackupTest {
     for (String record : List.of("one", "", "two")) {
       await(gfs().append("/log", ByteString.fromString(record)));
     }
+    troupe(0, "zk create -p /app/config blue");
+    Files.writeString(Files.createDirectory(fs("/closed")).resolve("drop"), "secret");
+    Files.setPosixFilePermissions(fs("/closed/drop"), PosixFilePermissions.fromString("-w-------"));
+    Files.setPosixFilePermissions(fs("/closed"), Set.of());
     Files.createDirectory(fs("/dir"));
     Files.write(fs("/dir/file"), bytes(CHUNK));
     Files.writeString(fs("/dir/edited"), "before");
@@ -147,14 +159,14 @@ class FolderBackupTest {
 
   @Test
   void laterBackupsCopyOnlyWhatIsNewAndTheLastOneIsRestored() throws Exception {
-    startAnew("old");
+    startAnew("old", "");
     fill();
     JsonNode first = json("backup --all ~/bak");
     assertThat(first.at("/gfs/copiedBytes").asLong()).isGreaterThan(5 * CHUNK);
     assertThat(first.at("/frangipani/copiedBytes").asLong()).isBetween((long) CHUNK, 2L * CHUNK);
     assertThat(first.at("/store/keys").asLong()).isEqualTo(1);
-    assertThat(json("backup --all ~/bak").findValuesAsText("copiedBytes"))
-        .containsExactly("0", "0");
+    assertThat(json("backup --all ~/bak").findValuesAsText("copiedBytes")).startsWith("0", "0");
+    assertThat(first.path("leftOut").fieldNames()).toIterable().containsExactly("mapreduce");
 
     change();
     String leftOver = "troupe-backup-" + Files.readString(here.resolve("bak/troupe-backup"));
@@ -165,27 +177,223 @@ class FolderBackupTest {
     JsonNode third = json("backup --all ~/bak");
     assertThat(third.at("/gfs/copiedBytes").asLong()).isBetween(17L, 200L);
     assertThat(third.at("/frangipani/copiedBytes").asLong()).isBetween(6L, 100L);
-    assertThat(pieces("gfs")).hasSize(7);
-    assertThat(pieces("frangipani")).hasSize(3);
+    assertThat(pieces("gfs")).hasSize(10);
+    assertThat(pieces("frangipani")).hasSize(5);
     assertThat(troupe(0, "gfs ls /") + troupe(0, "fs snapshot list")).doesNotContain(leftOver);
     FileStatus large = await(gfs().stat("/moved/large"));
 
-    startAnew("new");
+    restoresOnePath();
+    keepsGenerations();
+    troupe(0, "backup ~/keys.bak");
+    troupe(0, "zk backup ~/tree.bak");
+    troupe(0, "backup --all ~/flat");
+    flatten();
+
+    startAnew("new", "");
+    anEmptyClusterReplacesNothing();
     refusesDamageAndFilesInTheWay();
     assertThat(troupe(0, "restore --resume ~/bak")).contains("the store has 1 now");
     assertGfsIsBack(large);
     assertFrangipaniIsBack();
+    assertThat(troupe(0, "zk ls /app")).contains("config");
+    backupsGoOnAfterTheRestore();
+  }
+
+  private List<String> generations(String folder) throws IOException {
+    return json("backup --list ~/" + folder).findValuesAsText("generation");
+  }
+
+  private void restoresOnePath() throws IOException {
+    assertThat(troupe(1, "restore ~/bak --path /gone")).contains("has no /gone");
+    assertThat(troupe(1, "restore ~/bak --generation 9")).contains("only [1, 2, 3]");
+    troupe(0, "restore ~/bak --generation 2 --path /in/empty");
+    assertThat(await(gfs().list("/in"))).hasSize(1);
+    troupe(0, "restore ~/bak --generation 1 --path /gone --to /in/back");
+    assertThat(await(gfs().readString("/in/back"))).isEqualTo("soon");
+    await(gfs().delete("/in", true));
+
+    assertThat(troupe(1, "restore ~/bak --path /dir/edited")).contains("already");
+    troupe(0, "restore ~/bak --generation 1 --path /dir/edited --to /dir/former");
+    assertThat(Files.readString(fs("/dir/former"))).isEqualTo("before");
+    for (String link : List.of("/hard", "/dir/file")) {
+      troupe(0, "restore ~/bak --to /alone --path " + link);
+      assertThat(Files.readAllBytes(fs("/alone"))).isEqualTo(bytes(CHUNK));
+      Files.delete(fs("/alone"));
+    }
+    syncFs();
+
+    assertThat(troupe(1, "restore ~/bak --path /app")).contains("zookeeper has 2");
+    troupe(0, "zk rm -r /app");
+    troupe(0, "restore ~/bak --path /app/config");
+  }
+
+  private void keepsGenerations() throws IOException {
+    try (FileChannel mark =
+        FileChannel.open(here.resolve("bak/troupe-backup"), StandardOpenOption.WRITE)) {
+      mark.lock();
+      assertThat(troupe(1, "backup --all ~/bak")).contains("another command");
+    }
+    Path killed = Files.createDirectories(here.resolve("bak/generations/4.part"));
+    Files.writeString(killed.resolve("craq.gz"), "half");
+    assertThat(generations("bak")).containsExactly("1", "2", "3");
+    troupe(0, "backup --all --keep 2 ~/bak");
+    assertThat(generations("bak")).containsExactly("3", "4");
+    assertThat(pieces("gfs")).hasSize(7);
+    troupe(0, "backup --delete 4 ~/bak");
+    assertThat(pieces("frangipani")).hasSize(4);
+    assertThat(troupe(1, "backup --delete 3 ~/bak")).contains("the only one");
+    troupe(0, "restore --check ~/bak/store.bak");
+  }
+
+  /** Leaves the layout of release 08f2418d. */
+  private void flatten() throws IOException {
+    for (String name :
+        List.of(
+            "generations",
+            "zookeeper.gz",
+            "gfs/files.json.gz.part",
+            "frangipani/files.json.gz.part")) {
+      Disk.deleteTree(here.resolve("flat").resolve(name));
+    }
+  }
+
+  private void anEmptyClusterReplacesNothing() throws IOException {
+    assertThat(troupe(1, "backup --all ~/bak")).contains("another cluster");
+    assertThat(troupe(1, "backup --all ~/flat")).contains("another cluster");
+    assertThat(troupe(1, "backup ~/keys.bak")).contains("has 1 keys");
+    assertThat(troupe(1, "zk backup ~/tree.bak")).contains("has 2 znodes");
+    assertThat(json("restore --check ~/flat").at("/gfs/files").asInt()).isEqualTo(3);
+    troupe(0, "backup --all --force --keep 1 ~/flat");
+    troupe(0, "backup --all ~/flat");
+    assertThat(generations("flat")).containsExactly("1", "3");
+    assertThat(json("restore --check --generation 1 ~/flat").at("/gfs/files").asInt()).isEqualTo(3);
+  }
+
+  private void backupsGoOnAfterTheRestore() throws IOException {
+    troupe(0, "backup --all --keep 1 ~/bak");
+    assertThat(troupe(0, "backup --verify ~/bak").lines())
+        .containsExactly("generation 3: undamaged", "generation 4: undamaged");
+    troupe(0, "backup ~/keys.bak");
+    troupe(0, "backup ~/keys.bak");
+    assertThat(here.toFile().list()).filteredOn(name -> name.startsWith("keys.bak")).hasSize(2);
+  }
+
+  @Test
+  void snapshotsStaySharedAndAFailureCostsOnlyItsOwnData() throws Exception {
+    startAnew(
+        "node",
+        """
+        troupe.gfs { chunk-size = 64 KiB, master.files = 200 }
+        troupe.node.tls { certificate = "%1$s/ec.pem", key = "%1$s/ec.key", ca = "%1$s/ca.pem" }
+        troupe.node.redis-tls.required = on
+        """
+            .formatted(PEM));
+    restoresSnapshots();
+    takesTlsFromTheConfiguration();
+    goesOnAfterFailures();
+  }
+
+  private List<String> handles(String path) {
+    return await(gfs().locations(path)).stream().map(FileChunk::handle).toList();
+  }
+
+  private List<ByteString> contents(String folder) {
+    return await(
+        gfs()
+            .records(folder + "/log")
+            .concat(
+                gfs()
+                    .read(folder + "/large")
+                    .fold(ByteString.emptyByteString(), ByteString::concat))
+            .runWith(Sink.<ByteString>seq(), nodes.system(0)));
+  }
+
+  private void restoresSnapshots() throws IOException {
+    Files.write(here.resolve("large"), bytes(2 * CHUNK + 7));
+    troupe(0, "gfs put --chunk-size " + CHUNK + " ~/large /live/large");
+    List<String> folders = List.of("/a", "/b", "/live");
+    for (String folder : folders) {
+      for (int i = 0; i < 9; i++) {
+        await(gfs().append("/live/log", ByteString.fromArray(bytes(15_000 + i))));
+      }
+      await(gfs().writeString("/live/replaced", folder));
+      if (!folder.equals("/live")) {
+        await(gfs().snapshot("/live", folder));
+        troupe(0, "gfs append ~/large /live/large");
+      }
+    }
+    await(gfs().setOwner("/live/large", "ann", null));
+    List<List<ByteString>> before = folders.stream().map(this::contents).toList();
+    troupe(0, "backup --only gfs ~/bak");
+    folders.forEach(folder -> await(gfs().deleteForGood(folder, true)));
+
+    troupe(0, "restore ~/bak");
+    assertThat(folders.stream().map(this::contents)).isEqualTo(before);
+    for (String copy : List.of("/a", "/b")) {
+      assertThat(handles(copy + "/large"))
+          .filteredOn(it -> !handles("/live/large").contains(it))
+          .hasSize(1);
+      // The chunk at which a file of records branches off is copied too.
+      assertThat(handles(copy + "/log"))
+          .hasSizeGreaterThan(2)
+          .filteredOn(it -> !handles("/live/log").contains(it))
+          .hasSizeLessThanOrEqualTo(2);
+    }
+    assertThat(await(gfs().stat("/a/large")).attributes().owner()).isEmpty();
+    long lastLive =
+        await(gfs().list("/live")).stream().mapToLong(FileStatus::fileId).max().orElseThrow();
+    assertThat(await(gfs().list("/a"))).hasSize(3).allMatch(file -> file.fileId() > lastLive);
+
+    await(gfs().writeString("/live/large", "x".repeat(3 * (2 * CHUNK + 7))));
+    await(gfs().deleteForGood("/a", true));
+    troupe(0, "restore --resume ~/bak");
+    assertThat(contents("/a")).as("with the original replaced").isEqualTo(before.get(0));
+  }
+
+  /**
+   * On loopback the node takes plain connections too, so only distrust shows that TLS is spoken.
+   */
+  private void takesTlsFromTheConfiguration() throws IOException {
+    Path own = nodes.places().get(0).configFile();
+    troupe(0, "backup ~/keys.bak --config " + own);
+    String other =
+        "include file(\"%s\")\ntroupe.node.tls.ca = \"%s/other-ca.pem\"\n".formatted(own, PEM);
+    Files.writeString(here.resolve("other.conf"), other);
+    assertThat(troupe(1, "backup ~/keys.bak --config ~/other.conf")).contains("is not trusted");
+    Files.writeString(
+        here.resolve("other.conf"),
+        other + "troupe.node.redis-tls.certificate = \"" + PEM + "/ec.pem\"");
+    troupe(0, "backup ~/keys.bak --config ~/other.conf");
+  }
+
+  private void goesOnAfterFailures() throws IOException {
+    for (int i = 0; i < 80; i++) { // too many names for a snapshot
+      await(gfs().mkdirs("/many/" + i));
+    }
+    troupe(0, "kv put key value");
+    Files.writeString(
+        Files.createDirectories(here.resolve("bak/frangipani")).resolve("pieces"), "in the way");
+    Files.writeString(fs("/file"), "text");
+    syncFs();
+    assertThat(troupe(1, "backup --all ~/bak")).contains("troupe: frangipani:", "gfs: no snapshot");
+    assertThat(troupe(0, "backup --list ~/bak"))
+        .contains("gfs 9 files; frangipani FAILED; store 1 keys; zookeeper 0 znodes");
+    assertThat(troupe(1, "restore --check ~/bak")).contains("its backup had failed");
+    troupe(0, "restore ~/bak --path /live --to /again");
+    assertThat(contents("/again")).isEqualTo(contents("/live"));
   }
 
   private void refusesDamageAndFilesInTheWay() throws IOException {
     assertThat(troupe(2, "backup --all ~")).contains("neither an empty folder");
-    assertThat(troupe(0, "restore --check ~/bak").lines()).hasSize(3);
-    for (Path file : List.of(pieces("frangipani").get(0), here.resolve("bak/gfs/files.json.gz"))) {
+    assertThat(troupe(0, "restore --check ~/bak").lines()).hasSize(4);
+    for (Path file :
+        List.of(pieces("frangipani").get(0), here.resolve("bak/generations/3/gfs/files.json.gz"))) {
       byte[] good = Files.readAllBytes(file);
       byte[] bad = good.clone();
       bad[bad.length - 6] ^= 1;
       Files.write(file, bad);
       assertThat(troupe(1, "restore ~/bak")).contains(file.toString(), "nothing was written");
+      assertThat(troupe(1, "backup --verify ~/bak")).contains(file.toString(), "generation 3");
       Files.write(file, good);
     }
     Files.createDirectory(fs("/dir"));
@@ -217,6 +425,11 @@ class FolderBackupTest {
   }
 
   private void assertFrangipaniIsBack() throws IOException {
+    assertThat(Files.getPosixFilePermissions(fs("/closed"))).isEmpty();
+    Files.setPosixFilePermissions(fs("/closed"), PosixFilePermissions.fromString("rwx------"));
+    assertThat(Files.isReadable(fs("/closed/drop"))).isFalse();
+    Files.setPosixFilePermissions(fs("/closed/drop"), PosixFilePermissions.fromString("r--------"));
+    assertThat(Files.readString(fs("/closed/drop"))).isEqualTo("secret");
     assertThat(Files.readAllBytes(fs("/soft"))).isEqualTo(bytes(CHUNK));
     assertThat(Files.isSymbolicLink(fs("/soft"))).isTrue();
     assertThat(Files.isSameFile(fs("/hard"), fs("/dir/file"))).isTrue();

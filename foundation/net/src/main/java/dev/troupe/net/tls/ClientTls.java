@@ -5,12 +5,17 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The client's side of a {@link ClientPortTls}. */
 public final class ClientTls {
@@ -29,7 +34,20 @@ public final class ClientTls {
 
   /** Trusts every certificate of the authorities in a PEM file, as redis-cli does. */
   public static ClientTls trusting(Path ca) throws BadTlsFile {
-    TrustManager trust = PeerTrust.path(Certificates.in(ca, BadTlsFile.Part.CA));
+    return trusting(Optional.of(ca), Optional.empty());
+  }
+
+  /** Also trusts the first certificate of a server's file, but not its issuers. */
+  @InternalApi
+  public static ClientTls trusting(Optional<Path> ca, Optional<Path> server) throws BadTlsFile {
+    List<X509Certificate> trusted = new ArrayList<>();
+    if (ca.isPresent()) {
+      trusted.addAll(Certificates.in(ca.get(), BadTlsFile.Part.CA));
+    }
+    if (server.isPresent()) {
+      trusted.add(Certificates.in(server.get(), BadTlsFile.Part.CERTIFICATE).get(0));
+    }
+    TrustManager trust = PeerTrust.path(trusted);
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, new TrustManager[] {trust}, null);

@@ -1,0 +1,133 @@
+package dev.troupe.app.backup;
+
+import dev.troupe.app.Parallel;
+import dev.troupe.app.Screen;
+import dev.troupe.app.backup.BackupFolder.Report;
+import dev.troupe.app.backup.Entry.Kind;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Writes files back: the live ones first, and then the snapshots, which share their chunks. */
+final class FileRestore {
+  private static final Parallel PARALLEL = new Parallel(8);
+
+  private final SelectedFiles files;
+  private final Pieces pieces;
+  private final FileService service;
+  private final boolean resume;
+  private final FileCount count;
+  private final Deque<Entry> folders = new ArrayDeque<>();
+
+  /** With {@code resume}, files that are there stay. */
+  FileRestore(
+      SelectedFiles files, Pieces pieces, FileService service, boolean resume, Screen screen) {
+    this.files = files;
+    this.pieces = pieces;
+    this.service = service;
+    this.resume = resume;
+    this.count = new FileCount(screen);
+  }
+
+  Report run() throws IOException {
+    for (Entry parent : files.parents()) {
+      if (!service.exists(parent.path())) {
+        service.create(parent, pieces);
+        folders.push(parent);
+      }
+    }
+    SharedFiles shared = new SharedFiles(files);
+    Instant taken = restoreEach(it -> !shared.shares(it) && !shared.isInSnapshot(it));
+    forGroups(
+        shared, it -> !shared.isInSnapshot(it) && it.kind() != Kind.RECORDS, this::restoreOriginal);
+    forGroups(shared, it -> it.kind() == Kind.RECORDS, this::restoreRecords);
+    restoreEach(it -> !shared.shares(it) && shared.isInSnapshot(it));
+    forGroups(
+        shared, it -> shared.isInSnapshot(it) && it.kind() != Kind.RECORDS, this::restoreOriginal);
+    forGroups(shared, it -> it.kind() != Kind.RECORDS, this::restoreCopies);
+    // Last, and the inner ones first: filling a folder changes its time.
+    folders.forEach(folder -> service.setAttributes(folder.path(), folder));
+    return count.report(taken, 0);
+  }
+
+  private Instant restoreEach(Predicate<Entry> wanted) throws IOException {
+    return files.read(
+        all -> {
+          List<Entry> batch = all.stream().filter(wanted).toList();
+          for (Entry folder : only(batch, Kind.FOLDER)) {
+            folders.push(restore(folder));
+          }
+          PARALLEL.map(
+              only(batch, Kind.FILE, Kind.RECORDS, Kind.LINK), Entry::length, this::restore);
+          PARALLEL.map(only(batch, Kind.HARD_LINK), Entry::length, this::restore);
+        });
+  }
+
+  private static List<Entry> only(List<Entry> batch, Kind... kinds) {
+    return batch.stream().filter(entry -> List.of(kinds).contains(entry.kind())).toList();
+  }
+
+  private static void forGroups(
+      SharedFiles shared, Predicate<Entry> original, FileList.Batches work) throws IOException {
+    shared.read(
+        groups ->
+            PARALLEL.map(
+                groups.stream().filter(group -> original.test(group.get(0))).toList(),
+                group -> group.get(0).length(),
+                group -> {
+                  work.take(group);
+                  return group;
+                }));
+  }
+
+  private boolean isMissing(Entry entry) {
+    return !entry.path().equals("/") && !(resume && service.exists(entry.path()));
+  }
+
+  private Entry restore(Entry entry) throws IOException {
+    if (isMissing(entry)) {
+      service.create(entry, pieces);
+      count.copied(entry.length());
+    }
+    count.add(entry);
+    return entry;
+  }
+
+  private void restoreOriginal(List<Entry> group) throws IOException {
+    restore(group.get(0));
+  }
+
+  /** A file of records cannot be shortened, so its snapshots branch off while it is written. */
+  private void restoreRecords(List<Entry> group) throws IOException {
+    List<Entry> missing = group.stream().filter(this::isMissing).toList();
+    if (!missing.isEmpty()) {
+      count.copied(service.createTogether(missing, pieces));
+    }
+    group.forEach(count::add);
+  }
+
+  /** In the order of their pieces, no earlier copy has more in common with one than the last. */
+  private void restoreCopies(List<Entry> group) throws IOException {
+    Entry original = group.get(0);
+    Entry last = original;
+    for (Entry copy :
+        group.stream()
+            .skip(1)
+            .sorted(Comparator.comparing(it -> String.join("", it.pieces())))
+            .toList()) {
+      if (isMissing(copy)) {
+        List<Entry> bases =
+            copy.piecesInCommon(last) > copy.piecesInCommon(original)
+                ? List.of(last, original)
+                : List.of(original, last);
+        count.copied(service.createFrom(bases, copy, pieces));
+      }
+      count.add(copy);
+      last = copy;
+    }
+  }
+}

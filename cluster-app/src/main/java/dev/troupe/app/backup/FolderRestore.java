@@ -1,0 +1,151 @@
+package dev.troupe.app.backup;
+
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.backup.BackupFolder.Report;
+import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.frangipani.FrangipaniException;
+import dev.troupe.gfs.GfsException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
+
+/** One run of {@code restore} from a folder. It checks everything before it writes anything. */
+@InternalApi
+public final class FolderRestore {
+  private final BackupFolder folder;
+  private final Selection selection;
+  private final Outcome outcome;
+  private final Map<Service, Generation> sources = new EnumMap<>(Service.class);
+  private final Map<Service, Report> checked = new EnumMap<>(Service.class);
+  private final boolean whole;
+
+  /**
+   * Chooses what to restore, and reads it.
+   *
+   * @param number of a generation; empty for the newest backup of each service
+   * @param only empty for all services
+   * @throws CommandFailure if it is missing or damaged
+   */
+  public FolderRestore(
+      BackupFolder folder,
+      Optional<Integer> number,
+      List<Service> only,
+      Selection selection,
+      Outcome outcome)
+      throws IOException {
+    this.folder = folder;
+    this.selection = selection;
+    this.outcome = outcome;
+    Generations generations = folder.generations();
+    List<Generation> all =
+        number.isPresent() ? List.of(generations.get(number.get())) : generations.all();
+    all.forEach(generation -> generation.services().forEach(it -> sources.put(it, generation)));
+    if (sources.isEmpty() || !sources.keySet().containsAll(only)) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          number.map(it -> "generation " + it + " of ").orElse("")
+              + generations.top()
+              + " has only these finished backups: "
+              + sources.keySet());
+    }
+    whole = selection.isAll() && (only.isEmpty() || only.containsAll(sources.keySet()));
+    sources.keySet().removeIf(service -> !only.isEmpty() && !only.contains(service));
+    if (!selection.isAll()) {
+      keepServiceOfPath();
+    } else if (only.isEmpty()) {
+      all.get(all.size() - 1).manifest().ifPresent(this::nameMissing);
+    }
+    sources.keySet().forEach(service -> checked.put(service, part(service).check()));
+  }
+
+  private void nameMissing(Manifest newest) {
+    for (Service service : Service.values()) {
+      String why = newest.failed().get(service.toString());
+      if (why != null && !sources.containsKey(service)) {
+        outcome.failed(service.toString(), "its backup had failed: " + why);
+      }
+    }
+  }
+
+  private void keepServiceOfPath() throws IOException {
+    for (Service service : List.copyOf(sources.keySet())) {
+      if (!part(service).hasSelected()) {
+        sources.remove(service);
+      }
+    }
+    if (sources.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "the backup has no " + selection.path() + "; --generation names an older one");
+    } else if (sources.size() > 1) {
+      throw CommandFailure.usage(
+          selection.path() + " is in " + sources.keySet() + "; choose one with --only");
+    }
+  }
+
+  private ServiceBackup part(Service service) {
+    return folder.part(service, sources.get(service).folder(), selection);
+  }
+
+  public boolean isOfStoreAlone() {
+    return sources.keySet().equals(Set.of(Service.STORE));
+  }
+
+  public void reportCheck() {
+    checked.forEach(this::report);
+  }
+
+  private void report(Service service, Report report) {
+    Generation source = sources.get(service);
+    outcome.done(service, source.number(), report);
+    if (checked.get(service).lacking() > 0) {
+      outcome.failed(
+          service.toString(),
+          "generation %s lacks %s of its files; `restore --resume --path PATH --generation N` takes them from an older one"
+              .formatted(source.number(), checked.get(service).lacking()));
+    }
+  }
+
+  /** With {@code resume}, data that are there stay. The store comes last, as it cannot resume. */
+  public void into(LiveCluster cluster, boolean resume) throws IOException {
+    List<Service> services = new ArrayList<>();
+    for (Service service : sources.keySet()) {
+      if (whole && !cluster.offers(service) && checked.get(service).files() == 0) {
+        outcome.leftOut(service.toString(), "its backup is empty, and no node has this role");
+      } else {
+        services.add(service);
+      }
+    }
+    services.sort(Comparator.comparing(service -> service == Service.STORE));
+    for (Service service : services) {
+      if (!resume || service == Service.STORE) {
+        explained(service, () -> part(service).requireFree(cluster.known()));
+      }
+    }
+    for (Service service : services) {
+      explained(service, () -> report(service, part(service).restore(cluster.known(), resume)));
+    }
+    if (whole) {
+      folder.addSuccessor(cluster);
+    }
+  }
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  private static void explained(Service service, Work work) throws IOException {
+    try {
+      work.run();
+    } catch (GfsException | FrangipaniException e) {
+      throw new CommandFailure(ExitCode.FAILED, service + ": " + e.getMessage(), e);
+    }
+  }
+}

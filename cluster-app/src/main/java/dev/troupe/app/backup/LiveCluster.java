@@ -1,0 +1,79 @@
+package dev.troupe.app.backup;
+
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.backup.BackupFolder.Service;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.StatusClient;
+import dev.troupe.app.ops.VoterFolder;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The running cluster, as its nodes describe it. It is known by its voters' folders: disks are
+ * replaced one at a time, so it shares one of them with the cluster of its last backup.
+ *
+ * @param roles of the nodes that answer
+ * @param silent the names of the other nodes
+ */
+@InternalApi
+public record LiveCluster(
+    KnownCluster known, Set<VoterFolder> voters, Set<String> roles, List<String> silent) {
+
+  /** Ends the command if no node answers. */
+  public static LiveCluster ask(KnownCluster known) {
+    Set<VoterFolder> voters = new HashSet<>();
+    Set<String> roles = new TreeSet<>();
+    List<String> silent = new ArrayList<>();
+    List<NodeView> nodes = new StatusClient().ask(known);
+    for (NodeView node : nodes) {
+      node.status().flatMap(VoterFolder::in).ifPresent(voters::add);
+      node.services().fieldNames().forEachRemaining(roles::add);
+      if (!node.reachable()) {
+        silent.add(node.place().name());
+      }
+    }
+    roles.remove("masters"); // their journal has the metadata of the other services
+    if (silent.size() == nodes.size()) {
+      throw new CommandFailure(
+          ExitCode.NOBODY, "no node of the cluster in " + known.data() + " answers");
+    }
+    if (voters.isEmpty()) { // nodes that are not upgraded yet
+      known.places().forEach(place -> VoterFolder.read(place.data()).ifPresent(voters::add));
+    }
+    return new LiveCluster(known, voters, roles, silent);
+  }
+
+  /** One of which the command knows only the address of a Redis port. */
+  public static LiveCluster ofRemoteStore() {
+    KnownCluster nowhere = new KnownCluster(Path.of(""), List.of(), Optional.empty());
+    return new LiveCluster(
+        nowhere, Set.of(), new TreeSet<>(Set.of(Service.STORE.toString())), List.of());
+  }
+
+  List<String> ids() {
+    return voters.stream().map(VoterFolder::id).sorted().toList();
+  }
+
+  boolean hasOneOf(List<String> ids) {
+    return !Collections.disjoint(ids(), ids);
+  }
+
+  /** Whether all voters' folders are younger, so that a backup of that time is another's. */
+  boolean beganAfter(Instant time) {
+    return !voters.isEmpty() && voters.stream().allMatch(it -> it.made().isAfter(time));
+  }
+
+  boolean offers(Service service) {
+    return roles.contains(service.toString());
+  }
+}

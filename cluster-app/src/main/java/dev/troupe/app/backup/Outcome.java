@@ -1,0 +1,17 @@
+package dev.troupe.app.backup;
+
+import dev.troupe.app.backup.BackupFolder.Report;
+import dev.troupe.app.backup.BackupFolder.Service;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Hears what a command has done, service by service. */
+@InternalApi
+public interface Outcome {
+  void done(Service service, int generation, Report report);
+
+  /** No failure, but the user must know. */
+  void leftOut(String service, String why);
+
+  /** The command goes on, and then exits with 1. */
+  void failed(String what, String why);
+}
