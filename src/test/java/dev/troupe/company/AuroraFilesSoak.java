@@ -23,7 +23,8 @@ class AuroraFilesSoak {
       troupe.journal {
         segment-bytes = 8 MiB, write-buffer-bytes = 4 MiB, min-free-bytes = 24 MiB, reserve-bytes = 8 MiB
       }
-      troupe.aurora.volume { kept-free = 64 MiB, write-buffer-bytes = 4 MiB, merge-every = 2 s }
+      troupe.disk.kept-free = 64 MiB
+      troupe.aurora.volume { write-buffer-bytes = 4 MiB, merge-every = 2 s }
       """;
 
   private static final String ENDLESS =

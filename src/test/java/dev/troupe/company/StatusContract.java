@@ -40,7 +40,7 @@ final class StatusContract {
   }
 
   private static void assertNode(JsonNode node) {
-    assertKeys(node, "name", "pid", "data", "ports", "reachable", "groups", "services");
+    assertKeys(node, "name", "pid", "data", "ports", "reachable", "groups", "services", "disks");
     assertThat(node.path("name").isTextual()).as("name of %s", node).isTrue();
     assertThat(node.path("data").isTextual()).as("data of %s", node).isTrue();
     assertThat(node.path("reachable").isBoolean()).as("reachable of %s", node).isTrue();

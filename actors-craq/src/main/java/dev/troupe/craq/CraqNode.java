@@ -4,6 +4,8 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.journal.budget.DiskAccount;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -63,10 +65,12 @@ public final class CraqNode implements Extension {
             MASTERS_ROLE,
             Manager.NAME,
             run -> Manager.create(host.on(run.network()), isSuspected)));
+    DiskAccount account =
+        DiskBudget.of(system).forData(ROLE, node.folder(ROLE), settings.keptFree());
     client =
         CraqClient.start(
             host,
-            () -> RocksStore.open(node.folder(ROLE), settings),
+            () -> RocksStore.open(node.folder(ROLE), settings, account),
             new CraqClient.Spawner() {
               @Override
               public <M> ActorRef<M> spawn(Behavior<M> behavior, String name) {

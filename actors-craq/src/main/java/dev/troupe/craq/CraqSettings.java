@@ -68,7 +68,7 @@ public record CraqSettings(
         config.bytes("max-pending-bytes", 2 * MIB, 48 * MIB),
         config.bytes("cache-bytes", MIB, Long.MAX_VALUE),
         config.bytes("write-buffer-bytes", 4096, 1024 * MIB),
-        config.bytes("kept-free", 0, Long.MAX_VALUE),
+        config.keptFree("kept-free"),
         config.text("journal-plugin"));
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.craq;
 import dev.troupe.craq.Store.Durability;
 import dev.troupe.craq.Store.Row;
 import dev.troupe.journal.RocksRows;
+import dev.troupe.journal.budget.DiskAccount;
 import java.nio.file.Path;
 import java.util.List;
 import org.rocksdb.FlushOptions;
@@ -28,6 +29,12 @@ final class RocksStore extends RocksRows implements Store {
 
   static Store open(Path folder, CraqSettings settings) {
     return new RocksStore(folder, settings);
+  }
+
+  static Store open(Path folder, CraqSettings settings, DiskAccount account) {
+    RocksStore store = new RocksStore(folder, settings);
+    store.keepWithin(account);
+    return store;
   }
 
   @Override

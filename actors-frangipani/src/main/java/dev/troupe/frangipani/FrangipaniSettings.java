@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.frangipani.lock.LockSettings;
 import dev.troupe.frangipani.petal.PetalSettings;
+import dev.troupe.net.CheckedConfig;
 import java.time.Duration;
 
 /** The typed view of {@code troupe.frangipani}. */
@@ -91,7 +92,7 @@ public record FrangipaniSettings(
         heartbeat,
         petal.time("down-after", heartbeat.multipliedBy(3)),
         petal.time("replace-after"),
-        petal.bytes("kept-free", 0),
+        new CheckedConfig(petal.config(), "troupe.frangipani.petal").keptFree("kept-free"),
         journal,
         snapshots,
         scrubPeriod);

@@ -137,7 +137,7 @@ public record ChunkServerSettings(
         config.duration("heartbeat"),
         config.text("chunkserver.rack"),
         config.bytes("chunkserver.memory", LEAST_MEMORY, Long.MAX_VALUE),
-        config.bytes("chunkserver.kept-free", 0, Long.MAX_VALUE),
+        config.keptFree("chunkserver.kept-free"),
         config.count("chunkserver.open-files", 16, Integer.MAX_VALUE),
         config.duration("chunkserver.data-kept"),
         repeat,

@@ -37,7 +37,7 @@ final class ChunkServerWorld {
 
   /** Why nothing can be written. */
   static final String FULL =
-      "the disk has no more left than troupe.gfs.chunkserver.kept-free keeps free";
+      "the disk has no room for GFS; see troupe.disk.kept-free and troupe.disk.max-bytes";
 
   /** How many mutations are remembered, for clients that repeat themselves; some seconds' worth. */
   private static final int MOST_MUTATED = 16_384;

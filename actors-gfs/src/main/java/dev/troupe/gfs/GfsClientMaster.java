@@ -165,7 +165,7 @@ final class GfsClientMaster {
       } else if (!(answer instanceof Refused refused)) {
         open.remove(id);
         onAnswer.accept(answer);
-      } else if (GfsClientRules.passes(refused.why())) {
+      } else if (!GfsClientRules.isFinal(refused)) {
         refusal = refused;
         heard = true;
         calls.await(id, world.settings().pause(), this);

@@ -12,7 +12,17 @@ import java.util.stream.Collectors;
 /** What a client decides. */
 final class GfsClientRules {
 
+  /**
+   * Begins the text of a {@code NO_ROOM} for which no writer should wait. Earlier releases read no
+   * further component of a refusal, and no further kind.
+   */
+  static final String FULL = "GFS is full: ";
+
   private GfsClientRules() {}
+
+  static boolean isFinal(Refused refused) {
+    return !passes(refused.why()) || refused.text().startsWith(FULL);
+  }
 
   /** Whether a request that was refused so may succeed a little later, without a change. */
   static boolean passes(Refusal why) {

@@ -136,6 +136,15 @@ final class MasterDeletions {
     return count;
   }
 
+  /**
+   * An upload that was given up has no readers to wait for. It may be what has filled the disks.
+   */
+  private boolean isInTheWay(MasterFile file) {
+    return file.kind() == FileKind.PLAIN
+        && file.length() == 0
+        && GarbageRules.lackRoom(servers.all(), settings);
+  }
+
   private void forget(MasterTurn turn) {
     List<Long> old = new ArrayList<>();
     List<Long> handles = new ArrayList<>();
@@ -147,7 +156,8 @@ final class MasterDeletions {
         }
       } else if (handles.size() < 10 * PART
           && turn.state().snapshot() == null // It may have yet to copy the file.
-          && GarbageRules.isForgotten(file.deletedMillis(), settings, turn.millis())) {
+          && (GarbageRules.isForgotten(file.deletedMillis(), settings, turn.millis())
+              || isInTheWay(file))) {
         old.add(file.id());
         handles.addAll(file.chunks());
       }

@@ -59,6 +59,7 @@ final class MasterDesk {
   private final MasterRevocations revocations;
   private final MasterRoom room;
   private final MasterDeletions deletions;
+  private final MasterCapacity capacity;
   private final MasterWriters writers;
   private final MasterCopyOnWrite copyOnWrite;
   private final MasterSnapshots snapshots;
@@ -87,6 +88,7 @@ final class MasterDesk {
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.snapshots = new MasterSnapshots(settings);
     this.room = new MasterRoom(settings);
+    this.capacity = new MasterCapacity(settings, servers, locations);
     this.deletions = new MasterDeletions(settings, servers, locations, garbage, room, sinceNanos);
     this.writers = new MasterWriters(settings, sinceNanos);
     this.copyOnWrite = new MasterCopyOnWrite(settings, servers, locations, self, random);
@@ -146,6 +148,7 @@ final class MasterDesk {
       }
       Optional<Refused> notNow =
           room.refusal(turn.state(), request.id(), decision.events())
+              .map(full -> MasterCapacity.ofNames(turn.state(), full))
               .or(() -> stopWriters(turn, request.id(), decision.events()));
       if (notNow.isPresent()) {
         // Not in the operation log: the client asks again, and it may be possible then.
@@ -288,6 +291,11 @@ final class MasterDesk {
     if (file.isDraft()) {
       draftUsed(turn, file);
     }
+    Optional<Refused> noRoom = capacity.refusal(turn, ask, file);
+    if (noRoom.isPresent()) {
+      turn.send(ask.replyTo(), noRoom.get());
+      return;
+    }
     if (SnapshotRules.needsCopy(file) && ask.chunk() == file.chunks().size() - 1) {
       copyOnWrite.ask(turn, ask, file);
       return;
@@ -295,7 +303,7 @@ final class MasterDesk {
     if (ask.chunk() == file.chunks().size()) {
       Optional<Refused> full = room.refusalOfChunk(turn.state(), ask.id());
       if (full.isPresent()) {
-        turn.send(ask.replyTo(), full.get());
+        turn.send(ask.replyTo(), MasterCapacity.ofNames(turn.state(), full.get()));
         return;
       }
       turn.record(new GfsEvent.ChunkAdded(file.id(), turn.state().nextHandle()));
@@ -305,7 +313,7 @@ final class MasterDesk {
     NewVersion moving = chunks.moving(chunk.handle());
     if (leases.ask(turn, ask, chunk)) {
       if (moving == null) {
-        beginForLease(turn, chunk, file);
+        beginForLease(turn, chunk, file, capacity.fullHolders(ask, chunk, file));
       } else {
         moving.forLease = true;
       }
@@ -313,8 +321,13 @@ final class MasterDesk {
   }
 
   private void beginForLease(MasterTurn turn, MasterChunk chunk, MasterFile file) {
+    beginForLease(turn, chunk, file, Set.of());
+  }
+
+  private void beginForLease(
+      MasterTurn turn, MasterChunk chunk, MasterFile file, Set<String> without) {
     if (locations.mayBegin(turn, chunk, file)) {
-      chunks.begin(turn, chunk, List.of(), true);
+      chunks.begin(turn, chunk, without, List.of(), true);
     }
   }
 
@@ -430,7 +443,9 @@ final class MasterDesk {
     copies.tick(turn);
     retirements.tick(turn);
     balance.tick(turn);
+    int before = turn.state().chunks().size();
     deletions.tick(turn);
+    capacity.tick(turn, turn.state().chunks().size() < before);
     garbage.tick(turn);
   }
 }

@@ -3,8 +3,11 @@ package dev.troupe.shards;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.PortBinding;
+import dev.troupe.cluster.QuorumRoom;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.Raft;
@@ -73,6 +76,20 @@ public final class StoreNode implements Extension {
     } else {
       part = StoreForwarding.start(node, host, usage, quick);
     }
+    QuorumRoom room = new QuorumRoom(node, ROLE, this::holdsKeys, this::dispensable);
+    room.report(
+        DiskBudget.of(node.system()).forLogged(ROLE, () -> usage.figures(0).bytes()), any -> true);
+    usage.limitGrowth(room::refusal);
+  }
+
+  private boolean holdsKeys(Directory.Node other) {
+    return (other.roles().contains(ROLE) && !other.roles().contains(Directory.NO_VOTE))
+        || !client().hosting().groupsOn(other.name()).isEmpty();
+  }
+
+  private int dispensable(int holders) {
+    Hosting hosting = client().hosting();
+    return QuorumRoom.minority(hosting.spread() ? Math.min(holders, hosting.copies()) : holders);
   }
 
   /**

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class Library extends AbstractBehavior<Library.Input> {
   static final String NAME = "vm-library";
   private static final Logger LOG = LoggerFactory.getLogger(Library.class);
-  private static final String SUFFIX = ".wasm";
+  static final String SUFFIX = ".wasm";
   private static final int PIECE_BYTES = 128 << 10;
   private static final int REPEAT_TICKS = 3;
 

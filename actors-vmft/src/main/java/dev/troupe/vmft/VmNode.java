@@ -4,6 +4,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.NodeClock;
 import dev.troupe.vmft.machine.Loader;
 import dev.troupe.vmft.wasm.WasmLoader;
@@ -111,7 +112,9 @@ public final class VmNode implements Extension {
     node.atStop(ports);
     guests = standBy.guests();
     guests.hostGuests(
-        Folder.Real.open(node.folder(ROLE)),
+        new BudgetedFolder(
+            Folder.Real.open(node.folder(ROLE)),
+            DiskBudget.of(system).forData(ROLE, node.folder(ROLE))),
         loader,
         ports,
         () -> node.directory().playing(ROLE).stream().map(Directory.Node::name).toList());

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /** What a server asks of its group: connections, writes, touches, and the zxid for a sync. */
 final class Proposer {
@@ -59,7 +60,7 @@ final class Proposer {
   private final GroupClient group;
   private final Consumer<ZooKeeperServer.Command> self;
   private final ZooKeeperSettings settings;
-  private final ZooKeeperEvent.Limits limits;
+  private final Supplier<ZooKeeperEvent.Limits> limits;
   private final IntSupplier pieceBytes;
   private final String member;
   private final long server;
@@ -71,7 +72,7 @@ final class Proposer {
     this.group = setup.group();
     this.self = self;
     this.settings = setup.settings();
-    this.limits = settings.limits();
+    this.limits = setup::limits;
     this.pieceBytes = setup.pieceBytes();
     this.member = setup.member();
     this.server = setup.random().nextLong();
@@ -105,7 +106,7 @@ final class Proposer {
     byte[] whole =
         ZooKeeperKryo.CODEC.toBytes(
             new ZooKeeperEvent.Written(
-                origin, session, sequence, ids, limits, SaslIds.stored(write)));
+                origin, session, sequence, ids, limits.get(), SaslIds.stored(write)));
     int length = pieceBytes.getAsInt();
     if (whole.length <= length) {
       propose(connection, sequence, whole);

@@ -2,6 +2,7 @@ package dev.troupe.zookeeper;
 
 import dev.troupe.net.NodeClock;
 import dev.troupe.raft.GroupClient;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
@@ -11,6 +12,7 @@ import java.util.random.RandomGenerator;
  * @param feed from the state machine of the same member
  * @param random draws the sessions' passwords
  * @param pieceBytes a longer write goes through the log in pieces of this length
+ * @param lacksRoom whether the members' disks allow the tree no growth
  */
 record ServerSetup(
     String member,
@@ -19,4 +21,25 @@ record ServerSetup(
     Feed feed,
     NodeClock clock,
     RandomGenerator random,
-    IntSupplier pieceBytes) {}
+    IntSupplier pieceBytes,
+    BooleanSupplier lacksRoom) {
+
+  ServerSetup(
+      String member,
+      ZooKeeperSettings settings,
+      GroupClient group,
+      Feed feed,
+      NodeClock clock,
+      RandomGenerator random,
+      IntSupplier pieceBytes) {
+    this(member, settings, group, feed, clock, random, pieceBytes, () -> false);
+  }
+
+  /** Each write carries its limits, so that all members judge it alike. */
+  ZooKeeperEvent.Limits limits() {
+    ZooKeeperEvent.Limits usual = settings.limits();
+    return lacksRoom.getAsBoolean()
+        ? new ZooKeeperEvent.Limits(0, usual.containerGrace(), usual.containerUnused())
+        : usual;
+  }
+}

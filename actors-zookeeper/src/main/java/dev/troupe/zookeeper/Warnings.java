@@ -27,7 +27,7 @@ final class Warnings {
                       + " (which counts as 1 MiB at most until all members are upgraded)";
           case QUOTA_EXCEEDED ->
               request instanceof Request.Write
-                  ? "it would exceed a hard quota or troupe.zookeeper.max-tree-bytes"
+                  ? "it would exceed a hard quota or troupe.zookeeper.max-tree-bytes, or disks are short of room"
                   : "it would exceed troupe.zookeeper.max-watch-bytes";
           case AUTHENTICATION_REQUIRED -> "it has proved no user of troupe.zookeeper.auth";
           default -> "";

@@ -101,6 +101,16 @@ public final class ZooKeeperMember {
       ZooKeeperSettings settings,
       Function<Supplier<StateMachine>, GroupClient> group,
       BooleanSupplier upgraded) {
+    return start(system, self, settings, group, upgraded, () -> false);
+  }
+
+  static ZooKeeperMember start(
+      ActorSystem<?> system,
+      String self,
+      ZooKeeperSettings settings,
+      Function<Supplier<StateMachine>, GroupClient> group,
+      BooleanSupplier upgraded,
+      BooleanSupplier lacksRoom) {
     IntSupplier pieceBytes =
         () ->
             settings.hasLongWrites() && upgraded.getAsBoolean()
@@ -111,7 +121,14 @@ public final class ZooKeeperMember {
     return new ZooKeeperMember(
         system,
         new ServerSetup(
-            self, settings, client, feed, NodeClock.system(), new SecureRandom(), pieceBytes));
+            self,
+            settings,
+            client,
+            feed,
+            NodeClock.system(),
+            new SecureRandom(),
+            pieceBytes,
+            lacksRoom));
   }
 
   public ZooKeeperSettings settings() {
@@ -123,6 +140,10 @@ public final class ZooKeeperMember {
     return setup.pieceBytes().getAsInt() == Integer.MAX_VALUE
         ? Math.min(settings().maxRequestBytes(), ZooKeeperSettings.ENTRY_BYTES)
         : settings().maxRequestBytes();
+  }
+
+  long treeBytes() {
+    return setup.feed().newest().root().totals().heapBytes();
   }
 
   /** Whether this member has seen no session, and no write. */

@@ -7,8 +7,10 @@ import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.NodeExtensionId;
 import dev.troupe.cluster.Once;
+import dev.troupe.cluster.QuorumRoom;
 import dev.troupe.journal.SyncTimes;
 import dev.troupe.journal.TroupeJournal;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
@@ -32,6 +34,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -103,7 +106,18 @@ public final class ZooKeeperNode implements Extension {
       Function<Supplier<StateMachine>, GroupClient> group,
       BooleanSupplier upgraded) {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
-    var member = ZooKeeperMember.start(node.system(), node.name(), settings, group, upgraded);
+    Predicate<Directory.Node> votes =
+        it -> it.roles().contains(ROLE) && !it.roles().contains(Directory.NO_VOTE);
+    QuorumRoom room = new QuorumRoom(node, ROLE, votes, QuorumRoom::minority);
+    var member =
+        ZooKeeperMember.start(
+            node.system(),
+            node.name(),
+            settings,
+            group,
+            upgraded,
+            () -> room.refusal().isPresent());
+    room.report(DiskBudget.of(node.system()).forLogged(ROLE, member::treeBytes), votes);
     node.announce(ROLE);
     return new ZooKeeperNode(node, Optional.of(member));
   }

@@ -44,7 +44,9 @@ class FrangipaniSoak {
   @BeforeAll
   static void start() throws Exception {
     disks = SmallDisks.mountIfPossible(folder, 700);
-    trio = new Trio(folder).with("troupe.node.roles = [store, gfs, frangipani]");
+    trio =
+        new Trio(folder)
+            .with("troupe.node.roles = [store, gfs, frangipani], troupe.disk.kept-free = 256 MiB");
     Trio.ALL.forEach(node -> trio.dataOf(node, disks.of(node).resolve("data")));
     troupe = new Commands(trio.startAll());
     awaitAllCopies();

@@ -38,13 +38,13 @@ class GfsFaultsTest {
         min-free-bytes = 24 MiB
         reserve-bytes = 8 MiB
       }
+      troupe.disk.kept-free = %d
       troupe.gfs {
         chunk-size = %d
-        chunkserver.kept-free = %d
         master { missing-after = 5s, start-wait = 5s, garbage-delay = 1s }
       }
       """
-          .formatted(CHUNK, KEPT_FREE);
+          .formatted(KEPT_FREE, CHUNK);
 
   @TempDir static Path folder;
   private static SmallDisks disks;
@@ -253,21 +253,20 @@ class GfsFaultsTest {
 
   @Test
   @Tag("soak")
-  void whereAllDisksAreFullWritersWaitForRoom() throws Exception {
+  void whereAllDisksAreFullWritersAreRefused() throws Exception {
     Path some = file("waits", 3 * CHUNK);
     troupe.run("gfs", "put", some, "/there").ok();
     for (int node : Trio.ALL) {
       disks.fill(node, "filler", KEPT_FREE - (8 << 20));
       awaitFree(node, false);
     }
-    CompletableFuture<Commands.Outcome> put =
-        CompletableFuture.supplyAsync(() -> troupe.run("gfs", "put", some, "/waits"));
+    assertThat(troupe.run("gfs", "put", some, "/waits").err()).contains("GFS is full");
     assertReads("/there", some);
-    assertThat(put).isNotDone();
     for (int node : Trio.ALL) {
       disks.delete(node, "filler");
+      awaitFree(node, true);
     }
-    put.get().ok();
+    troupe.run("gfs", "put", some, "/waits").ok();
     assertReads("/waits", some);
   }
 }

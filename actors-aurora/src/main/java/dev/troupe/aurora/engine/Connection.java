@@ -22,7 +22,7 @@ final class Connection {
   static final int NOMEM = 7;
   private static final int ERROR = 1;
   private static final int INTERRUPT = 9;
-  private static final int FULL = 13;
+  static final int FULL = 13;
   private static final int TOOBIG = 18;
   private static final int ROW = 100;
   private static final int DONE = 101;

@@ -8,6 +8,7 @@ import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.Volume.Snapshot;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.annotation.InternalApi;
@@ -148,6 +149,11 @@ public final class Engine {
   /** Appends what SQLite has committed, which may be nothing, to the log. */
   public Volume.Commit commit(Volume.Transaction transaction) {
     lsn = UNKNOWN;
+    Optional<String> noRoom = transaction.lackOfRoom();
+    if (noRoom.isPresent() && file.hasGrown()) {
+      throw new SqlException(
+          Reason.SQL, Connection.FULL, "database or disk is full: " + noRoom.get());
+    }
     Volume.Commit commit = transaction.commit(guarded(Engine::never, file::changes));
     if (file.holdsOnlySql()) {
       lsn = commit.lsn();

@@ -56,6 +56,10 @@ public final class VolumeFile implements DatabaseFile {
     return !dirty.isEmpty();
   }
 
+  boolean hasGrown() {
+    return current.size() + current.spareSize() > stored.size() + stored.spareSize();
+  }
+
   void discard() {
     dirty.clear();
     spare.clear();

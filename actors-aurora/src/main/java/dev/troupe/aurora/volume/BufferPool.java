@@ -30,6 +30,7 @@ final class BufferPool implements Volume {
               .thenComparingLong(view -> view.number));
   private final List<Waiter<?>> waiters = new ArrayList<>();
   private volatile Role role = new Role(State.ATTACHING, 0, Optional.empty());
+  private volatile Supplier<Optional<String>> noRoom = Optional::empty;
   private Point durable = Point.ZERO;
   private long views;
   private long uncommittedBytes;
@@ -193,6 +194,10 @@ final class BufferPool implements Volume {
     endings.forEach(Runnable::run);
   }
 
+  void limitGrowth(Supplier<Optional<String>> refusal) {
+    noRoom = refusal;
+  }
+
   void setRole(Role now) {
     if (!now.equals(role)) {
       synchronized (listeners) {
@@ -320,6 +325,11 @@ final class BufferPool implements Volume {
         instance.accept(new PageReads.Fetch(page, base, host.deadline(), image));
         return changed;
       }
+    }
+
+    @Override
+    public Optional<String> lackOfRoom() {
+      return noRoom.get();
     }
 
     @Override

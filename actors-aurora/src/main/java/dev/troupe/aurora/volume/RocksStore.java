@@ -2,11 +2,18 @@ package dev.troupe.aurora.volume;
 
 import dev.troupe.journal.RocksRows;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** The store in RocksDB. */
 final class RocksStore extends RocksRows implements Store {
+  /** Longer than the row of a page of zeros, and shorter than any other. */
+  private static final int ERASED_ROW = 16;
+
+  private final AtomicLong erasedBytes = new AtomicLong();
+
   private RocksStore(Path folder, VolumeSettings settings) {
     super(
         folder,
@@ -16,7 +23,7 @@ final class RocksStore extends RocksRows implements Store {
         usual -> usual);
   }
 
-  static Store open(Path folder, VolumeSettings settings) {
+  static RocksStore open(Path folder, VolumeSettings settings) {
     return new RocksStore(folder, settings);
   }
 
@@ -38,6 +45,9 @@ final class RocksStore extends RocksRows implements Store {
   /** The sync comes apart from the write, so that other writes do not queue behind it. */
   @Override
   public void put(byte[] key, byte[] value, boolean sync) {
+    if (value.length < ERASED_ROW) {
+      erasedBytes.addAndGet(Volume.PAGE_BYTES);
+    }
     run(
         database -> {
           database.put(logged, key, value);
@@ -47,6 +57,20 @@ final class RocksStore extends RocksRows implements Store {
         });
     if (sync) {
       recordSync();
+    }
+  }
+
+  /**
+   * The pages that were erased since the last {@link #compact}, whose old rows may still be there.
+   */
+  long erasedBytes() {
+    return erasedBytes.get();
+  }
+
+  void compact() {
+    if (hasRoomToCompact()) {
+      erasedBytes.set(0);
+      run(RocksDB::compactRange);
     }
   }
 

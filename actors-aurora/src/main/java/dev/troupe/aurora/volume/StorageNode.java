@@ -67,7 +67,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
     Identity identity = store.identity().orElseGet(this::format);
     configuration = identity.configuration();
 
-    host.full = !disk.hasRoom();
+    host.full = !disk.hasRoomToShrink();
     host.saved = configuration;
     host.disk = identity.disk();
     spawnSaved();
@@ -132,7 +132,7 @@ final class StorageNode extends AbstractBehavior<StorageNode.Input> {
   }
 
   private Behavior<Input> onTick() {
-    host.full = !disk.hasRoom();
+    host.full = !disk.hasRoomToShrink();
     if (host.segments.size() >= segments.size()) {
       replayed.clear();
     }

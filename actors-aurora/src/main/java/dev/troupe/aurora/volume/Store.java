@@ -19,7 +19,8 @@ interface Store {
   /** Visits the keys from one to below another, in order, while the visitor says true. */
   void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> visitor);
 
-  boolean hasRoom();
+  /** Whether it takes writes at all. The writer stops the growth of the database before that. */
+  boolean hasRoomToShrink();
 
   void close();
 }

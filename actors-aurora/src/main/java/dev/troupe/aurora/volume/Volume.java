@@ -79,6 +79,11 @@ public interface Volume {
 
     /** Tells how much it has changed so far. Much of that on the heap makes long pauses likely. */
     default void hasChanged(long bytes) {}
+
+    /** The reason that it should add no pages, if any. It may still change and erase pages. */
+    default Optional<String> lackOfRoom() {
+      return Optional.empty();
+    }
   }
 
   /**

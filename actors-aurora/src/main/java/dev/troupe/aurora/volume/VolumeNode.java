@@ -84,11 +84,11 @@ public final class VolumeNode {
     VolumeSettings settings = VolumeSettings.of(system.settings().config());
     ClusterNode node = ClusterNode.get(system);
     List<String> manager = standBy(system);
+    VolumeRoom room = new VolumeRoom(node, ROLE, settings);
     VolumeNode started =
         new VolumeNode(
-            host(node, settings, node.network()),
-            () -> RocksStore.open(node.folder(ROLE).resolve("pages"), settings),
-            system::systemActorOf);
+            host(node, settings, node.network()), room::openStore, system::systemActorOf);
+    started.pool.limitGrowth(room::refusal);
     started.actors.addAll(manager);
     node.announce(ROLE);
     return started;

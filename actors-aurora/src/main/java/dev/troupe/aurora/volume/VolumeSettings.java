@@ -60,7 +60,7 @@ public record VolumeSettings(
         config.duration("scrub-every"),
         config.bytes("store-cache-bytes", MIB, Long.MAX_VALUE),
         config.bytes("write-buffer-bytes", 4096, 1024 * MIB),
-        config.bytes("kept-free", 0, Long.MAX_VALUE),
+        config.keptFree("kept-free"),
         config.text("journal-plugin"));
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /** The versions on one server's disk. Methods block, and one thread calls at a time. */
 public interface BlockStore extends AutoCloseable {
@@ -39,6 +40,12 @@ public interface BlockStore extends AutoCloseable {
 
   /** How many more bytes it can take. */
   long free() throws IOException;
+
+  /** The part of {@link #free} that lies within its own files. */
+  @InternalApi
+  default long reusable() throws IOException {
+    return 0;
+  }
 
   @Override
   void close();

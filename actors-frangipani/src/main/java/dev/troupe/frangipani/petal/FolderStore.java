@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -260,6 +261,12 @@ public final class FolderStore implements BlockStore {
   public long free() throws IOException {
     long usable = folder.toFile().getUsableSpace();
     return usable + Math.min(slots.freeBytes(), Math.max(0, usable - (48 << 20)) * 256);
+  }
+
+  @Override
+  @InternalApi
+  public long reusable() throws IOException {
+    return slots.freeBytes();
   }
 
   /** A table that no compaction can read would otherwise fail the store after each opening. */

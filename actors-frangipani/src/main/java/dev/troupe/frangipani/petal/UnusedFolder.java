@@ -108,6 +108,11 @@ final class UnusedFolder implements BlockStore {
   }
 
   @Override
+  public long reusable() throws IOException {
+    return store == null ? 0 : store.reusable();
+  }
+
+  @Override
   public void close() {
     if (store != null) {
       store.close();

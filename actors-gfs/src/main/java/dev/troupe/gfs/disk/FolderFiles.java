@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,10 +78,14 @@ public final class FolderFiles implements ChunkFiles {
 
   private Closeable lock;
 
+  private volatile LongSupplier free;
+
   private FolderFiles(Path folder, int mostOpen, Locker locker) {
     this.locker = locker;
     this.folder = folder;
     this.mostOpen = mostOpen;
+    // A FileStore needs a mount point, and a chroot may have none.
+    this.free = folder.toFile()::getUsableSpace;
   }
 
   /** The files of a folder, which is made, durably, if it is not there. */
@@ -330,9 +335,13 @@ public final class FolderFiles implements ChunkFiles {
 
   @Override
   public long free() throws IOException {
-    return folder
-        .toFile()
-        .getUsableSpace(); // A FileStore needs a mount point, and a chroot may have none.
+    return free.getAsLong();
+  }
+
+  /** Lets a node's budget say how many bytes the disk has left. */
+  @InternalApi
+  public void measureBy(LongSupplier budget) {
+    free = budget;
   }
 
   @Override

@@ -3,10 +3,12 @@ package dev.troupe.raft.kv;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -34,6 +36,19 @@ public final class KvUsage {
   private volatile Figures mirrored;
   private volatile long[] expiringOfAll;
   private volatile double largestShare = 1;
+  private volatile Supplier<Optional<String>> noRoom = Optional::empty;
+
+  /** Lets the members' disks limit the store, too. */
+  @InternalApi
+  public void limitGrowth(Supplier<Optional<String>> refusal) {
+    noRoom = refusal;
+  }
+
+  /** The reason that the members' disks allow no growth, if any. */
+  @InternalApi
+  public Optional<String> lackOfRoom() {
+    return noRoom.get();
+  }
 
   /** Of this node's own members, with its limit. */
   public Figures figures(long maxBytes) {

@@ -199,7 +199,7 @@ final class CommandTable {
       throws CommandException {
     Front front = connection.front();
     if (front.isFull() && spec.hasFlag("denyoom")) {
-      throw CommandException.outOfMemory();
+      throw front.whyFull();
     }
     byte[] payload = body.encode(command, front.limits);
     KvOp op = KvCommand.op(payload);

@@ -91,7 +91,14 @@ final class Front {
 
   /** True if the store has no room for what may make it grow. */
   boolean isFull() {
-    return usage.bytes() > maxBytes();
+    return usage.bytes() > maxBytes() || usage.lackOfRoom().isPresent();
+  }
+
+  CommandException whyFull() {
+    return usage
+        .lackOfRoom()
+        .map(why -> CommandException.refusal("OOM command not allowed: " + why + "; not executed"))
+        .orElseGet(CommandException::outOfMemory);
   }
 
   long maxBytes() {

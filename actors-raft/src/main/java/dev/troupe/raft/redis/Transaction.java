@@ -191,7 +191,7 @@ final class Transaction {
       throw aborted("a WATCH before it failed.");
     }
     if (mayGrow && front.isFull()) {
-      throw aborted("of: " + CommandException.outOfMemory().getMessage());
+      throw aborted("of: " + front.whyFull().getMessage());
     }
   }
 

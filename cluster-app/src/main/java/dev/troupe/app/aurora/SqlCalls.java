@@ -17,6 +17,8 @@ import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.volume.VolumeException;
+import dev.troupe.journal.budget.DiskAccount;
+import dev.troupe.journal.budget.DiskBudget;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,10 +36,13 @@ final class SqlCalls implements AutoCloseable {
   /** Files on their way in or out. The node opens no path that a client names. */
   private final Path transfers;
 
+  private final DiskAccount room;
+
   SqlCalls(NodeContext node, AuroraNode aurora) throws IOException {
     this.aurora = aurora;
     this.transfers = node.settings().data().resolve("aurora-transfers");
     Disk.deleteTree(transfers);
+    this.room = DiskBudget.of(node.system()).forScratch("aurora-transfers", transfers);
     boolean open = PortSettings.of(node.system().settings().config()).password().isEmpty();
     this.calls = new LongCalls(node, AuroraNode.ROLE, open, SqlCalls::statusOf);
   }
@@ -130,9 +135,7 @@ final class SqlCalls implements AutoCloseable {
       throw new IllegalArgumentException("wal must be 0 to the body's length");
     }
     try (Transfer transfer = new Transfer(call)) {
-      if (call.length() > Files.getFileStore(transfers).getUsableSpace() / 2) {
-        throw new IOException("the file would take more than half of the node's free disk");
-      }
+      room.require(2 * call.length()); // The segments need as much again.
       receive(call.body(), call.length() - wal, transfer.file);
       if (wal > 0) {
         receive(call.body(), wal, Path.of(transfer.file + "-wal"));
@@ -151,8 +154,25 @@ final class SqlCalls implements AutoCloseable {
 
   private void save(Call call) throws IOException {
     try (Transfer transfer = new Transfer(call)) {
-      call.await(aurora.client().exportFile(transfer.file, transfer));
+      Aurora.Progress withinRoom =
+          (done, total) -> {
+            transfer.moved(done, total);
+            requireForExport(total - done);
+          };
+      call.await(aurora.client().exportFile(transfer.file, withinRoom));
       call.answerWith(transfer.file);
+    }
+  }
+
+  private void requireForExport(long bytes) {
+    try {
+      if (bytes > 0) {
+        room.requireForSaving(bytes);
+      }
+    } catch (IOException full) {
+      throw new SqlException(
+          SqlException.Reason.BAD_FILE,
+          "the export does not fit on the node: " + full.getMessage());
     }
   }
 

@@ -13,6 +13,7 @@ import dev.troupe.gfs.CheckedFiles;
 import dev.troupe.gfs.ChunkServerUsage;
 import dev.troupe.gfs.FileHealth;
 import dev.troupe.gfs.Gfs;
+import dev.troupe.journal.budget.Sizes;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -34,10 +35,7 @@ final class GfsCareCommands {
   }
 
   static String size(long bytes) {
-    List<String> units = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
-    int unit = (Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10;
-    double count = bytes / (double) (1L << (10 * unit));
-    return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", count, units.get(unit));
+    return Sizes.of(bytes);
   }
 
   static String count(long number, String noun) {

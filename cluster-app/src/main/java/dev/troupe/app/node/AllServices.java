@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.journal.budget.DiskBudget;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,7 @@ public final class AllServices {
    * meant for several nodes.
    */
   static void check(Config complete) {
+    DiskBudget.check(complete);
     ALL.forEach(service -> service.check(complete));
   }
 

@@ -8,6 +8,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.journal.TroupeJournal;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
 import dev.troupe.raft.Raft;
@@ -36,6 +37,7 @@ final class PlayedServices implements NodeServices {
   private final ClusterNode member;
   private final DataLane lane;
   private final PartWatch parts;
+  private final DiskReport disks;
   private final Map<String, NodeService.Running> running = new LinkedHashMap<>();
   private Retirement retirement;
   private Cancellable changes = Cancellable.alreadyCancelled();
@@ -48,6 +50,7 @@ final class PlayedServices implements NodeServices {
     this.member = ClusterNode.start(system, own, lane(settings), node -> masters(node, settings));
     this.lane = openLane(settings);
     this.parts = new PartWatch(system);
+    this.disks = new DiskReport(DiskBudget.of(system));
   }
 
   /** Starts those of the given ones that the node has as roles, in their order. */
@@ -174,7 +177,8 @@ final class PlayedServices implements NodeServices {
         .thenApply(
             done -> {
               SortedMap<String, ServiceStatus> services = new TreeMap<>();
-              asked.forEach((name, status) -> services.put(name, status.join()));
+              asked.forEach(
+                  (name, status) -> services.put(name, disks.correct(name, status.join())));
               return new NodeStatus(
                   withoutRoleGroups(groups), services, parts.allLive() && ready(services));
             });
@@ -209,6 +213,7 @@ final class PlayedServices implements NodeServices {
   @Override
   public void bindTo(MeterRegistry registry) {
     JournalMeters.bind(registry, TroupeJournal.get(system));
+    disks.bindTo(registry);
     LaneMeters.bind(registry, lane);
     RemotingMeters.bind(registry, member);
     running.values().forEach(service -> service.bindTo(registry));

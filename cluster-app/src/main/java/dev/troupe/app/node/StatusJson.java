@@ -8,6 +8,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.VoterFolder;
 import dev.troupe.cluster.Directory;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.raft.RaftStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -49,6 +50,7 @@ final class StatusJson {
     status.groups().forEach(group -> members.add(group(group, node.changes(group.group()))));
     ObjectNode services = json.putObject("services");
     status.services().forEach((name, service) -> services.set(name, service.json()));
+    json.set("disks", new DiskReport(DiskBudget.of(node.system())).json());
     return json;
   }
 

@@ -215,6 +215,7 @@ public final class ClusterView {
     ArrayNode list = json.putArray("groups");
     node.groups().forEach(member -> list.add(memberJson(member)));
     json.set("services", node.services());
+    json.set("disks", node.disks());
     return json;
   }
 

@@ -108,4 +108,9 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     status.ifPresent(json -> json.path("groups").forEach(groups::add));
     return groups;
   }
+
+  /** Its file systems; none if it does not answer, or is of an earlier release. */
+  JsonNode disks() {
+    return status.map(json -> json.get("disks")).orElseGet(JsonNodeFactory.instance::arrayNode);
+  }
 }

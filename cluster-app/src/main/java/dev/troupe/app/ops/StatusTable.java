@@ -1,11 +1,15 @@
 package dev.troupe.app.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.journal.budget.Sizes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The nodes and their members of groups as a table for people. */
 public final class StatusTable {
@@ -21,7 +25,7 @@ public final class StatusTable {
 
   /**
    * A heading, and one line for each member of a group; one for a node that has none. Below it how
-   * each node's services stand, where nodes tell of any.
+   * each node's services stand and who uses its disks, where nodes tell of any.
    */
   public static String of(ClusterView view) {
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
@@ -33,10 +37,37 @@ public final class StatusTable {
       }
       members.forEach(member -> rows.add(row(node, memberCells(view, member))));
     }
-    List<List<String>> services = services(view);
-    return services.isEmpty()
-        ? TextTable.of(rows)
-        : TextTable.of(rows) + "\n" + TextTable.of(services);
+    return Stream.of(rows, services(view), disks(view))
+        .filter(table -> !table.isEmpty())
+        .map(TextTable::of)
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static List<List<String>> disks(ClusterView view) {
+    List<List<String>> rows = new ArrayList<>();
+    for (NodeView node : view.nodes()) {
+      for (JsonNode disk : node.disks()) {
+        String free =
+            Sizes.of(disk.path("freeBytes").asLong())
+                + " of "
+                + Sizes.of(disk.path("totalBytes").asLong());
+        rows.add(List.of(node.place().name(), disk.path("folder").asText(), free, users(disk)));
+      }
+    }
+    if (!rows.isEmpty()) {
+      rows.add(0, List.of("NODE", "DISK OF", "FREE", "USED BY"));
+    }
+    return rows;
+  }
+
+  /** The systems with a mebibyte or more, the largest first. */
+  private static String users(JsonNode disk) {
+    return disk.path("systems").properties().stream()
+        .map(it -> Map.entry(it.getKey(), it.getValue().path("usedBytes").asLong()))
+        .filter(it -> it.getValue() >= 1 << 20)
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .map(it -> it.getKey() + " " + Sizes.of(it.getValue()))
+        .collect(Collectors.joining(", "));
   }
 
   private static List<List<String>> services(ClusterView view) {

@@ -54,15 +54,15 @@ class ClusterViewTest {
                "groups": [{"group": "kv", "member": "n1", "role": "leader", "term": 3,
                  "leader": "n1", "commit": 17, "applied": 17, "lag": 0,
                  "roleSince": "2026-01-02T03:04:05.678Z",
-                 "leaderSince": "2026-01-02T03:04:05.678Z", "membersSince": null}], "services": {}},
+                 "leaderSince": "2026-01-02T03:04:05.678Z", "membersSince": null}], "services": {}, "disks": []},
               {"name": "n2", "pid": 102, "data": "/data/n2",
                "ports": {"redis": 7420, "http": 7421, "cluster": 7422, "data": 7423, "sftp": 7424, "zookeeper": 7425, "slots": 7426, "webhdfs": 7428, "memcached": 7429, "sql": 17420, "hrana": 17421}, "reachable": true,
                "groups": [{"group": "kv", "member": "n2", "role": "follower", "term": 3,
                  "leader": "n1", "commit": 16, "applied": 12, "lag": 5,
-                 "roleSince": null, "leaderSince": null, "membersSince": null}], "services": {}},
+                 "roleSince": null, "leaderSince": null, "membersSince": null}], "services": {}, "disks": []},
               {"name": "n3", "pid": null, "data": "/data/n3",
                "ports": {"redis": 7430, "http": 7431, "cluster": 7432, "data": 7433, "sftp": 7434, "zookeeper": 7435, "slots": 7436, "webhdfs": 7438, "memcached": 7439, "sql": 17430, "hrana": 17431}, "reachable": false,
-               "groups": [], "services": {}}]}
+               "groups": [], "services": {}, "disks": []}]}
             """);
     assertThat(Json.MAPPER.readTree(view.json().toString())).isEqualTo(expected);
     assertThat(view.exitCode()).isEqualTo(ExitCode.DEGRADED);

@@ -163,6 +163,11 @@ final class Housekeeper implements WriteAhead.Spares {
     while (full.size() > KEPT || (!full.isEmpty() && recent.size() > MOST_REMEMBERED)) {
       settle(full.poll());
     }
+
+    // The node's other writers stop two files above min-free-bytes, and need this room before.
+    if (disk.usableBytes(folder) - 4 * segmentBytes() < settings.minFreeBytes()) {
+      reclaimIfWorthwhile(true);
+    }
   }
 
   private void settleKept() throws IOException {

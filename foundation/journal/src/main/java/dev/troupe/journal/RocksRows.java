@@ -1,5 +1,6 @@
 package dev.troupe.journal;
 
+import dev.troupe.journal.budget.DiskAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ public abstract class RocksRows {
 
   private final Path folder;
   private final long keptFree;
+  private volatile DiskAccount account;
   private final LRUCache cache;
   private final BloomFilter filter;
   private final Options options;
@@ -165,13 +167,23 @@ public abstract class RocksRows {
         });
   }
 
-  /** Whether the disk has the room that is to be kept free. */
+  /** Holds the store to a node's budget. Without one it grows until the disk is full. */
+  public final void keepWithin(DiskAccount budget) {
+    account = budget;
+  }
+
+  /** Whether it may grow. */
   public final boolean hasRoom() {
-    return folder.toFile().getUsableSpace() >= keptFree;
+    return account == null || account.measure() > 0;
+  }
+
+  /** Whether it may write what deletions need. */
+  public final boolean hasRoomToShrink() {
+    return hasRoom() || account.roomToShrink() > 0;
   }
 
   protected final boolean hasRoomToCompact() {
-    return folder.toFile().getUsableSpace() >= keptFree / 2;
+    return hasRoom() || account.roomToShrink() >= Math.min(account.usedBytes(), keptFree / 4);
   }
 
   /** Waits for the calls that are under way; later ones fail. */

@@ -48,6 +48,17 @@ public record CheckedConfig(Config config, String section) {
     return within(key, config.getBytes(path(key)), least, most);
   }
 
+  /** A system's {@code kept-free}, where {@code auto} stands for the node's. */
+  public long keptFree(String key) {
+    if (!text(key).equals("auto")) {
+      return bytes(key, 0, Long.MAX_VALUE);
+    }
+    // GFS also runs without the journal's module, which has that setting.
+    return config.hasPath("troupe.disk.kept-free")
+        ? new CheckedConfig(config, "troupe.disk").bytes("kept-free", 0, Long.MAX_VALUE)
+        : 512L << 20;
+  }
+
   private long within(String key, long value, long least, long most) {
     if (value < least || value > most) {
       String bounds = most == Long.MAX_VALUE ? "at least " + least : least + " to " + most;

@@ -117,7 +117,7 @@ final class SimStore {
     }
 
     @Override
-    public boolean hasRoom() {
+    public boolean hasRoomToShrink() {
       return hasRoom && !files.isFull();
     }
 

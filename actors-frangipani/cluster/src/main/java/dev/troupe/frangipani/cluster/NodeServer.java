@@ -10,6 +10,8 @@ import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;
+import dev.troupe.journal.budget.DiskAccount;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
 import java.nio.file.Path;
@@ -44,12 +46,15 @@ final class NodeServer {
     this.hints = hints;
     this.watcher = setup.watcher();
     Path folder = node.folder(FrangipaniNode.ROLE).resolve("petal");
+    long keptFree = setup.settings().petal().keptFree();
+    DiskAccount account =
+        DiskBudget.of(node.system()).forData(FrangipaniNode.ROLE, folder, keptFree);
     node.system()
         .systemActorOf(
             PetalServer.create(
                 setup.settings().petal(),
                 NodeWorld.real(node.network(), this::manager),
-                () -> FolderStore.openAtFirstUse(folder),
+                () -> new BudgetedStore(FolderStore.openAtFirstUse(folder), account, keptFree),
                 this::onStatus),
             PetalServer.NAME,
             dispatcher(node.system().settings().config()));

@@ -6,10 +6,13 @@ import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsMessage.MasterAt;
+import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.disk.ChunkFiles;
 import dev.troupe.gfs.disk.FolderFiles;
 import dev.troupe.journal.FolderLock;
 import dev.troupe.journal.JournalLockedException;
+import dev.troupe.journal.budget.DiskAccount;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.io.Closeable;
@@ -67,7 +70,8 @@ final class ChunkServerHost {
     this.node = node;
     ActorSystem<?> system = node.system();
     ChunkServerSettings settings = ChunkServerSettings.of(system.settings().config());
-    Map<String, ChunkFiles> folders = folders(node.folder(GfsNode.ROLE), settings);
+    Map<String, FolderFiles> folders = folders(node.folder(GfsNode.ROLE), settings);
+    folders.forEach((name, files) -> keepWithinBudget(name, files, settings.keptFree()));
     system.classicSystem().registerOnTermination(() -> folders.values().forEach(ChunkFiles::close));
     Behavior<ChunkServer.Command> behavior =
         ChunkServer.withDisks(
@@ -75,7 +79,7 @@ final class ChunkServerHost {
             node.network(),
             NodeClock.system(),
             new SecureRandom(),
-            folders,
+            new LinkedHashMap<>(folders),
             system.dispatchers().lookup(DispatcherSelector.fromConfig(DISK_DISPATCHER)),
             now -> status = now);
     this.server =
@@ -86,6 +90,21 @@ final class ChunkServerHost {
             GfsActors.CHUNK_SERVER,
             dispatcher(system));
     node.announce(GfsNode.ROLE);
+  }
+
+  private void keepWithinBudget(String folder, FolderFiles files, long keptFree) {
+    DiskAccount account =
+        DiskBudget.of(node.system())
+            .forData(GfsNode.ROLE, Path.of(folder), keptFree, () -> usedIn(folder));
+    account.growsBy(GfsSettings.of(node.system().settings().config()).chunkSize());
+    files.measureBy(() -> account.recount() + keptFree); // The chunkserver subtracts it again.
+  }
+
+  private long usedIn(String folder) {
+    return status.disks().stream()
+        .filter(disk -> disk.folder().equals(folder))
+        .mapToLong(ChunkServerStatus.Disk::usedBytes)
+        .sum();
   }
 
   /**
@@ -101,14 +120,14 @@ final class ChunkServerHost {
   /**
    * @param usual the folder that the node's own lock guards
    */
-  private static Map<String, ChunkFiles> folders(Path usual, ChunkServerSettings settings)
+  private static Map<String, FolderFiles> folders(Path usual, ChunkServerSettings settings)
       throws IOException {
     List<Path> paths = settings.storage().folders().stream().map(usual::resolveSibling).toList();
     if (paths.equals(List.of(usual))) {
       return Map.of(usual.toString(), FolderFiles.of(usual, settings.openFiles()));
     }
     int open = Math.max(LEAST_OPEN, settings.openFiles() / paths.size());
-    Map<String, ChunkFiles> folders = new LinkedHashMap<>();
+    Map<String, FolderFiles> folders = new LinkedHashMap<>();
     for (Path path : paths) {
       folders.put(path.toString(), FolderFiles.locked(path, open, it -> lock(it, usual)));
     }

@@ -1,7 +1,7 @@
 // The tab Cluster: what GET /nodes says.
 
 import {
-  h, badge, bytes, count, heading, meter, note, notice, number, section, separated, table, tiles,
+  h, badge, bytes, count, heading, meter, name, note, notice, number, section, separated, table, tiles,
 } from '../view.js';
 
 const MOST_NODES = 100;
@@ -58,6 +58,18 @@ function room(service) {
     meter(used / Math.max(1, used + free), 'Room in use')];
 }
 
+function disk(node, { folder, totalBytes, freeBytes, systems }) {
+  const users = Object.entries(systems).filter(([, it]) => it.short || it.usedBytes >= 2 ** 20)
+    .toSorted(([, a], [, b]) => b.usedBytes - a.usedBytes);
+  return [
+    [h('b', {}, node.name), h('small', { class: 'detail' }, name(folder))],
+    [h('small', {}, `${bytes(freeBytes)} of ${bytes(totalBytes)} free`),
+      meter(1 - freeBytes / Math.max(1, totalBytes), 'Room in use')],
+    separated(users.map(([system, it]) =>
+      badge(`${system} ${bytes(it.usedBytes)}${it.short ? ', short of room' : ''}`, it.short ? 'warn' : '')), ' '),
+  ];
+}
+
 function row(node, here) {
   // An HTTP port is on its machine's loopback, so a link reaches only this machine's nodes.
   const near = answers(node) && node.host === here?.host && node !== here
@@ -82,6 +94,7 @@ export default async function (query, read) {
   const rank = node => (problems(node).length > 0 ? 0 : node.votes ? 1 : 2);
   const shown = new Set(nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_NODES));
   const groups = leaders(nodes);
+  const disks = nodes.filter(node => shown.has(node)).flatMap(node => (node.disks ?? []).map(it => disk(node, it)));
   return {
     title: 'Cluster',
     every: Math.max(2000, 20 * nodes.length), // every node is asked each time
@@ -98,6 +111,7 @@ export default async function (query, read) {
       groups.length > 0 && section('Leaders', table(['Group', 'Leader', '#Term'], groups.map(it => [
         [it.group, ' ', h('small', {}, GROUPS.get(it.group))],
         it.leader ?? badge('none', 'bad'), number(it.term)]))),
+      disks.length > 0 && section('Disks', table(['Disk', 'Room', 'Used by'], disks)),
     ],
   };
 }

@@ -22,7 +22,7 @@ record BudgetRules(BudgetSettings settings, List<Usage> all) {
 
   /** Deletions and compactions write too. They may go on until only this is free. */
   long lastFloor(Usage own) {
-    return Math.max(own.keptFree() / 2, forJournal(1));
+    return Math.max(own.keptFree() / 4, forJournal(1));
   }
 
   /** The journal takes its room a whole write-ahead file at a time. */
@@ -51,8 +51,9 @@ record BudgetRules(BudgetSettings settings, List<Usage> all) {
     return alone ? 0 : Math.max(0, share - used(Priority.SCRATCH));
   }
 
+  /** The lowest kept-free counts: a higher one is meant to leave room to others. */
   private long scratchFloor() {
-    long keptFree = of(Priority.DATA).mapToLong(Usage::keptFree).max().orElse(settings.keptFree());
+    long keptFree = of(Priority.DATA).mapToLong(Usage::keptFree).min().orElse(settings.keptFree());
     long ofData = dataFloor(keptFree);
     return ofData + Math.min(ofData, settings.keptFree()) / 4;
   }

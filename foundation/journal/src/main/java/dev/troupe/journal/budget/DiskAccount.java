@@ -1,11 +1,10 @@
 package dev.troupe.journal.budget;
 
-import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.Locale;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
@@ -13,12 +12,15 @@ import org.apache.pekko.annotation.InternalApi;
 /** One system's room in one folder. Any thread may call; only the methods that say so block. */
 @InternalApi
 public final class DiskAccount {
-  private static final int STEP = 1 << 20;
+  private static final int WORTH_NAMING = 1 << 20;
 
   private final DiskBudget budget;
   private final Path folder;
   private final LongSupplier counter;
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Usage usage;
+  private volatile long least = 1;
+  private volatile long reusable;
 
   /** Null until the first measurement. */
   private volatile Space space;
@@ -40,7 +42,31 @@ public final class DiskAccount {
 
   /** The bytes by which it may grow, as last measured; negative if it has too many. */
   public long room() {
-    return Math.min(belowCap(), aboveFloor());
+    return Math.min(belowCap(), aboveFloor()) + reusable;
+  }
+
+  /** Whether it cannot grow. */
+  public boolean isShort() {
+    return room() < least;
+  }
+
+  /** Says that less room than this is of no use to the system. */
+  public void growsBy(long bytes) {
+    least = bytes;
+  }
+
+  /** Says how many bytes within its files are free for new data. */
+  public void reusable(long bytes) {
+    reusable = bytes;
+  }
+
+  /** Runs the listener after each count in the background, on one thread at a time. */
+  public void afterEachCount(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  void tellListeners() {
+    listeners.forEach(Runnable::run);
   }
 
   /** Asks the file system, which blocks, and returns the {@link #room}. */
@@ -72,53 +98,47 @@ public final class DiskAccount {
 
   /** Names the limit of its room, and who uses the disk. */
   public String limit() {
+    return least > WORTH_NAMING
+        ? cause() + "; it grows by " + Sizes.of(least) + " at a time"
+        : cause();
+  }
+
+  private String cause() {
     if (space == null || belowCap() <= aboveFloor()) {
       return "%s uses %s, and %s.%s allows %s"
           .formatted(
               system(),
-              size(budget.usedBy(system())),
+              Sizes.of(budget.usedBy(system())),
               BudgetSettings.CAPS,
               system(),
-              size(budget.settings().cap(system())));
+              Sizes.of(budget.settings().cap(system())));
     }
     String users =
         rules().all().stream()
-            .filter(other -> other.bytes() >= STEP)
+            .filter(other -> other.bytes() >= WORTH_NAMING)
             .sorted(Comparator.comparingLong(Usage::bytes).reversed())
-            .map(other -> "; " + other.system() + " uses " + size(other.bytes()))
+            .map(other -> "; " + other.system() + " uses " + Sizes.of(other.bytes()))
             .limit(3)
             .collect(Collectors.joining());
     return "the disk of %s has %s free, and %s must leave %s%s"
-        .formatted(folder, size(space.free()), system(), size(rules().floor(usage)), users);
+        .formatted(folder, Sizes.of(space.free()), system(), Sizes.of(rules().floor(usage)), users);
   }
 
   /** Blocks, and fails with the cause unless so many more bytes fit. */
   public void require(long bytes) throws IOException {
-    if (recount() < bytes) {
-      throw new IOException("No space left on device: " + limit());
-    }
+    requireWithin(recount(), bytes);
   }
 
-  /** Wraps a file of unknown length, so that it fails when the room ends. */
-  public OutputStream limited(OutputStream file) {
-    return new FilterOutputStream(file) {
-      private long granted;
+  /** As {@link #require}, for bytes that save data, and so may take the {@link #roomToShrink}. */
+  public void requireForSaving(long bytes) throws IOException {
+    measure();
+    requireWithin(roomToShrink(), bytes);
+  }
 
-      @Override
-      public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
-      }
-
-      @Override
-      public void write(byte[] bytes, int from, int count) throws IOException {
-        if (count > granted) {
-          require(count);
-          granted = Math.max(count, Math.min(room(), 4 * STEP));
-        }
-        granted -= count;
-        out.write(bytes, from, count);
-      }
-    };
+  private void requireWithin(long room, long bytes) throws IOException {
+    if (room < bytes) {
+      throw new IOException("No space left on device: " + limit());
+    }
   }
 
   Path folder() {
@@ -135,11 +155,5 @@ public final class DiskAccount {
 
   private BudgetRules rules() {
     return budget.rules(space.device());
-  }
-
-  private static String size(long bytes) {
-    return bytes < 10L << 30
-        ? (bytes >> 20) + " MiB"
-        : String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1 << 30));
   }
 }

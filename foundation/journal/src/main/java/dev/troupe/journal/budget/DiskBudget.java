@@ -124,6 +124,7 @@ public final class DiskBudget implements Extension {
     long room = 0;
     try {
       room = account.recount();
+      account.tellListeners();
     } finally {
       long millis = room <= 0 ? 500 : Math.max(100, Math.min(room >> 20, 3000));
       // A folder of very many files takes at most a twentieth of a processor.

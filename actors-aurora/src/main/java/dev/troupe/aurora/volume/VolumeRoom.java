@@ -1,0 +1,65 @@
+package dev.troupe.aurora.volume;
+
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.QuorumRoom;
+import dev.troupe.journal.budget.DiskAccount;
+import dev.troupe.journal.budget.DiskBudget;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.slf4j.LoggerFactory;
+
+/** Holds a node's segments to its disk budget, and gives the room of erased pages back. */
+final class VolumeRoom {
+  private final Path folder;
+  private final VolumeSettings settings;
+  private final DiskAccount account;
+  private final QuorumRoom quorum;
+  private final Executor blocking;
+  private volatile RocksStore store;
+  private CompletableFuture<Void> compaction = CompletableFuture.completedFuture(null);
+
+  VolumeRoom(ClusterNode node, String role, VolumeSettings settings) {
+    this.settings = settings;
+    folder = node.folder(role).resolve("pages");
+    blocking = node.diskJobs();
+    account = DiskBudget.of(node.system()).forData(role, folder, settings.keptFree());
+    Predicate<Directory.Node> runsIt = other -> other.roles().contains(role);
+    // Writes can do without two of a group's six segments (§2.1).
+    quorum = new QuorumRoom(node, role, runsIt, nodes -> Math.min(2, nodes / 3));
+    quorum.report(account, runsIt);
+    account.afterEachCount(this::reclaim);
+  }
+
+  Store openStore() {
+    RocksStore opened = RocksStore.open(folder, settings);
+    opened.keepWithin(account);
+    store = opened;
+    return opened;
+  }
+
+  Optional<String> refusal() {
+    return quorum.refusal();
+  }
+
+  /** RocksDB drops old rows only in the course of further writes, which may never come. */
+  private void reclaim() {
+    long worthwhile = account.isShort() ? 0 : Math.max(account.usedBytes() / 4, 16 << 20);
+    if (store != null && store.erasedBytes() > worthwhile && compaction.isDone()) {
+      compaction = CompletableFuture.runAsync(this::compact, blocking);
+    }
+  }
+
+  private void compact() {
+    try {
+      store.compact();
+    } catch (UncheckedIOException e) {
+      LoggerFactory.getLogger(VolumeRoom.class)
+          .warn("Aurora could not compact its pages: {}", e.getMessage());
+    }
+  }
+}

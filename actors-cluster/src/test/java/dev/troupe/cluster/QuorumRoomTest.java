@@ -1,0 +1,37 @@
+package dev.troupe.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.cluster.QuorumRoom.Shortage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class QuorumRoomTest {
+  private static Optional<String> ofThree(String away, boolean capped, String... shortNodes) {
+    List<Directory.Node> holders =
+        Stream.of("n1", "n2", "n3")
+            .map(name -> new Directory.Node(name, new TreeSet<>(), "", 0, !name.equals(away), null))
+            .toList();
+    Map<String, Shortage> shortages = new TreeMap<>();
+    Stream.of(shortNodes).forEach(name -> shortages.put(name, new Shortage(name, "why", capped)));
+    return QuorumRoom.decide(shortages, holders, QuorumRoom.minority(3));
+  }
+
+  @Test
+  void growthStopsWhenTheQuorumNeedsAShortNode() {
+    assertThat(ofThree("", false, "n2")).isEmpty();
+    assertThat(ofThree("", false, "n2", "n3")).contains("no room on n2: why");
+    assertThat(ofThree("n1", false, "n3")).contains("no room on n3: why");
+  }
+
+  @Test
+  void oneCapIsEnoughButNotThatOfANodeWithoutCopies() {
+    assertThat(ofThree("", true, "n2")).isPresent();
+    assertThat(ofThree("", true, "worker")).isEmpty();
+  }
+}

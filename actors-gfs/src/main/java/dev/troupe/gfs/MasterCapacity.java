@@ -1,0 +1,136 @@
+package dev.troupe.gfs;
+
+import dev.troupe.gfs.GfsMessage.AskLease;
+import dev.troupe.gfs.GfsMessage.Refused;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Tells a full GFS, whose writers fail at once, from one that will soon have room for them. */
+final class MasterCapacity {
+  /** The time that a chunkserver needs to delete replicas, measure its disks and tell. */
+  private static final int HEARTBEATS = 3;
+
+  private static final int MOST_COUNTED = 1_000;
+
+  private record Sample(long nanos, long mostFree) {}
+
+  private final GfsSettings settings;
+  private final MasterServers servers;
+  private final MasterLocations locations;
+  private final Deque<Sample> recent = new ArrayDeque<>();
+  private long usedBytes;
+
+  MasterCapacity(GfsSettings settings, MasterServers servers, MasterLocations locations) {
+    this.settings = settings;
+    this.servers = servers;
+    this.locations = locations;
+  }
+
+  /**
+   * @param freed whether chunks have just become garbage
+   */
+  void tick(MasterTurn turn, boolean freed) {
+    long before = usedBytes;
+    usedBytes = servers.all().stream().mapToLong(server -> server.usedBytes).sum();
+    recent.removeIf(
+        old -> turn.nanos() - old.nanos() > HEARTBEATS * settings.heartbeat().toNanos());
+    recent.add(
+        new Sample(turn.nanos(), freed || usedBytes < before ? Long.MAX_VALUE : mostFree(turn)));
+  }
+
+  /** Empty if the writer has room, or should wait for it. */
+  Optional<Refused> refusal(MasterTurn turn, AskLease ask, MasterFile file) {
+    long lately = recent.stream().mapToLong(Sample::mostFree).max().orElse(Long.MAX_VALUE);
+    if (lately >= file.chunkSize()
+        || !needsRoom(turn, ask, file)
+        || mostFree(turn) >= file.chunkSize() - deletedBytes(turn.state().names())) {
+      return Optional.empty();
+    }
+    String why = "no chunkserver has room for one more chunk; the nodes' status shows who uses it";
+    return Optional.of(new Refused(ask.id(), Refusal.NO_ROOM, GfsClientRules.FULL + why));
+  }
+
+  /** Makes a refusal of {@link MasterRoom} final, unless names are about to go. */
+  static Refused ofNames(MasterState state, Refused refused) {
+    Namespace names = state.names();
+    boolean frees =
+        names.hidden().size() > 0
+            || names.hasGarbage()
+            || unnamed(names).stream().anyMatch(file -> !file.isDraft());
+    return frees
+        ? refused
+        : new Refused(refused.id(), refused.why(), GfsClientRules.FULL + refused.text());
+  }
+
+  /**
+   * The holders that a writer leaves behind: it has failed, and they are full while others are not.
+   */
+  Set<String> fullHolders(AskLease ask, MasterChunk chunk, MasterFile file) {
+    if (ask.failedVersion() == 0) {
+      return Set.of();
+    }
+    List<MasterServer> holders = servers.withGood(chunk);
+    Set<String> full = new TreeSet<>();
+    holders.stream().filter(one -> isFull(one, file)).forEach(one -> full.add(one.node()));
+    return holders.stream().anyMatch(one -> one.freeBytes >= file.chunkSize()) ? full : Set.of();
+  }
+
+  private static boolean isFull(MasterServer server, MasterFile file) {
+    return server.hasReported
+        && !server.measuring
+        && server.freeBytes < Math.min(GfsLimits.PIECE, file.chunkSize());
+  }
+
+  private boolean needsRoom(MasterTurn turn, AskLease ask, MasterFile file) {
+    boolean last = ask.chunk() == file.chunks().size() - 1;
+    if (ask.chunk() >= file.chunks().size() || (last && SnapshotRules.needsCopy(file))) {
+      return true;
+    }
+    MasterChunk chunk = turn.state().chunk(file.chunks().get(ask.chunk()));
+    return chunk.isNew()
+        || (ask.failedVersion() != 0
+            && servers.withGood(chunk).stream().anyMatch(one -> isFull(one, file)));
+  }
+
+  /** A chunkserver that starts or stops tells of no room, and may have much. */
+  private long mostFree(MasterTurn turn) {
+    if (locations.awaitsReports(turn)) {
+      return Long.MAX_VALUE;
+    }
+    return locations.staying(turn).stream()
+        .mapToLong(
+            it -> !it.hasReported || it.measuring || it.draining ? Long.MAX_VALUE : it.freeBytes)
+        .max()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * The room that a chunkserver is likely to get back, since deleted files go early when it is
+   * full.
+   */
+  private long deletedBytes(Namespace names) {
+    long space = 0;
+    if (names.hidden().size() > 0) {
+      space += names.folder(FolderRow.HIDDEN).below().space();
+    }
+    if (names.hasGarbage()) {
+      return Long.MAX_VALUE;
+    }
+    for (MasterFile file : unnamed(names)) {
+      if (!file.isDraft()) {
+        // The master knows no length of what was still being written.
+        long length = file.length() > 0 ? file.length() : file.chunks().size() * file.chunkSize();
+        space += length * file.replication();
+      }
+    }
+    return space / settings.replication();
+  }
+
+  private static List<MasterFile> unnamed(Namespace names) {
+    return new Sweep(MOST_COUNTED).next(names.unnamed());
+  }
+}
