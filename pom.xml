@@ -977,6 +977,41 @@
   </build>
 
   <profiles>
+    <!-- -Dquick makes the jars alone: no tests, linters, Javadoc, archive or Debian package. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <test.compile.skip>true</test.compile.skip>
+        <lint.skip>true</lint.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <enforcer.skipRules>dependencyConvergence</enforcer.skipRules>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <jdeb.skip>true</jdeb.skip>
+      </properties>
+      <build>
+        <plugins>
+          <!-- maven.test.skip would also leave out the test jars, which other modules must find. -->
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <skip>${test.compile.skip}</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The long tests of all modules, and no others: docs/internals/testing.md. -->
     <profile>
       <id>soak</id>
