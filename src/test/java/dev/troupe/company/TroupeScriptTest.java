@@ -311,4 +311,29 @@ class TroupeScriptTest {
     }
     return jar;
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mr sort --local -D job.heap-megabytes=900 a b, 900",
+    "mr sort -Djob.heap-megabytes=64 a b --local, 64",
+    "mr sort --local -D job.heap-megabytes=1g a b, 256",
+    "mr sort -D job.heap-megabytes=900 a b, 256"
+  })
+  void aLocalJobGetsItsHeap(String command, int megabytes) {
+    assertThat(run(top.resolve("troupe"), command.split(" ")).expect(0).out())
+        .contains("<-Xmx" + megabytes + "m>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LANG", "LC_ALL", "LC_CTYPE", "LC_TIME"})
+  void aLocaleThatIsNotInstalledIsReplaced(String variable) throws IOException {
+    run(top.resolve("troupe"), "status").expect(0);
+    executable(home.resolve("bin/java"), "#!/bin/sh\nlocale charmap 2>&1\n");
+    ProcessBuilder script = builder(top.resolve("troupe"), "status");
+    script.environment().keySet().removeIf(name -> name.startsWith("LC_"));
+    script.environment().put("LANG", "C.UTF-8");
+    script.environment().put(variable, "xx_XX.UTF-8");
+
+    assertThat(Cli.start(script).await().expect(0).out()).isEqualTo("UTF-8\n");
+  }
 }

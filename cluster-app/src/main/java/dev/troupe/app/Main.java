@@ -3,7 +3,9 @@ package dev.troupe.app;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.mapreduce.JobClient;
 import dev.troupe.app.ops.CommandLane;
+import dev.troupe.mapreduce.task.NativeText;
 import java.util.List;
+import java.util.Optional;
 
 /** Where the JVM starts: {@code ./troupe ARGS} and every node's process come through here. */
 public final class Main {
@@ -16,6 +18,7 @@ public final class Main {
 
   /** Runs one command and ends the JVM with its exit status. */
   public static void main(String[] args) {
+    refuseGarbled(args);
     // The terminal belongs to the user: libraries of client commands log nowhere. A node names its
     // own configuration before the first logger is made.
     if (System.getProperty("logback.configurationFile") == null) {
@@ -39,5 +42,16 @@ public final class Main {
     int status = TroupeCommand.commandLineFor(args).execute(args);
     System.out.flush();
     System.exit(status);
+  }
+
+  /** Bytes that the JVM cannot decode all become one character, so two keys would become one. */
+  private static void refuseGarbled(String[] args) {
+    for (String argument : args) {
+      Optional<String> why = NativeText.garbled(argument);
+      if (why.isPresent()) {
+        System.err.println("troupe: the argument " + why.get());
+        System.exit(ExitCode.USAGE);
+      }
+    }
   }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.mapreduce.api;
 
 import dev.troupe.mapreduce.jobs.RangePartitioner;
+import dev.troupe.mapreduce.streaming.HadoopProperties;
+import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.Grouping;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Libraries;
@@ -74,6 +76,7 @@ public final class JobBuilder {
     builder.name = job.getClass().getSimpleName();
     try {
       job.define(builder);
+      builder.translateParameters();
       return builder.build(List.copyOf(inputs), outputFolder, jar);
     } catch (IllegalArgumentException e) {
       throw new InvalidJobException(e.getMessage(), e);
@@ -194,6 +197,15 @@ public final class JobBuilder {
   public JobBuilder skipBadRecords() {
     skipBadRecords = true;
     return this;
+  }
+
+  private void translateParameters() {
+    HadoopProperties hadoop = new HadoopProperties(parameters);
+    hadoop.check();
+    AttemptPolicy.check(parameters);
+    hadoop.jobName().ifPresent(this::name);
+    hadoop.translated().forEach(this::parameter);
+    InputParameters.implied(parameters).forEach(this::set);
   }
 
   private JobSpec build(List<String> inputs, String outputFolder, Optional<String> jar) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * that each output file has the same keys as there.
  */
 final class HadoopPartitioner implements Partitioner<byte[]> {
-  private static final String LEADING_FIELDS = "num.key.fields.for.partition";
+  static final String LEADING_FIELDS = "num.key.fields.for.partition";
 
   private KeyOrder order;
   private Optional<List<KeyField>> fields;

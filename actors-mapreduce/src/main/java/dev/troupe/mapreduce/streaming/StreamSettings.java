@@ -19,17 +19,21 @@ final class StreamSettings {
   static final String COMPARATOR = "mapreduce.job.output.key.comparator.class";
   static final String COMPARATOR_OPTIONS = "mapreduce.partition.keycomparator.options";
   static final String PARTITIONER_OPTIONS = "mapreduce.partition.keypartitioner.options";
+  static final String MIN_SPLIT = "mapreduce.input.fileinputformat.split.minsize";
+  static final String MAX_SPLIT = "mapreduce.input.fileinputformat.split.maxsize";
   static final String MAX_GROWTH = "stream.max-growth-bytes";
 
-  private static final String KEY_SEPARATOR = "mapreduce.map.output.key.field.separator";
-  private static final String OUTPUT_SEPARATOR = "mapreduce.output.textoutputformat.separator";
-  private static final String RECORD_DELIMITER = "textinputformat.record.delimiter";
+  static final String KEY_SEPARATOR = "mapreduce.map.output.key.field.separator";
+  static final String OUTPUT_SEPARATOR = "mapreduce.output.textoutputformat.separator";
+
   private static final long DEFAULT_MAX_GROWTH = 8L << 30;
 
   /** The names of Hadoop 1, which many scripts still use, by the current ones. */
   static final Map<String, String> OLD_NAMES =
       Map.ofEntries(
           entry(NAME, "mapred.job.name"),
+          entry(MIN_SPLIT, "mapred.min.split.size"),
+          entry(MAX_SPLIT, "mapred.max.split.size"),
           entry(TIMEOUT, "mapred.task.timeout"),
           entry(COMPRESS, "mapred.output.compress"),
           entry(CODEC, "mapred.output.compression.codec"),
@@ -70,9 +74,7 @@ final class StreamSettings {
         throw new IllegalArgumentException("stream." + name + " can only be text");
       }
     }
-    if (find(RECORD_DELIMITER).filter(end -> !end.equals("\n")).isPresent()) {
-      throw new IllegalArgumentException(RECORD_DELIMITER + " cannot be set: a record is a line");
-    }
+
     combinerOutput();
     offsetSeparator();
     failsOnExitStatus();

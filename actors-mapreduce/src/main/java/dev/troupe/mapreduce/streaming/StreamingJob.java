@@ -4,8 +4,6 @@ import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -31,9 +29,6 @@ public final class StreamingJob implements Job {
   /** A parameter of this prefix and a name sets an environment variable. */
   public static final String VARIABLE = "stream.env.";
 
-  private static final long HADOOP_TIMEOUT_MILLIS = 600_000;
-  private static final long LONGEST_SILENCE_SECONDS = 86_400;
-
   /** Whether tasks of this job may start programs, whatever classes it names. */
   public static boolean runsPrograms(JobSpec job) {
     return Stream.of(MAPPER, COMBINER, REDUCER).anyMatch(job.parameters()::containsKey);
@@ -45,8 +40,8 @@ public final class StreamingJob implements Job {
     check(settings);
     job.name(settings.get(StreamSettings.NAME, "streaming"))
         .parameter(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT))
-        .parameter("job.silence-seconds", String.valueOf(silenceSeconds(settings)));
-    compression(settings).ifPresent(name -> job.parameter("output.compression", name));
+        .parameter(
+            "job.silence-seconds", String.valueOf(HadoopProperties.silenceSeconds(settings)));
 
     String reducer = settings.get(REDUCER, "IdentityReducer");
     // As in Hadoop there is one reduce task by default: scripts rely on seeing all keys.
@@ -89,29 +84,5 @@ public final class StreamingJob implements Job {
       throw new IllegalArgumentException(
           command + " is a class of Hadoop: name a program, such as cat");
     }
-  }
-
-  private static long silenceSeconds(StreamSettings settings) {
-    long millis = settings.number(StreamSettings.TIMEOUT, HADOOP_TIMEOUT_MILLIS);
-    return millis <= 0
-        ? LONGEST_SILENCE_SECONDS
-        : Math.min(LONGEST_SILENCE_SECONDS, (millis - 1) / 1000 + 1);
-  }
-
-  private static Optional<String> compression(StreamSettings settings) {
-    if (!settings.flag(StreamSettings.COMPRESS, false)) {
-      return Optional.empty();
-    }
-    String codec = settings.get(StreamSettings.CODEC, "GzipCodec");
-    return Optional.of(
-        switch (codec.substring(codec.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT)) {
-          case "gzipcodec" -> "gzip";
-          case "bzip2codec" -> "bzip2";
-          case "zstandardcodec" -> "zstd";
-          default ->
-              throw new IllegalArgumentException(
-                  "%s must be GzipCodec, BZip2Codec or ZStandardCodec, not %s"
-                      .formatted(StreamSettings.CODEC, codec));
-        });
   }
 }

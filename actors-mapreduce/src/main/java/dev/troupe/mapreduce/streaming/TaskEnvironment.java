@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.streaming;
 
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
+import dev.troupe.mapreduce.task.NativeText;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +26,11 @@ final class TaskEnvironment {
             variables.put(name.replaceAll("[^0-9A-Za-z]", "_"), value);
           }
         });
+    if (NativeText.isAscii()) {
+      variables.put("LC_ALL", NativeText.UTF8_LOCALE);
+    }
     variables.putAll(explicit);
+    variables.values().forEach(NativeText::argument); // the commands are among them
     return variables;
   }
 

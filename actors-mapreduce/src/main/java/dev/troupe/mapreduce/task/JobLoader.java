@@ -12,9 +12,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.jar.JarFile;
 import org.apache.pekko.annotation.InternalApi;
@@ -35,6 +37,8 @@ public final class JobLoader implements AutoCloseable {
   }
 
   private final URLClassLoader loader;
+  private final Set<String> warned = new HashSet<>();
+  private boolean described;
   private Consumer<String> warnings = text -> LoggerFactory.getLogger(JobLoader.class).warn(text);
 
   /** Throws an {@link InvalidJobException} if there is no such jar. */
@@ -63,7 +67,7 @@ public final class JobLoader implements AutoCloseable {
     LibraryCheck.loadParser();
   }
 
-  /** Says who is told of a class that a task may miss; without this, the log is. */
+  /** Says who is told of a doubtful class or parameter; without this, the log is. */
   @InternalApi
   public JobLoader warningsTo(Consumer<String> reader) {
     warnings = reader;
@@ -123,10 +127,27 @@ public final class JobLoader implements AutoCloseable {
           if (loader instanceof JobClassLoader ofJars) {
             LibraryCheck.check(spec, ofJars).ifPresent(warnings);
           }
+          warnOfParameters(spec);
           classes(spec);
           MapperInputs.of(spec).forEach(Inputs::check);
           return spec;
         });
+  }
+
+  private void warnOfParameters(JobSpec spec) {
+    ParameterWarnings.of(spec).forEach(this::warnOnce);
+    if (!described) { // the later steps of a chain inherit its parameters, and read other files
+      ParameterWarnings.unusedCsv(spec).ifPresent(this::warnOnce);
+    }
+    described = true;
+  }
+
+  /** Tells the user, unless an earlier step of the chain has. */
+  @InternalApi
+  public void warnOnce(String text) {
+    if (warned.add(text)) {
+      warnings.accept(text);
+    }
   }
 
   /** Runs code that only this process runs. Jars for fd3f04f6 may use Troupe's libraries there. */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -169,11 +170,17 @@ public final class KeySample {
       int most = pieces * (MOST_KEYS / Math.max(PIECES, samples.size()));
       TaskStatus status = TaskStatus.local();
       status.begin(0);
-      TaskFaults.guard(
-          job,
-          "mapper " + job.mapper(),
-          status,
-          () -> keys.addAll(keys(sample, pieces, most, classes.of(sample.job()), status)));
+      AtomicReference<String> record = new AtomicReference<>("");
+      try {
+        TaskFaults.guard(
+            job,
+            "mapper " + job.mapper(),
+            status,
+            () ->
+                keys.addAll(keys(sample, pieces, most, classes.of(sample.job()), status, record)));
+      } catch (TaskFailure e) {
+        throw MapRun.at(MapRun.place(sample.split().path(), record.get()), e);
+      }
     }
     Map<String, String> parameters = new TreeMap<>(job.parameters());
     parameters.put(
@@ -182,7 +189,13 @@ public final class KeySample {
   }
 
   private static List<byte[]> keys(
-      MapTask task, int pieces, int most, JobClasses classes, TaskStatus status) throws Exception {
+      MapTask task,
+      int pieces,
+      int most,
+      JobClasses classes,
+      TaskStatus status,
+      AtomicReference<String> failedOn)
+      throws Exception {
     Parameters parameters = new Parameters(task.job().parameters());
     Codec<Object> codec = classes.keys();
     ByteSink bytes = new ByteSink(InputParameters.maxRecord(parameters));
@@ -207,7 +220,12 @@ public final class KeySample {
           mapper.begin(context);
           long mostBytes = cutOff ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;
           while (reader.bytesRead() <= mostBytes && goesOn(reader::next, cutOff)) {
-            mapper.map(reader.key(), reader.value(), context);
+            try {
+              mapper.map(reader.key(), reader.value(), context);
+            } catch (Exception e) {
+              failedOn.set(reader.where());
+              throw e;
+            }
           }
           mapper.end(context);
         }

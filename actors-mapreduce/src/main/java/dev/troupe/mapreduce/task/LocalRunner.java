@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a whole job in the thread that calls it, on local files: so that breakpoints in user code
@@ -60,6 +61,8 @@ public final class LocalRunner {
    */
   public static SortedMap<String, Long> run(JobSpec job, ClassLoader loader)
       throws IOException, TaskFailure {
+    ParameterWarnings.of(job)
+        .forEach(text -> LoggerFactory.getLogger(LocalRunner.class).warn(text));
     return toEnd(job, loader).counters();
   }
 

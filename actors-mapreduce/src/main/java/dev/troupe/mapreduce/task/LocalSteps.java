@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -36,7 +37,9 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
       Job job, List<String> inputs, String output, Map<String, String> parameters) {
     JobSpec spec = loader.describe(job, inputs, output, parameters, Optional.empty());
     try {
-      return LocalRunner.toEnd(spec, loader.classLoader());
+      JobStatus ended = LocalRunner.toEnd(spec, loader.classLoader());
+      InputWarnings.of(ended.counters()).forEach(loader::warnOnce);
+      return ended;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (TaskFailure e) {

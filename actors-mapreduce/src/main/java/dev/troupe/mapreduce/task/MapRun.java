@@ -5,8 +5,8 @@ import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.jobs.Sort;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
-import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.input.Lines;
 import dev.troupe.mapreduce.task.input.MapInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
@@ -18,6 +18,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs a map task in the thread that calls it (§3.1, steps 3 and 4). */
 public final class MapRun {
+
+  /** Each takes one of the task's counters. */
+  private static final int MOST_NAMED_FILES = 3;
 
   private final MapTask task;
   private final JobClasses classes;
@@ -31,6 +34,7 @@ public final class MapRun {
   private long records;
 
   private long unreadable;
+  private int binaryFiles;
 
   private MapRun(MapTask task, JobClasses classes, EngineSettings settings, TaskStatus status)
       throws Exception {
@@ -64,32 +68,33 @@ public final class MapRun {
             }
           });
     } catch (TaskFailure e) {
-      throw e.fault().kind() == Fault.Kind.USER_CODE ? at(place.get(), e) : e;
+      throw at(place.get(), e);
     }
   }
 
-  private static TaskFailure at(String place, TaskFailure failure) {
+  static String place(String file, String record) {
+    return " (in " + file + (record.isEmpty() ? "" : ", " + record) + ")";
+  }
+
+  /** Adds the place in the input to a failure of user code; other failures have their own. */
+  static TaskFailure at(String place, TaskFailure failure) {
     Fault fault = failure.fault();
+    if (fault.kind() != Fault.Kind.USER_CODE) {
+      return failure;
+    }
     return new TaskFailure(
         new Fault(fault.kind(), fault.text() + place, fault.trace(), fault.record(), fault.map()),
         failure.getCause());
   }
 
-  /** Keeps {@code place} at the current file of a task with many, where a number helps nobody. */
+  /** Keeps {@code place} at the current file, and at the record on which the mapper fails. */
   private MapResult run(AtomicReference<String> place) throws Exception {
     tally.add(Counters.MAP_INPUT_BYTES, 0);
     try (MapInput input = MapInput.open(task)) {
       status.begin(input.total());
       while (input.next()) {
-        if (FileList.isList(task.split())) {
-          place.set(
-              " (in "
-                  + input.piece().split().path()
-                  + ", which begins with record "
-                  + records
-                  + ")");
-        }
-        map(input);
+        place.set(place(input.piece().split().path(), ""));
+        map(input, place);
       }
     }
     place.set("");
@@ -103,7 +108,7 @@ public final class MapRun {
   }
 
   /** Each file gets a mapper of its own, which may keep what it knows of that file. */
-  private void map(MapInput input) throws Exception {
+  private void map(MapInput input, AtomicReference<String> place) throws Exception {
     String file = input.piece().split().path();
     BadInput bad = new BadInput(file, task.job().skipBadRecords());
     TaskContext context =
@@ -127,7 +132,12 @@ public final class MapRun {
           if (ofBytes != null) {
             ofBytes.map((Lines) reader);
           } else {
-            mapper.map(reader.key(), reader.value(), context);
+            try {
+              mapper.map(reader.key(), reader.value(), context);
+            } catch (Exception | StackOverflowError | LinkageError | AssertionError e) {
+              place.set(place(file, reader.where()));
+              throw e;
+            }
           }
         }
         output.check();
@@ -141,6 +151,9 @@ public final class MapRun {
     status.alive();
     unreadable += bad.skipped();
     bad.counters().forEach(tally::add);
+    if (bad.isBinary() && binaryFiles++ < MOST_NAMED_FILES) {
+      tally.add(InputWarnings.binary(file), 1);
+    }
   }
 
   /** What does the mapper's work on a line's bytes; null if the mapper needs a String. */

@@ -16,6 +16,7 @@ final class UserTrace {
       Set.of(
           MapRun.class.getName(),
           ReduceRun.class.getName(),
+          KeySample.class.getName(),
           TaskFaults.class.getName(),
           FormerRules.class.getName());
 
@@ -38,10 +39,24 @@ final class UserTrace {
     String trace = text.toString().stripTrailing();
     return new Fault(
         Fault.Kind.USER_CODE,
-        where + ": " + shortened(String.valueOf(thrown), 500),
+        where + ": " + shortened(String.valueOf(thrown), 500) + source(thrown.getStackTrace()),
         shortened(trace, LONGEST),
         record,
         -1);
+  }
+
+  /** The innermost line in the package that the engine has called: not one of a library. */
+  private static String source(StackTraceElement[] own) {
+    return Arrays.stream(own)
+        .filter(frame -> packageOf(frame).equals(packageOf(own[own.length - 1])))
+        .findFirst()
+        .filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0)
+        .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
+        .orElse("");
+  }
+
+  private static String packageOf(StackTraceElement frame) {
+    return frame.getClassName().substring(0, frame.getClassName().lastIndexOf('.') + 1);
   }
 
   private static StackTraceElement[] cut(StackTraceElement[] trace) {

@@ -25,6 +25,7 @@ import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.files.InputNotes;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -67,7 +68,8 @@ final class MrJobCommands {
     @Option(
         names = "--file",
         paramLabel = "FILE[#NAME]",
-        description = "A local file that every task can read, under its own name or NAME.")
+        description =
+            "A local file or folder that every task can read, under its own name or NAME.")
     final List<String> files = new ArrayList<>();
 
     @Option(
@@ -101,7 +103,7 @@ final class MrJobCommands {
         System.setOut(System.err); // for what the job's own code prints
       }
       try (JobLoader loader = loaderOf(request)) {
-        return told(noted(LocalJob.run(request, loader, sideFiles(), parameters)));
+        return told(warned(noted(LocalJob.run(request, loader, sideFiles(), parameters)), loader));
       } finally {
         System.setOut(stdout);
       }
@@ -119,15 +121,25 @@ final class MrJobCommands {
       return job;
     }
 
+    /** Says what the tasks have found doubtful in the input. */
+    private static JobStatus warned(JobStatus job, JobLoader loader) {
+      InputWarnings.of(job.counters()).forEach(loader::warnOnce);
+      return job;
+    }
+
     private Map<String, Path> sideFiles() {
       Map<String, Path> byName = new LinkedHashMap<>();
       for (String file : files) {
-        int mark = Files.isRegularFile(Path.of(file)) ? -1 : file.lastIndexOf('#');
+        int mark = Files.exists(Path.of(file)) ? -1 : file.lastIndexOf('#');
         Path path = Path.of(mark < 0 ? file : file.substring(0, mark));
-        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
-          throw new InvalidJobException("--file: " + path + " is no file that can be read");
+        if (!(Files.isRegularFile(path) || Files.isDirectory(path)) || !Files.isReadable(path)) {
+          throw new InvalidJobException(
+              "--file: " + path + " is no file or folder that can be read");
         }
-        String name = mark < 0 ? path.getFileName().toString() : file.substring(mark + 1);
+        String name =
+            mark < 0
+                ? path.toAbsolutePath().normalize().toFile().getName()
+                : file.substring(mark + 1);
         Path other = byName.put(SideFiles.checked(name), path);
         if (other != null && !other.equals(path)) {
           throw new InvalidJobException("two side files are called " + name + ": write FILE#NAME");
@@ -163,7 +175,8 @@ final class MrJobCommands {
       Thread stop = new Thread(() -> stop(command, cleanedUp), "troupe-chain-stop");
       Runtime.getRuntime().addShutdownHook(stop);
       try {
-        JobSubmission.Watch watch = step -> new JobWatch(client, err()).untilEnd(noted(step));
+        JobSubmission.Watch watch =
+            step -> warned(new JobWatch(client, err()).untilEnd(noted(step)), loader);
         return told(
             new JobStart(client).run(chain, request, loader, sideFiles(), parameters, watch));
       } catch (InterruptedException e) {
@@ -205,7 +218,7 @@ final class MrJobCommands {
         noted(begun);
         sayPage(client.page().map(node -> JobsPanel.address(node, begun.job())));
         JobStatus last = background ? begun : new JobWatch(client, err()).untilEnd(begun);
-        return guard.isEnding() ? ExitCode.FAILED : told(last);
+        return guard.isEnding() ? ExitCode.FAILED : told(warned(last, loader));
       }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.LocalNames;
 import dev.troupe.app.Parallel;
 import dev.troupe.app.gfs.Progress;
 import dev.troupe.frangipani.FileKind;
@@ -89,6 +90,7 @@ public final class Copy {
     } else if (options.recursive()) {
       add(new Step(Optional.of(from), to, FileKind.DIRECTORY, 0));
       for (Path child : FileTrees.children(from)) {
+        LocalNames.checked(child);
         add(child, to.resolve(child.getFileName().toString()), NOFOLLOW_LINKS);
       }
     } else {

@@ -1,6 +1,7 @@
 package dev.troupe.app.gfs;
 
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.LocalNames;
 import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.WriteOptions;
@@ -97,7 +98,7 @@ public final class Upload {
   private static void walk(Path folder, String to, List<Step> steps) throws IOException {
     try (Stream<Path> inside = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file : (Iterable<Path>) inside.sorted()::iterator) {
-        Path relative = folder.relativize(file);
+        Path relative = folder.relativize(LocalNames.checked(file));
         String path = relative.toString().isEmpty() ? to : join(to, relative);
         steps.add(new Step(Optional.of(file), path, Files.isDirectory(file)));
       }

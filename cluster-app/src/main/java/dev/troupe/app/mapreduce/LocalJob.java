@@ -1,5 +1,7 @@
 package dev.troupe.app.mapreduce;
 
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.task.JobLoader;
@@ -38,6 +40,12 @@ public final class LocalJob {
           loader.classLoader());
     } catch (TaskFailure e) {
       throw JobStart.failed(e);
+    } catch (OutOfMemoryError e) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "the job has run out of memory (%s): -D job.heap-megabytes=N on the command line gives a local run more"
+              .formatted(e.getMessage()),
+          e);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.gfs.disk.LocalReplica;
 import dev.troupe.kryo.KryoMessage;
+import dev.troupe.mapreduce.task.NativeText;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -118,6 +119,9 @@ final class ChildCommand {
     command.addAll(addedLater);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().keySet().retainAll(ENVIRONMENT);
+    if (NativeText.isAscii()) {
+      builder.environment().put("LC_ALL", NativeText.UTF8_LOCALE);
+    }
     for (String name : List.of("TMPDIR", "TEMP", "TMP")) {
       builder.environment().put(name, temporary.toString());
     }

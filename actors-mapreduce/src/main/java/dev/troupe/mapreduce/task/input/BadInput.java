@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.task.FaultException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What becomes of a record that cannot be read: it ends the job, or is counted if the job skips.
@@ -24,11 +25,20 @@ public final class BadInput {
     public String toString() {
       return "at byte " + offset + (line > 0 ? ", line " + line : "");
     }
+
+    /** With the record's beginning, by which people find it where its line is not known. */
+    String with(String record) {
+      String shown = record.length() > SHOWN ? record.substring(0, SHOWN) + "..." : record;
+      return this + ": " + shown.replaceAll("\\p{Cc}", " ");
+    }
   }
+
+  private static final int SHOWN = 80;
 
   private final String path;
   private final boolean skip;
   private long skipped;
+  private boolean binary;
   private final Map<String, Long> counters = new TreeMap<>();
 
   public BadInput(String path, boolean skip) {
@@ -56,6 +66,16 @@ public final class BadInput {
   FaultException failure(Place place, String what) {
     return new FaultException(
         Fault.of(Fault.Kind.BAD_INPUT, "%s, %s: %s".formatted(path, place, what)));
+  }
+
+  void markBinary() {
+    binary = true;
+  }
+
+  /** Whether the file is read as text, but seems to be none. */
+  @InternalApi
+  public boolean isBinary() {
+    return binary;
   }
 
   void count(String counter) {

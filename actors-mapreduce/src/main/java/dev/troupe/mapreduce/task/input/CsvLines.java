@@ -55,7 +55,8 @@ final class CsvLines extends Reader {
       throw bad.failure(
           place,
           "a quoted field goes on beyond its line, but the job has -D %s=false"
-              .formatted(CsvOptions.MULTILINE));
+                  .formatted(CsvOptions.MULTILINE)
+              + CsvQuotes.HOW_TO_SWITCH_OFF);
     }
     exhausted = !lines.nextOfAny();
     if (exhausted) {
@@ -103,6 +104,10 @@ final class CsvLines extends Reader {
   /** Finds the separator from the row that has begun, and adds all its lines for that. */
   CsvSeparator separators() {
     CsvSeparator separators = new CsvSeparator();
+    if (options.quote() == CsvOptions.Quote.NONE) {
+      separators.add(text().replace("\"", ""));
+      return separators;
+    }
     int seen = 0;
     while (separators.add(input.substring(seen))) {
       seen = input.length();

@@ -2,6 +2,7 @@ package dev.troupe.mapreduce.task.input;
 
 import dev.troupe.mapreduce.api.Parameters;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -20,7 +21,19 @@ record CsvOptions(
     long skipLines,
     boolean backslash,
     boolean uneven,
-    boolean multiline) {
+    boolean multiline,
+    Quote quote) {
+
+  /** Whether a field that begins with a double quote is quoted. */
+  enum Quote {
+    /** It is, but not without a word where the file may be an export without quoting. */
+    AUTO,
+    DOUBLE,
+    NONE
+  }
+
+  static final String NONE = "none";
+  static final String QUOTE = "csv.quote";
 
   static final String SEPARATOR = "csv.separator";
   static final String HEADER = "csv.header";
@@ -34,13 +47,25 @@ record CsvOptions(
     if (skipLines < 0) {
       throw new IllegalArgumentException(SKIP_LINES + " must be 0 or more, not " + skipLines);
     }
+    Quote quote =
+        Quote.valueOf(
+            InputParameters.choice(parameters, QUOTE, "auto", "double", NONE)
+                .toUpperCase(Locale.ROOT));
+    String[] escapes =
+        quote == Quote.NONE ? new String[] {NONE} : new String[] {"quote", "backslash"};
     return new CsvOptions(
         Optional.ofNullable(parameters.asMap().get(SEPARATOR)).map(CsvOptions::separator),
         InputParameters.choice(parameters, HEADER, "true", "false").equals("true"),
         skipLines,
-        InputParameters.choice(parameters, ESCAPE, "quote", "backslash").equals("backslash"),
+        InputParameters.choice(parameters, ESCAPE, escapes).equals("backslash"),
         InputParameters.choice(parameters, UNEVEN, "false", "true").equals("true"),
-        InputParameters.choice(parameters, MULTILINE, "true", "false").equals("true"));
+        InputParameters.choice(parameters, MULTILINE, "true", "false").equals("true"),
+        quote);
+  }
+
+  /** Databases export with tabs, bars or control characters, and then do not quote. */
+  boolean doubtsQuotes(char found) {
+    return quote == Quote.AUTO && found != ',' && found != ';';
   }
 
   private static char separator(String value) {

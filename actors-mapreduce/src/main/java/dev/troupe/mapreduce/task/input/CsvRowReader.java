@@ -142,12 +142,44 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
 
   /** Reads the row that has begun into {@link #fields}, or says what is wrong with it. */
   private Optional<String> parse(char separator) {
+    if (options.quote() == CsvOptions.Quote.NONE) {
+      fields = CsvQuotes.split(lines.text(), separator, MOST_FIELDS);
+      return fields.size() > MOST_FIELDS
+          ? Optional.of("this row has more than " + MOST_FIELDS + " fields")
+          : malformed();
+    }
+    Optional<String> problem = parseQuoted(separator);
+    if (!options.doubtsQuotes(separator) || !CsvQuotes.hasQuotedField(lines.text(), separator)) {
+      return problem;
+    }
+    if (layout != null || problem.isEmpty()) {
+      refuseSwallowedRows(separator);
+    }
+    bad.count(InputWarnings.QUOTED_ROWS);
+    return problem.map(what -> what + CsvQuotes.HOW_TO_SWITCH_OFF);
+  }
+
+  private void refuseSwallowedRows(char separator) {
+    int width = layout == null ? fields.size() : layout.width();
+    if (CsvQuotes.mayBeSeveralRows(lines.text(), separator, width, options.uneven())) {
+      throw bad.failure(
+          lines.place(),
+          "a quote joins %s lines that look like rows of their own%s, and -D %s=double joins them"
+              .formatted(lines.count(), CsvQuotes.HOW_TO_SWITCH_OFF, CsvOptions.QUOTE));
+    }
+  }
+
+  private Optional<String> malformed() {
+    return lines.isMalformed() ? Optional.of(reader.noText()) : Optional.empty();
+  }
+
+  private Optional<String> parseQuoted(char separator) {
     if (parser == null) {
       parser = parser(separator);
     }
     try {
       fields = List.of(parser.next());
-      return lines.isMalformed() ? Optional.of(reader.noText()) : Optional.empty();
+      return malformed();
     } catch (CsvParseException e) {
       // The parser wraps whatever its input throws.
       if (e.getCause() instanceof RuntimeException cause) {
@@ -227,6 +259,11 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
     }
     row = new CsvRow(layout.names(), all, lines.text());
     return true;
+  }
+
+  @Override
+  public String where() {
+    return lines.place().with(lines.text());
   }
 
   @Override

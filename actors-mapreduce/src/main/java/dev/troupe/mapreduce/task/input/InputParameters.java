@@ -3,6 +3,8 @@ package dev.troupe.mapreduce.task.input;
 import dev.troupe.mapreduce.api.Parameters;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Parameters of a job that decide how its input is read. */
 public final class InputParameters {
@@ -30,6 +32,18 @@ public final class InputParameters {
               Locale.ROOT, "%s must be from 1 to %,d, not %,d", MAX_RECORD, LARGEST, bytes));
     }
     return (int) bytes;
+  }
+
+  /**
+   * Further parameters that follow from these. A worker of 08f2418d would ignore {@code csv.quote},
+   * but refuses this {@code csv.escape}.
+   */
+  @InternalApi
+  public static Map<String, String> implied(Parameters parameters) {
+    return parameters.get(CsvOptions.QUOTE, "").equals(CsvOptions.NONE)
+            && parameters.get(CsvOptions.ESCAPE, "quote").equals("quote")
+        ? Map.of(CsvOptions.ESCAPE, CsvOptions.NONE)
+        : Map.of();
   }
 
   static boolean replacesMalformed(Parameters parameters) {

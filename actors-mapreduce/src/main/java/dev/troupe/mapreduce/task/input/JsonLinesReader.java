@@ -37,6 +37,11 @@ final class JsonLinesReader implements RecordReader<Long, JsonValue> {
   }
 
   @Override
+  public String where() {
+    return lines.where();
+  }
+
+  @Override
   public Long key() {
     return lines.key();
   }

@@ -57,6 +57,11 @@ final class LineReader implements Lines {
     text = null;
     converted = null;
     boolean valid = scanner.isTooLong() || (utf8 ? isValidUtf8() : decodes());
+    // Some formats begin with a long header of text.
+    boolean doubtful = utf8 && !scanner.isTooLong() && (!valid || (!checks && !scanner.isAscii()));
+    if (doubtful && BinaryCheck.hasZero(scanner.buffer(), scanner.from(), scanner.length())) {
+      bad.markBinary();
+    }
     converts = !utf8 || !valid;
     malformed = !valid && !encoding.replaces();
     if (!valid && encoding.replaces()) {
@@ -106,8 +111,9 @@ final class LineReader implements Lines {
   /** What the user is told about a line that {@link #isMalformed}. */
   String noText() {
     return ("this line is no text in %s; -D %s=replace reads on and replaces the bad bytes, or"
-            + " -D %s=... says what it is in, such as windows-1252")
-        .formatted(encoding.charset(), InputParameters.MALFORMED, InputParameters.ENCODING);
+                + " -D %s=... says what it is in, such as windows-1252")
+            .formatted(encoding.charset(), InputParameters.MALFORMED, InputParameters.ENCODING)
+        + (bad.isBinary() ? "; but the file seems to be binary" : "");
   }
 
   BadInput.Place place() {
@@ -127,6 +133,11 @@ final class LineReader implements Lines {
   @Override
   public void keepMalformed() {
     checks = false;
+  }
+
+  @Override
+  public String where() {
+    return place().with(value());
   }
 
   @Override

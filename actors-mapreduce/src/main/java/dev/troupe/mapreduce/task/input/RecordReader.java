@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.input;
 
+import org.apache.pekko.annotation.InternalApi;
+
 /** The records of one split, in order. */
 public interface RecordReader<K, V> extends AutoCloseable {
 
@@ -9,6 +11,12 @@ public interface RecordReader<K, V> extends AutoCloseable {
   K key();
 
   V value();
+
+  /** Tells people where the current record is in its file; empty if that is not known. */
+  @InternalApi
+  default String where() {
+    return "";
+  }
 
   /** How many bytes of the split's file lie behind it. */
   long bytesRead();

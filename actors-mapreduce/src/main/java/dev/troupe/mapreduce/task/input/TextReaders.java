@@ -37,6 +37,9 @@ final class TextReaders {
 
   private LineReader lines(InputPiece from, BadInput counting) {
     TextEncoding encoding = TextEncoding.of(from.head(), parameters);
+    if (BinaryCheck.isBinary(from.head(), encoding.charset())) {
+      counting.markBinary();
+    }
     return new LineReader(from.in(), from.split(), encoding, maxRecord, counting);
   }
 

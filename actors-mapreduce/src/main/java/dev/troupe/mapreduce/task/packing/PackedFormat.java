@@ -1,7 +1,9 @@
 package dev.troupe.mapreduce.task.packing;
 
+import dev.troupe.mapreduce.task.input.BinaryCheck;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -40,7 +42,13 @@ enum PackedFormat {
   PARQUET("Parquet"),
   ORC("ORC"),
   AVRO("Avro"),
-  SEQUENCE_FILE("Hadoop's SequenceFile");
+  SEQUENCE_FILE("Hadoop's SequenceFile"),
+  ARROW("Feather (Arrow)"),
+  HDF5("HDF5"),
+  NUMPY("NumPy"),
+  PICKLE("Python's pickle"),
+  SQLITE("SQLite"),
+  OLE("Excel or Word 97");
 
   private static final int TAR_MARK_AT = 257;
 
@@ -61,6 +69,11 @@ enum PackedFormat {
 
   boolean isReadable() {
     return compareTo(SKIPPABLE_FRAME) <= 0;
+  }
+
+  /** Whether it is refused only as text; a mapper of whole files gets its bytes. */
+  boolean isPlainData() {
+    return compareTo(ARROW) >= 0;
   }
 
   private boolean begins(byte[] head) {
@@ -92,9 +105,15 @@ enum PackedFormat {
       case TAR ->
           has(head, TAR_MARK_AT, "757374617200") || has(head, TAR_MARK_AT, "7573746172202000");
       case PARQUET -> mark.test("5041523115");
-      case ORC -> mark.test("4f5243") && (has(head, 4, "00") || has(head, 5, "00"));
+      case ORC -> mark.test("4f5243") && BinaryCheck.isBinary(head, StandardCharsets.ISO_8859_1);
       case AVRO -> mark.test("4f626a01");
       case SEQUENCE_FILE -> mark.test("53455106");
+      case ARROW -> mark.test("4152524f57310000") || mark.test("4645413100");
+      case HDF5 -> mark.test("894844460d0a1a0a");
+      case NUMPY -> mark.test("934e554d5059");
+      case PICKLE -> mark.test("800495") || mark.test("800595");
+      case SQLITE -> mark.test("53514c69746520666f726d6174203300");
+      case OLE -> mark.test("d0cf11e0a1b11ae1");
     };
   }
 

@@ -80,7 +80,9 @@ public final class Packing {
     boolean ownReader = InputKinds.of(job) == InputKind.READER;
     return plain
         ? Optional.empty()
-        : PackedFormat.of(head).filter(format -> format.isReadable() || !ownReader);
+        : PackedFormat.of(head)
+            .filter(format -> format.isReadable() || !ownReader)
+            .filter(format -> !format.isPlainData() || InputKinds.readsStreams(job));
   }
 
   /** A page of pairs begins with a checksum, which may happen to be a format's mark. */

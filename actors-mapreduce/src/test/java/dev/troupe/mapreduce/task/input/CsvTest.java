@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,7 @@ class CsvTest {
               InputKind.CSV,
               "csv.header=" + header,
               "csv.multiline=" + multiline,
+              "csv.quote=double",
               "csv.skip-lines=" + titles);
       List<Long> keys = ReadFile.of(CsvRow.class, job, file, file.length + 1).keys();
       for (int splitBytes = 1; splitBytes <= file.length; splitBytes++) {
@@ -211,5 +213,46 @@ class CsvTest {
   void wrongParametersAreRefusedBeforeTheJobStarts(String parameter) {
     assertThatThrownBy(() -> ReadFile.job(InputKind.CSV, parameter))
         .hasMessageStartingWith(parameter.split("=", 2)[0] + " must be");
+  }
+
+  @Test
+  void aQuoteInAnExportSwallowsNoRows() {
+    String export = "id\ttitle\n1\t\"Heroes\n2\tLow\n3\tSingle 12\"\n";
+    for (String parameter : List.of("csv.header=true", "csv.uneven=true", SKIP)) {
+      assertThatThrownBy(() -> rows(export, parameter))
+          .hasMessageContainingAll("line 2", "joins 3 lines", "csv.quote=none");
+    }
+    assertThat(fields(export, "csv.quote=none"))
+        .containsExactly("1/\"Heroes", "2/Low", "3/Single 12\"");
+    assertThat(rows(export, "csv.quote=double")).hasSize(1);
+  }
+
+  @Test
+  void aSpreadsheetsQuotesBetweenTabsAreReadAndWarnedOf() {
+    String sheet = "id\tnote\n1\t\"two\nlines\"\n";
+    assertThat(fields(sheet)).containsExactly("1/two\nlines");
+    assertThat(InputWarnings.of(new TreeMap<>(read(sheet.getBytes(UTF_8)).bad().counters())))
+        .singleElement()
+        .asString()
+        .contains("csv.quote=none");
+  }
+
+  @Test
+  void withoutQuotingEachLineIsARowForEverySplitSize() {
+    JobSpec job = ReadFile.job(InputKind.CSV, "csv.quote=none", "csv.multiline=false");
+    for (int round = 0; round < 100; round++) {
+      List<List<String>> wanted =
+          Stream.generate(
+                  () -> anyRow(3, false).stream().map(field -> field.replace('\t', '"')).toList())
+              .limit(5)
+              .toList();
+      String text =
+          wanted.stream()
+              .map(row -> String.join("\t", row))
+              .collect(Collectors.joining("\n", "\"a\tb\tc\n", any("", "\n")));
+      assertThat(ReadFile.of(CsvRow.class, job, text.getBytes(UTF_8), round + 1).values())
+          .map(CsvRow::fields)
+          .isEqualTo(wanted);
+    }
   }
 }

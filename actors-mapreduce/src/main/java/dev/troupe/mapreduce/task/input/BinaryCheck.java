@@ -1,0 +1,38 @@
+package dev.troupe.mapreduce.task.input;
+
+import dev.troupe.mapreduce.task.packing.Packing;
+import java.nio.charset.Charset;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Tells binary data of any format from text, by its control characters. */
+@InternalApi
+public final class BinaryCheck {
+  /** Random bytes have one in 17. */
+  private static final int CHARACTERS_PER_CONTROL = 64;
+
+  private BinaryCheck() {}
+
+  /** Whether a file that begins so is no text in this character set. */
+  public static boolean isBinary(byte[] head, Charset charset) {
+    String text = new String(head, 0, Math.min(head.length, Packing.HEAD), charset);
+    int controls = 0;
+    for (int i = 0; i < text.length(); i++) {
+      controls += isUnusual(text.charAt(i)) ? 1 : 0;
+    }
+    return text.indexOf(0) >= 0 || controls > 1 + text.length() / CHARACTERS_PER_CONTROL;
+  }
+
+  /** Text has Hive's separators (1 to 3), ASCII's own, and what steers a terminal. */
+  private static boolean isUnusual(char c) {
+    return (c >= 0x04 && c <= 0x06) || (c >= 0x0e && c <= 0x19);
+  }
+
+  static boolean hasZero(byte[] bytes, int from, int length) {
+    for (int i = from; i < from + length; i++) {
+      if (bytes[i] == 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
