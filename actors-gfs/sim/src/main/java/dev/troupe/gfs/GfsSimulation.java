@@ -86,8 +86,8 @@ public final class GfsSimulation implements Simulation<CountedReport> {
     return run(seed, true);
   }
 
-  /** A seed that has found something without stalls of the journal is replayed without them. */
-  CountedReport run(long seed, boolean withStalls) {
+  /** A seed that has found something without stalls and holes is replayed without them. */
+  CountedReport run(long seed, boolean withStallsAndHoles) {
     List<String> names = new ArrayList<>();
     for (int i = 1; i <= users(); i++) {
       names.add("user" + i);
@@ -114,8 +114,9 @@ public final class GfsSimulation implements Simulation<CountedReport> {
       JournalStalls stalls =
           new JournalStalls(
               sim, List.of(GfsWorld.MASTER), List.of(GfsActors.MASTER), JournalStalls.SMALL_FLOOD);
-      if (withStalls) {
+      if (withStallsAndHoles) {
         stalls.begin();
+        world.servers().forEach(server -> sim.node(server).files().leavesHoles(true));
       }
       trouble(sim, damage, operator, world.buffers);
       stalls.stop();
