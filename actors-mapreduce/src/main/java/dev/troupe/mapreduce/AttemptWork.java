@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce;
 
+import dev.troupe.gfs.GfsException;
+import dev.troupe.gfs.Refusal;
 import dev.troupe.mapreduce.MapReduceMessage.RunMap;
 import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.api.InvalidJobException;
@@ -238,13 +240,14 @@ final class AttemptWork {
 
   private CompletionStage<Result> again(
       CompletionStage<?> first, Throwable why, Path work, Run<Result> second) {
-    if (!stopped.get()) {
+    boolean hopeless = isGfsFull(why);
+    if (!stopped.get() && !hopeless) {
       LOG.warn("{} begins again, as its output was not saved: {}", id, fault(why).text());
     }
     return first
         .handle((result, failure) -> Done.getInstance())
         .thenCompose(ended -> disk.run(() -> Folders.delete(work)))
-        .thenCompose(done -> orStopped(second));
+        .thenCompose(done -> hopeless ? CompletableFuture.failedStage(why) : orStopped(second));
   }
 
   /** A part of the job's output waits as a draft until the coordinator gives it its name. */
@@ -304,11 +307,20 @@ final class AttemptWork {
     return disk.run(() -> folder.drop(id));
   }
 
+  private static boolean isGfsFull(Throwable failure) {
+    return failure instanceof GfsException refused
+        ? refused.why() == Refusal.NO_ROOM
+        : failure != null && isGfsFull(failure.getCause());
+  }
+
   /** Why a stage of this work has failed, as the coordinator is told. */
   static Fault fault(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof TaskFailure task) {
       return task.fault();
+    }
+    if (isGfsFull(cause)) { // another node would write to the same GFS
+      return Fault.of(Fault.Kind.BAD_JOB, "no room for the job's output: " + cause.getMessage());
     }
     if (cause instanceof JobFilesException) {
       return Fault.of(

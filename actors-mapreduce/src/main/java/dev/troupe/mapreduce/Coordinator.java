@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.StashGuard;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -310,6 +311,10 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
 
   private Effect<OfCoordinator, JobState> onCheck(Running state, Check check) {
     setup.registry().tell(scheduler.status(state.phase));
+    Optional<String> noRoom = scheduler.checkRoom();
+    if (noRoom.isPresent() && !(state instanceof Committing)) {
+      return finish(state, noRoom.get());
+    }
     ReportReader reader = reader(state);
     reader.givenUp(scheduler.checkWorkers());
     scheduler.checkAttempts(state instanceof Mapping ? TaskId.Kind.MAP : TaskId.Kind.REDUCE);

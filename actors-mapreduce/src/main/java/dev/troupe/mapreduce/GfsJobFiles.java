@@ -9,6 +9,7 @@ import dev.troupe.gfs.WriteOptions;
 import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.scratch.DeletionCheck;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
@@ -19,7 +20,6 @@ import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.RecordLines;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -354,7 +354,7 @@ public final class GfsJobFiles implements JobFiles {
         bytes
             .watchTermination(Keep.right())
             .toMat(
-                StreamConverters.fromOutputStream(() -> Files.newOutputStream(to)),
+                StreamConverters.fromOutputStream(() -> DeletionCheck.newOutputStream(to)),
                 (read, written) -> written.thenCompose(result -> read))
             .run(system));
   }

@@ -11,6 +11,8 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Bulk;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -99,7 +101,7 @@ public sealed interface MapReduceMessage extends KryoMessage {
    * @param life drawn at each start of the worker
    * @param number counted by the worker
    * @param rack where its machine stands
-   * @param slots how many attempts it runs at once
+   * @param slots how many attempts it runs at once; 0 while its disk has no room
    * @param attempts all that run, or that no coordinator has settled yet, of jobs in the format of
    *     fd3f04f6
    * @param format the newest that it knows: {@link JobFormat#CURRENT}, or 0 from fd3f04f6
@@ -107,6 +109,8 @@ public sealed interface MapReduceMessage extends KryoMessage {
    *     fd3f04f6 does not see them
    * @param busy how many slots are taken, also by attempts that are being stopped
    * @param declined orders since its last report for which it had no room
+   * @param full why its disk has room for no job; else empty
+   * @param evicted the jobs that have not fitted on its disk, each with the cause
    */
   @Growing
   record WorkerReport(
@@ -119,8 +123,42 @@ public sealed interface MapReduceMessage extends KryoMessage {
       int format,
       List<AttemptReport> current,
       int busy,
-      List<AttemptId> declined)
+      List<AttemptId> declined,
+      String full,
+      SortedMap<String, String> evicted)
       implements ToRegistry {
+
+    /** An older worker says nothing of its disk. */
+    public WorkerReport {
+      full = full == null ? "" : full;
+    }
+
+    /** As 08f2418d sends it. */
+    public WorkerReport(
+        Address worker,
+        long life,
+        long number,
+        String rack,
+        int slots,
+        List<AttemptReport> attempts,
+        int format,
+        List<AttemptReport> current,
+        int busy,
+        List<AttemptId> declined) {
+      this(
+          worker,
+          life,
+          number,
+          rack,
+          slots,
+          attempts,
+          format,
+          current,
+          busy,
+          declined,
+          "",
+          new TreeMap<>());
+    }
 
     /** As fd3f04f6 sends it. */
     public WorkerReport(
@@ -135,6 +173,11 @@ public sealed interface MapReduceMessage extends KryoMessage {
 
     List<AttemptReport> attemptsOf(boolean currentFormat) {
       return currentFormat ? current : attempts;
+    }
+
+    /** Why its disk has no room for the job; empty if it may have. */
+    String noRoomFor(String job) {
+      return evicted.getOrDefault(job, full);
     }
 
     int freeSlots() {

@@ -15,11 +15,13 @@ import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.net.Address;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -49,6 +51,11 @@ final class Scheduler {
   private final Set<TaskId> slow = new TreeSet<>();
 
   private final Set<TaskId> moving = new TreeSet<>();
+
+  /** The workers whose disks have room for the job. */
+  private final Set<String> withRoom = new TreeSet<>();
+
+  private long lastRoomNanos;
   private Locality locality = Locality.NONE;
 
   Scheduler(CoordinatorSetup setup, CoordinatorState state) {
@@ -59,6 +66,7 @@ final class Scheduler {
     for (Kind kind : Kind.values()) {
       mayBeFree.put(kind, new TreeSet<>());
     }
+    lastRoomNanos = now();
     // A node that has failed with the last coordinator never reports to this one.
     long due = now() + setup.settings().workerTimeout().toNanos();
     outputs.nodes().forEach(node -> workers.lose(node, due));
@@ -113,6 +121,11 @@ final class Scheduler {
     if (tooOld || !workers.take(report, now)) {
       return;
     }
+    if (report.noRoomFor(setup.job()).isEmpty()) {
+      withRoom.add(report.worker().node());
+    } else {
+      withRoom.remove(report.worker().node());
+    }
     Set<AttemptId> told = new HashSet<>();
     report.attemptsOf(setup.isCurrent()).forEach(attempt -> told.add(attempt.id()));
     for (Attempt attempt : tasks.on(report.worker().node())) {
@@ -156,6 +169,7 @@ final class Scheduler {
   /** What its worker did is to be done elsewhere (§3.3). */
   private void nodeLost(String node) {
     workers.lose(node, now());
+    withRoom.remove(node);
     tasks.on(node).forEach(attempt -> end(attempt, AttemptOutcome.LOST, ""));
   }
 
@@ -163,6 +177,21 @@ final class Scheduler {
   Set<String> checkWorkers() {
     workers.silent(now(), setup.settings().workerTimeout()).forEach(this::nodeLost);
     return workers.giveUp(now(), setup.settings().returnTimeout());
+  }
+
+  /** Why the job must fail, once no worker has had room for so long that all have reported. */
+  Optional<String> checkRoom() {
+    if (!withRoom.isEmpty()
+        || workers.nodes().isEmpty()
+        || !(waits(Kind.MAP) || waits(Kind.REDUCE))) {
+      lastRoomNanos = now();
+    }
+    if (now() - lastRoomNanos < setup.settings().workerTimeout().toNanos()) {
+      return Optional.empty();
+    }
+    String node = Collections.min(workers.nodes());
+    String cause = workers.report(node).noRoomFor(setup.job());
+    return Optional.of("no room on any worker, such as " + node + ": " + cause);
   }
 
   /** Finds the tasks of this phase that need a second attempt (§3.6). */
@@ -267,7 +296,7 @@ final class Scheduler {
     List<Free> free = new ArrayList<>();
     for (String node : List.copyOf(mayBeFree.get(kind))) {
       WorkerReport worker = workers.report(node);
-      int room = worker == null ? 0 : room(worker, kind);
+      int room = withRoom.contains(node) ? room(worker, kind) : 0;
       if (room > 0) {
         free.add(new Free(worker.worker(), worker.rack(), room));
       } else {
@@ -281,7 +310,7 @@ final class Scheduler {
             workers::rack,
             number ->
                 tasks.avoid(
-                    new TaskId(kind, number), workers.nodes(), setup.settings().patience(), now()));
+                    new TaskId(kind, number), withRoom, setup.settings().patience(), now()));
     assigned.forEach(assignment -> run(new TaskId(kind, assignment.task()), assignment.worker()));
     return !assigned.isEmpty();
   }

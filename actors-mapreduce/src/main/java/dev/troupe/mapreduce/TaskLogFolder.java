@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.mapreduce.scratch.FileBytes;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.NodeClock;
@@ -133,8 +134,22 @@ public final class TaskLogFolder {
     }
   }
 
+  /** The room that they take, with those of running attempts. */
+  public long bytes() {
+    return new FileBytes().addFolder(root).sum();
+  }
+
+  /** Gives room back to a disk that is short of it. */
+  public void deleteOlderHalf() {
+    trimTo(bytes() / 2);
+  }
+
   /** Deletes the logs that are too old, then the oldest until some room is free. */
-  synchronized void trim() {
+  void trim() {
+    trimTo(limits.bytes());
+  }
+
+  private synchronized void trimTo(long limit) {
     List<File> jobs = filesIn(root.toFile());
     List<Stored> all =
         jobs.stream()
@@ -144,7 +159,7 @@ public final class TaskLogFolder {
             .toList();
     room = all.stream().mapToLong(Stored::room).sum();
     // An eighth less than the limit, or each further log would need this search.
-    long goal = room > limits.bytes() ? limits.bytes() - limits.bytes() / 8 : room;
+    long goal = room > limit ? limit - limit / 8 : room;
     long oldest = clock.wallMillis() - limits.age().toMillis();
     for (Stored log : all) {
       if ((room > goal || log.millis() < oldest) && log.file().delete()) {

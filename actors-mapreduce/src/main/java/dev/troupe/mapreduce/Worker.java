@@ -7,21 +7,29 @@ import dev.troupe.mapreduce.MapReduceMessage.RunReduce;
 import dev.troupe.mapreduce.MapReduceMessage.Settle;
 import dev.troupe.mapreduce.MapReduceMessage.ToWorker;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.scratch.RoomWatch;
+import dev.troupe.mapreduce.scratch.ScratchFiles;
+import dev.troupe.mapreduce.scratch.ScratchGuard;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.net.Address;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The worker of a node (§3.1). Each of its slots is idle, or runs a {@link TaskAttempt}. A reduce
@@ -44,6 +52,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private record Stands(AttemptReport report) implements Command {}
 
   private record Gone(String attempt) implements Command {}
+
+  private record RoomChanged(RoomWatch.News news) implements Command {}
 
   private enum Heartbeat implements Command {
     INSTANCE
@@ -87,6 +97,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private final WorkerFolder folder;
   private final LocalDisk disk;
   private final JobJars jars;
+  private final WorkerRoom room = new WorkerRoom();
+  private final RoomWatch watch;
   private final Address self;
   private final long life;
   private final ActorRef<AttemptReport> reports;
@@ -100,7 +112,8 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   private long begun;
   private long failed;
 
-  private Worker(ActorContext<Command> context, WorkerSetup setup, Found found) {
+  private Worker(
+      ActorContext<Command> context, WorkerSetup setup, RoomWatch.Starter starter, Found found) {
     super(context);
     this.setup = setup;
     this.folder = new WorkerFolder(setup.folder());
@@ -117,20 +130,35 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
                 context.messageAdapter(ToWorker.class, FromNetwork::new));
     found.jobs().forEach(job -> jobs.put(job, 0L));
     this.outputs = context.spawn(MapOutputs.create(setup, life, found.outputs()), "outputs");
+    ActorRef<Command> mailbox = context.getSelf();
+    this.watch = starter.start(news -> mailbox.tell(new RoomChanged(news)));
+    watch.watch(jobs.keySet());
     tellAll();
   }
 
-  /** Makes a worker, reached under {@link MapReduceActors#WORKER}. */
+  /**
+   * Makes a worker, reached under {@link MapReduceActors#WORKER}. Its jobs leave 640 MiB of the
+   * disk free, or half of what is free now if that is less.
+   */
   public static Behavior<Command> create(WorkerSetup setup) {
+    ScratchFiles files =
+        new ScratchFiles(setup.folder(), setup.runner()::processes, Optional.empty());
+    return create(setup, ScratchGuard.withinFreeSpace(files));
+  }
+
+  /** The same, with this watch over its disk. */
+  @InternalApi
+  public static Behavior<Command> create(WorkerSetup setup, RoomWatch.Starter starter) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(Heartbeat.INSTANCE, setup.settings().heartbeatInterval());
-          return Behaviors.setup(context -> restart(context, setup));
+          return Behaviors.setup(context -> restart(context, setup, starter));
         });
   }
 
   /** Until the disk is in order, the worker is not there. */
-  private static Behavior<Command> restart(ActorContext<Command> context, WorkerSetup setup) {
+  private static Behavior<Command> restart(
+      ActorContext<Command> context, WorkerSetup setup, RoomWatch.Starter starter) {
     WorkerFolder folder = new WorkerFolder(setup.folder());
     context.pipeToSelf(
         new LocalDisk(setup.io())
@@ -141,18 +169,21 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
                 }),
         Restarted::new);
     return Behaviors.receive(Command.class)
-        .onMessage(Restarted.class, restarted -> begin(context, setup, restarted))
+        .onMessage(Restarted.class, restarted -> begin(context, setup, starter, restarted))
         .onAnyMessage(early -> Behaviors.same())
         .build();
   }
 
   private static Behavior<Command> begin(
-      ActorContext<Command> context, WorkerSetup setup, Restarted restarted) {
+      ActorContext<Command> context,
+      WorkerSetup setup,
+      RoomWatch.Starter starter,
+      Restarted restarted) {
     if (restarted.failure() != null) {
       throw new IllegalStateException(
           "the worker cannot use its folder " + setup.folder(), restarted.failure());
     }
-    return new Worker(context, setup, restarted.found());
+    return new Worker(context, setup, starter, restarted.found());
   }
 
   @Override
@@ -162,7 +193,15 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         .onMessage(Stands.class, stands -> onStands(stands.report()))
         .onMessage(Gone.class, gone -> onGone(gone.attempt()))
         .onMessageEquals(Heartbeat.INSTANCE, this::tellAll)
+        .onMessage(RoomChanged.class, changed -> onRoom(changed.news()))
+        .onSignal(PreRestart.class, signal -> closeWatch())
+        .onSignal(PostStop.class, signal -> closeWatch())
         .build();
+  }
+
+  private Behavior<Command> closeWatch() {
+    watch.close();
+    return this;
   }
 
   private Behavior<Command> onMessage(ToWorker message) {
@@ -177,6 +216,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
   // ---- attempts
 
   private void onOrder(Order order) {
+    if (order instanceof Settle) {
+      room.settle(order.attempt());
+    }
     Running known = attempts.get(order.attempt().toString());
     if (known != null && order instanceof Settle settle) {
       settle(known, settle.committed());
@@ -184,7 +226,10 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
       known.attempt.tell(new TaskAttempt.Told(order));
     } else if (order instanceof RunMap || order instanceof RunReduce) {
       // At once, so that the coordinator knows what has become of its order.
-      if (hasRoomFor(order)) {
+      if (room.hasEvicted(order.attempt().job())) {
+        room.fail(TaskAttempt.running(order), TaskAttempt.isCurrent(order), self.node());
+        tellAll();
+      } else if (room.isEnough() && hasRoomFor(order)) {
         begin(order);
         tellAll();
       } else {
@@ -231,7 +276,9 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
         getContext().spawn(TaskAttempt.create(order, setup, folder, jars, reports), id.toString());
     getContext().watchWith(attempt, new Gone(id.toString()));
     attempts.put(id.toString(), new Running(attempt, order));
-    jobs.putIfAbsent(id.job(), number);
+    if (jobs.putIfAbsent(id.job(), number) == null) {
+      watch.watch(jobs.keySet());
+    }
     begun++;
   }
 
@@ -259,6 +306,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     if (!gone.settled) {
       outputs.tell(new MapOutputs.Settled(gone.report.id(), false));
     }
+    dropIfEvicted(gone.report.id().job());
     return gone.runs() ? fillSlots() : this;
   }
 
@@ -294,20 +342,64 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
                   life,
                   ++number,
                   setup.rack(),
-                  setup.slots(),
+                  room.isEnough() ? setup.slots() : 0,
                   unsettled(false),
                   JobFormat.CURRENT,
                   unsettled(true),
                   busy(),
-                  declined));
+                  declined,
+                  room.full(),
+                  room.evicted()));
     }
   }
 
   private List<AttemptReport> unsettled(boolean current) {
-    return attempts.values().stream()
-        .filter(running -> !running.settled && running.current == current)
-        .map(running -> running.report)
-        .toList();
+    Stream<AttemptReport> present =
+        attempts.values().stream()
+            .filter(running -> !running.settled && running.current == current)
+            .map(running -> running.report);
+    return Stream.concat(present, room.unsettled(current)).toList();
+  }
+
+  private List<Running> attemptsOf(String job) {
+    return attempts.values().stream().filter(all -> all.report.id().job().equals(job)).toList();
+  }
+
+  // ---- room on the disk
+
+  private Behavior<Command> onRoom(RoomWatch.News news) {
+    if (!(news instanceof RoomWatch.Evicted evicted)) {
+      room.take(news);
+    } else if (jobs.containsKey(evicted.job())) {
+      room.take(news);
+      evict(evicted.job());
+    }
+    return tellAll();
+  }
+
+  /** Reduce tasks will miss its map output, which is then made elsewhere (§3.3). */
+  private void evict(String job) {
+    for (Running running : attemptsOf(job)) {
+      if (!running.settled) {
+        if (running.report.state() != AttemptState.READY) {
+          room.fail(running.report, running.current, self.node());
+          failed += running.runs() ? 1 : 0;
+        }
+        settle(running, false);
+      }
+    }
+    outputs.tell(new MapOutputs.JobEnded(job));
+    dropIfEvicted(job);
+  }
+
+  private void dropIfEvicted(String job) {
+    if (room.hasEvicted(job) && attemptsOf(job).isEmpty()) {
+      dropFiles(job);
+    }
+  }
+
+  private void dropFiles(String job) {
+    disk.run(() -> folder.dropJob(job));
   }
 
   // ---- jobs that have ended
@@ -331,14 +423,15 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
 
   /** First its attempts go, then what it has left. */
   private void end(String job) {
-    List<Running> left =
-        attempts.values().stream().filter(all -> all.report.id().job().equals(job)).toList();
+    List<Running> left = attemptsOf(job);
     if (left.isEmpty()) {
       jobs.remove(job);
+      room.forget(job);
+      watch.watch(jobs.keySet());
       jars.forget(job);
       outputs.tell(new MapOutputs.JobEnded(job));
       setup.runner().endJob(job);
-      disk.run(() -> folder.dropJob(job));
+      dropFiles(job);
     }
     left.forEach(running -> settle(running, false));
   }

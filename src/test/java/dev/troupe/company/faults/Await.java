@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** Waits for what other processes do. There is no event to wait for, so it asks again and again. */
-final class Await {
+public final class Await {
   private static final Duration POLL = Duration.ofMillis(50);
 
   private Await() {}
@@ -14,7 +14,7 @@ final class Await {
    *
    * @throws AssertionError if it is not so within the limit, with the last thing that was thrown
    */
-  static void until(String what, Duration limit, Callable<Boolean> condition) {
+  public static void until(String what, Duration limit, Callable<Boolean> condition) {
     long deadline = System.nanoTime() + limit.toNanos();
     Exception last = null;
     do {
@@ -33,7 +33,7 @@ final class Await {
   }
 
   /** Between two looks at something, or the pace of a load. */
-  static void pause(Duration time) {
+  public static void pause(Duration time) {
     try {
       Thread.sleep(time.toMillis());
     } catch (InterruptedException e) {

@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What users type, for the nodes of a {@link Trio}; it runs in this JVM, which is quicker. */
-final class Commands {
+public final class Commands {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** What came of a command. */
-  record Outcome(int status, String out, String err) {
+  public record Outcome(int status, String out, String err) {
 
     /** Fails the test unless all went well. */
     Outcome ok() {
@@ -38,11 +38,11 @@ final class Commands {
 
   private final Trio trio;
 
-  Commands(Trio trio) {
+  public Commands(Trio trio) {
     this.trio = trio;
   }
 
-  Outcome run(Object... words) {
+  public Outcome run(Object... words) {
     List<String> all = new ArrayList<>();
     for (Object word : words) {
       all.add(word.toString());

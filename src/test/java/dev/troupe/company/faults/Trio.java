@@ -25,13 +25,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Three nodes of the product as processes of their own, 0 to 2, to be killed, frozen and cut. */
-final class Trio implements AutoCloseable {
+public final class Trio implements AutoCloseable {
 
-  static final int NODES = 3;
-  static final List<Integer> ALL = List.of(0, 1, 2);
+  public static final int NODES = 3;
+  public static final List<Integer> ALL = List.of(0, 1, 2);
 
   /** For starts and elections on a busy machine. */
-  static final Duration LIMIT = Duration.ofMinutes(3);
+  public static final Duration LIMIT = Duration.ofMinutes(3);
 
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(2);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -48,19 +48,19 @@ final class Trio implements AutoCloseable {
   private boolean lanes;
   private Links links;
 
-  Trio(Path folder) {
+  public Trio(Path folder) {
     this.folder = folder;
     ALL.forEach(i -> data[i] = folder.resolve("n" + (i + 1)));
   }
 
   /** More of the nodes' configuration, for all of them. */
-  Trio with(String hocon) {
+  public Trio with(String hocon) {
     settings = settings + hocon + "\n";
     return this;
   }
 
   /** Every system, as users get them, not the store alone, which starts more quickly. */
-  Trio withAllSystems() {
+  public Trio withAllSystems() {
     roles = ""; // the default
     return this;
   }
@@ -72,13 +72,13 @@ final class Trio implements AutoCloseable {
   }
 
   /** In place of the default heap and collector. */
-  Trio withJavaOptions(String... options) {
+  public Trio withJavaOptions(String... options) {
     heapAndCollector = options.clone();
     return this;
   }
 
   /** Where a node keeps its data, if not in the folder of all. */
-  Trio dataOf(int i, Path place) {
+  public Trio dataOf(int i, Path place) {
     data[i] = place;
     return this;
   }
@@ -103,7 +103,7 @@ final class Trio implements AutoCloseable {
   }
 
   /** Starts them all and waits until they serve; whatever was started is ended if they do not. */
-  Trio startAll() {
+  public Trio startAll() {
     try {
       ALL.forEach(this::start);
       awaitWhole();
@@ -125,7 +125,7 @@ final class Trio implements AutoCloseable {
     }
   }
 
-  void start(int i) {
+  public void start(int i) {
     start(i, QuickStart.classPath(), QuickStart.archive(), QuickStart.nativeLibrary());
   }
 
@@ -210,7 +210,7 @@ final class Trio implements AutoCloseable {
   }
 
   /** Where a node keeps its data. */
-  Path data(int i) {
+  public Path data(int i) {
     return data[i];
   }
 
@@ -230,20 +230,20 @@ final class Trio implements AutoCloseable {
     return place(i).http();
   }
 
-  Place place(int i) {
+  public Place place(int i) {
     return Place.of(folder, basePort, i + 1);
   }
 
-  JavaProcess process(int i) {
+  public JavaProcess process(int i) {
     return processes[i];
   }
 
-  Path logFile(int i) {
+  public Path logFile(int i) {
     return data[i].resolve("log").resolve("node.log");
   }
 
   /** What a node says of itself; missing if it does not answer. */
-  JsonNode status(int i) {
+  public JsonNode status(int i) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort(i) + "/status"))
             .timeout(STATUS_LIMIT)
@@ -303,7 +303,7 @@ final class Trio implements AutoCloseable {
   }
 
   /** Waits until all nodes follow one leader and have what it had committed when last asked. */
-  void awaitWhole() {
+  public void awaitWhole() {
     try {
       Await.until("three nodes with one leader", LIMIT, this::isWhole);
     } catch (AssertionError late) {
@@ -329,7 +329,7 @@ final class Trio implements AutoCloseable {
   }
 
   /** No node ends by itself, whatever is done to it. */
-  void checkAlive(int i) {
+  public void checkAlive(int i) {
     if (!processes[i].isAlive()) {
       throw new AssertionError("n" + (i + 1) + " has ended by itself: " + processes[i].lines());
     }

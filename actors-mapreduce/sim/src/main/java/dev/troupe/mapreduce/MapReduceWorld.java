@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.mapreduce.scratch.RoomWatch;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
@@ -92,6 +93,9 @@ final class MapReduceWorld implements AutoCloseable {
 
   /** Tasks that the job's code has run to the end, in this order. */
   final List<AttemptId> ran = new ArrayList<>();
+
+  /** Tells each node's worker about the room on its disk. */
+  final Map<String, Consumer<RoomWatch.News>> roomListeners = new TreeMap<>();
 
   private final List<String> workers;
   private final Path disks;
@@ -219,7 +223,11 @@ final class MapReduceWorld implements AutoCloseable {
                           runner,
                           io,
                           disk(world.nodeName()),
-                          status -> {})),
+                          status -> {}),
+                      listener -> {
+                        roomListeners.put(world.nodeName(), listener);
+                        return jobs -> {};
+                      }),
                   "worker"));
           if (world.nodeName().equals(REGISTRY_NODE)) {
             context.watch(

@@ -67,6 +67,7 @@ abstract class ProgramMapper<V>
     if (program != null) {
       program.close();
     }
+    folder.close();
   }
 
   /** The mapper of a map-only job. */

@@ -52,5 +52,6 @@ final class ProgramReducer implements Reducer<byte[], byte[], byte[], Nothing>, 
     if (program != null) {
       program.close();
     }
+    folder.close();
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.streaming;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.scratch.ShortPath;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
 import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.SideFiles;
@@ -21,6 +22,7 @@ final class WorkFolder {
   private final Set<String> sideFiles;
   private final Map<String, String> environment;
   private final Path folder;
+  private final Path temporary;
 
   WorkFolder(Scope scope) {
     Parameters parameters = new Parameters(scope.job().parameters());
@@ -28,13 +30,20 @@ final class WorkFolder {
     sideFiles = SideFiles.of(parameters.asMap()).keySet();
     environment = TaskEnvironment.of(scope, settings);
     try {
-      folder = Files.createTempDirectory(scope.folder().toAbsolutePath(), "program-");
+      Path parent = Files.createTempDirectory(scope.folder().toAbsolutePath(), "program-");
+      folder = Files.createDirectory(parent.resolve("work"));
       for (String name : sideFiles) {
         Files.createSymbolicLink(folder.resolve(name), SideFiles.find(parameters, name));
       }
     } catch (IOException e) {
       throw FaultException.disk(e);
     }
+    temporary = ShortPath.to(folder);
+  }
+
+  /** A link that stayed among the JVM's temporary files would end that JVM. */
+  void close() {
+    ShortPath.unlink(folder.getParent());
   }
 
   StreamSettings settings() {
@@ -49,7 +58,7 @@ final class WorkFolder {
       command.set(0, folder.resolve(name).toString());
     }
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-    builder.environment().put("TMPDIR", folder.toString());
+    builder.environment().put("TMPDIR", temporary.toString());
     builder.environment().put("PWD", folder.toString());
     builder.environment().putAll(environment);
     return builder.start();

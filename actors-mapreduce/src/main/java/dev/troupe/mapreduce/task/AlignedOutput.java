@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.scratch.DeletionCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -8,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import org.apache.pekko.annotation.InternalApi;
@@ -25,6 +27,8 @@ public final class AlignedOutput extends OutputStream {
 
   private final WritableByteChannel file;
 
+  private final Optional<DeletionCheck> deletion;
+
   /** Null when it is closed. */
   private ByteBuffer block;
 
@@ -35,10 +39,16 @@ public final class AlignedOutput extends OutputStream {
             path,
             StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE));
+            StandardOpenOption.WRITE),
+        Optional.of(new DeletionCheck(path)));
   }
 
   AlignedOutput(WritableByteChannel file) {
+    this(file, Optional.empty());
+  }
+
+  private AlignedOutput(WritableByteChannel file, Optional<DeletionCheck> deletion) {
+    this.deletion = deletion;
     this.file = file;
     ByteBuffer idle = IDLE.poll();
     block = idle == null ? ByteBuffer.allocateDirect(BLOCK) : idle.clear();
@@ -65,6 +75,9 @@ public final class AlignedOutput extends OutputStream {
   }
 
   private void writeBlock() throws IOException {
+    if (deletion.isPresent()) {
+      deletion.get().before(block.position());
+    }
     uninterrupted(
         () -> {
           block.flip();

@@ -6,6 +6,7 @@ import dev.troupe.mapreduce.TaskCount;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.scratch.LocalGuard;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
@@ -188,16 +189,21 @@ public final class LocalRunner {
     count(InputNotes.counters(InputNotes.noted(job, listings), new TreeMap<>()));
     try (TemporaryFolder beside = TemporaryFolder.beside(output)) {
       Path parts = Files.createDirectory(beside.path().resolve("output"));
-      for (int i = 0; i < inputs.size(); i++) {
-        for (Split split : LocalFiles.tasks(inputs.get(i), listings.get(i), folder)) {
-          keep(mapUnchanged(inputs.get(i), split), parts);
-        }
-      }
-      for (int i = 0; i < job.reducers(); i++) {
-        Files.move(reduce(i, partitions.get(i)).output(), part(parts, partName(i)));
-      }
+      LocalGuard.run(folder, parts, () -> runTasks(inputs, listings, parts));
       versions.check(jars);
       beside.moveOut(parts, output);
+    }
+  }
+
+  private void runTasks(List<JobSpec> inputs, List<InputListing> listings, Path parts)
+      throws IOException, TaskFailure {
+    for (int i = 0; i < inputs.size(); i++) {
+      for (Split split : LocalFiles.tasks(inputs.get(i), listings.get(i), folder)) {
+        keep(mapUnchanged(inputs.get(i), split), parts);
+      }
+    }
+    for (int i = 0; i < job.reducers(); i++) {
+      Files.move(reduce(i, partitions.get(i)).output(), part(parts, partName(i)));
     }
   }
 

@@ -2,11 +2,13 @@ package dev.troupe.mapreduce.task;
 
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.scratch.DeletionCheck;
 import dev.troupe.mapreduce.task.child.Folders;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -79,7 +81,9 @@ public final class SideFolders {
         if (entry.isDirectory()) {
           Files.createDirectories(file);
         } else {
-          Files.copy(in, file);
+          try (OutputStream out = DeletionCheck.newOutputStream(file)) {
+            in.transferTo(out);
+          }
           file.toFile().setExecutable(true);
         }
       }

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task;
 
+import dev.troupe.mapreduce.scratch.JobProcesses;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
@@ -30,6 +31,12 @@ public interface TaskRunner extends AutoCloseable {
   @InternalApi
   default boolean allowsShortCircuit() {
     return false;
+  }
+
+  /** The processes in which its tasks run now. */
+  @InternalApi
+  default JobProcesses processes() {
+    return JobProcesses.NONE;
   }
 
   /** The job has ended on this worker: what is kept for its next task is given back. */

@@ -5,6 +5,7 @@ import dev.troupe.mapreduce.TaskLogFolder;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
+import dev.troupe.mapreduce.scratch.JobProcesses;
 import dev.troupe.mapreduce.streaming.StreamingJob;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
@@ -42,7 +43,7 @@ final class MemberRunner implements TaskRunner {
   private final Path folder;
   private final Duration keepWarm;
   private final TaskLogFolder logs;
-  private TaskRunner childJvms;
+  private volatile TaskRunner childJvms;
   private TaskRunner ownJvm;
   private boolean closed;
 
@@ -119,6 +120,11 @@ final class MemberRunner implements TaskRunner {
   @Override
   public boolean allowsShortCircuit() {
     return true;
+  }
+
+  @Override
+  public JobProcesses processes() {
+    return childJvms == null ? JobProcesses.NONE : childJvms.processes();
   }
 
   private List<TaskRunner> open() {

@@ -3,6 +3,7 @@ package dev.troupe.mapreduce.cluster;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.MapReduceActors;
 import dev.troupe.mapreduce.MapReduceSettings;
@@ -11,12 +12,15 @@ import dev.troupe.mapreduce.TaskLogServer;
 import dev.troupe.mapreduce.Worker;
 import dev.troupe.mapreduce.WorkerSetup;
 import dev.troupe.mapreduce.WorkerStatus;
+import dev.troupe.mapreduce.scratch.ScratchFiles;
+import dev.troupe.mapreduce.scratch.ScratchGuard;
 import dev.troupe.mapreduce.task.TaskRunner;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeClock;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -64,7 +68,14 @@ final class WorkerHost {
             io,
             folder.resolve("jobs"),
             now -> status = now);
-    system.systemActorOf(restarting(Worker.create(setup)), MapReduceActors.WORKER, Props.empty());
+    ScratchFiles scratch = new ScratchFiles(setup.folder(), runner::processes, Optional.of(logs));
+    AccountRoom room =
+        new AccountRoom(
+            DiskBudget.of(system).forScratch(MapReduceNode.ROLE, folder, scratch::bytes));
+    system.systemActorOf(
+        restarting(Worker.create(setup, ScratchGuard.within(room, scratch))),
+        MapReduceActors.WORKER,
+        Props.empty());
     system.systemActorOf(
         restarting(TaskLogServer.create(logs, node.network(), io)),
         "mapreduce-logs",

@@ -1,5 +1,7 @@
 package dev.troupe.mapreduce.task.child;
 
+import dev.troupe.mapreduce.scratch.FileBytes;
+import dev.troupe.mapreduce.scratch.ShortPath;
 import dev.troupe.mapreduce.task.TaskStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -47,7 +49,7 @@ final class ChildProcess {
     Path folder = Files.createTempDirectory(parent, "child-"); // with mode 700
     ChildSocket socket = null;
     try {
-      Path temporary = Files.createDirectory(folder.resolve(TEMPORARY));
+      Path temporary = ShortPath.to(Files.createDirectory(folder.resolve(TEMPORARY)));
       Path statusFile = Files.write(folder.resolve("status"), new byte[TaskStatus.BYTES]);
       TaskStatus status = map(statusFile);
       socket = ChildSocket.open(folder);
@@ -158,6 +160,17 @@ final class ChildProcess {
   boolean isClean() {
     String[] files = folder.resolve(TEMPORARY).toFile().list();
     return files != null && files.length == 0 && !group.hasPrograms();
+  }
+
+  /** The bytes in its folder, and in the unlinked files that it and its programs keep open. */
+  long temporaryBytes() {
+    FileBytes bytes = new FileBytes().addFolder(folder);
+    group.members().forEach(process -> bytes.addUnlinked(process.pid(), folder));
+    return bytes.sum();
+  }
+
+  void suspend(boolean suspended) {
+    group.suspend(suspended);
   }
 
   /** Ends it at once, with all programs that it has started. */

@@ -1,11 +1,15 @@
 package dev.troupe.mapreduce.task.child;
 
+import dev.troupe.mapreduce.scratch.JobProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * compiled code. When a job ends, new ones start until there are as many warm ones as have run
  * tasks at the same time.
  */
-final class Children {
+final class Children implements JobProcesses {
 
   private static final Logger LOG = LoggerFactory.getLogger(Children.class);
 
@@ -31,6 +35,10 @@ final class Children {
   private final Duration keepIdle;
   private final Duration keepWarm;
   private final List<Idle> idle = new ArrayList<>();
+
+  /** The job of each JVM that runs a task, or has loaded a job's classes. */
+  private final Map<ChildProcess, String> jobs = new ConcurrentHashMap<>();
+
   private int busy;
   private int busyAndWarm;
   private int mostBusy;
@@ -94,12 +102,49 @@ final class Children {
     synchronized (this) {
       count(owner, -1);
       if (keep && !closed) {
+        if (owner.isEmpty()) {
+          release(child);
+        }
         Duration wait = owner.isEmpty() ? keepWarm : keepIdle;
         idle.add(new Idle(owner, child, System.nanoTime() + wait.toNanos()));
         return;
       }
     }
     close(child);
+  }
+
+  void assign(ChildProcess child, String job) {
+    jobs.put(child, job);
+  }
+
+  private void release(ChildProcess child) {
+    synchronized (jobs) {
+      jobs.remove(child);
+      child.suspend(false);
+    }
+  }
+
+  @Override
+  public void suspend(boolean suspended) {
+    synchronized (jobs) { // the other lock is held while a JVM starts
+      jobs.keySet().forEach(child -> child.suspend(suspended));
+    }
+  }
+
+  @Override
+  public void kill(String job) {
+    synchronized (jobs) {
+      jobs.keySet().stream()
+          .filter(child -> job.equals(jobs.get(child)))
+          .forEach(ChildProcess::kill);
+    }
+  }
+
+  @Override
+  public Map<String, Long> temporaryBytes() {
+    Map<String, Long> bytes = new HashMap<>();
+    jobs.forEach((child, job) -> bytes.merge(job, child.temporaryBytes(), Long::sum));
+    return bytes;
   }
 
   void endJob(String job) {
@@ -158,11 +203,13 @@ final class Children {
     ended.forEach(one -> close(one.child));
   }
 
-  private static void close(ChildProcess child) {
+  private void close(ChildProcess child) {
     try {
       child.close();
     } catch (IOException e) {
       LOG.warn("Files of a child JVM are left behind: {}", e.toString());
+    } finally {
+      jobs.remove(child);
     }
   }
 }

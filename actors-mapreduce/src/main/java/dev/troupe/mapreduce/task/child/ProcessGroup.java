@@ -30,13 +30,15 @@ final class ProcessGroup {
   private static final Duration TO_DIE = Duration.ofSeconds(10);
 
   /**
-   * Kills the group when a line comes, or when its input ends because the node has died. In that
-   * case it also looks for the session's other groups, such as {@code timeout} makes. A process's
-   * name may have line breaks, so only the last line of its stat has the numbers.
+   * Sends the group each signal that a line names. Kills it after KILL, or when its input ends
+   * because the node has died. In that case it also looks for the session's other groups, such as
+   * {@code timeout} makes. A process's name may have line breaks, so only the last line of its stat
+   * has the numbers.
    */
   private static final String WATCHDOG =
       """
-      read -r line || for stat in /proc/[0-9]*/stat; do
+      while read -r line && [ "$line" != KILL ]; do kill "-$line" "-$1"; done
+      [ "$line" = KILL ] || for stat in /proc/[0-9]*/stat; do
         line=
         while read -r part; do line=$part; done < "$stat"
         set -- "$1" ${line##*) }
@@ -48,6 +50,7 @@ final class ProcessGroup {
   private final Process leader;
   private final Optional<Process> watchdog;
   private boolean killed;
+  private boolean suspended;
 
   private ProcessGroup(Process leader, Optional<Process> watchdog) {
     this.leader = leader;
@@ -147,6 +150,25 @@ final class ProcessGroup {
     }
   }
 
+  List<ProcessHandle> members() {
+    return Stream.concat(Stream.of(leader.toHandle()), programs().stream()).toList();
+  }
+
+  /** Suspends the leader's process group, or lets it go on. That needs the watchdog. */
+  synchronized void suspend(boolean wanted) {
+    if (killed || suspended == wanted || watchdog.isEmpty()) {
+      return;
+    }
+    suspended = wanted;
+    try {
+      OutputStream lines = watchdog.get().getOutputStream();
+      lines.write((wanted ? "STOP\n" : "CONT\n").getBytes(StandardCharsets.US_ASCII));
+      lines.flush();
+    } catch (IOException e) {
+      kill(); // somebody has killed the watchdog, so nothing could let the group go on
+    }
+  }
+
   /** Ends them all, without waiting. Only the first call counts, as pids are used again. */
   synchronized void kill() {
     if (killed) {
@@ -163,7 +185,7 @@ final class ProcessGroup {
 
   private static void tellToKill(Process watchdog) {
     try (OutputStream line = watchdog.getOutputStream()) {
-      line.write('\n');
+      line.write("KILL\n".getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {
       // Somebody has killed it; what could be found without it has ended.
     }

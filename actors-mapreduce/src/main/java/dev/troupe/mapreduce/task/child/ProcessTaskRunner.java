@@ -1,6 +1,7 @@
 package dev.troupe.mapreduce.task.child;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.scratch.JobProcesses;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.MapResult;
@@ -180,6 +181,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     } catch (IOException e) {
       return ChildAnswer.of(Fault.of(Fault.Kind.DISK, "no JVM can be started for the task: " + e));
     }
+    children.assign(child, attempt.id().job());
     AttemptOutput output = child.printTo(log, settings.logBytes());
     ChildAnswer answer = runIn(child, attempt, output);
     output.finish();
@@ -236,6 +238,12 @@ public final class ProcessTaskRunner implements TaskRunner {
 
   private static void stop(Attempt attempt) {
     attempt.end(Fault.of(Fault.Kind.STOPPED, attempt.id() + " was stopped"));
+  }
+
+  @Override
+  @InternalApi
+  public JobProcesses processes() {
+    return children;
   }
 
   @Override

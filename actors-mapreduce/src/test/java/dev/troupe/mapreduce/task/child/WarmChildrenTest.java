@@ -31,6 +31,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -88,9 +90,19 @@ class WarmChildrenTest {
   private List<Long> jvms() {
     return ProcessHandle.current()
         .children()
-        .filter(child -> child.info().commandLine().orElse("").contains("tmpdir=" + folder))
+        .filter(child -> usesFolder(child.info().commandLine().orElse("")))
         .map(ProcessHandle::pid)
         .toList();
+  }
+
+  private boolean usesFolder(String command) {
+    Matcher temporary = Pattern.compile("tmpdir=(\\S+)").matcher(command);
+    try {
+      return temporary.find()
+          && Path.of(temporary.group(1)).toRealPath().startsWith(folder.toRealPath());
+    } catch (IOException e) {
+      return true; // a JVM that has outlived its folder must not go unnoticed
+    }
   }
 
   private MapResult run(String id, Job job, Optional<Path> jar) throws Exception {

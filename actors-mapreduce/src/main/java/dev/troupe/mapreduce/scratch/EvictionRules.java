@@ -1,0 +1,64 @@
+package dev.troupe.mapreduce.scratch;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Decides which job gives way when a worker's room is used up, and when. */
+final class EvictionRules {
+  /** More than the writes that are under way when tasks are suspended. */
+  private static final long GROWTH = 8 << 20;
+
+  /** Half of the default distance to the limit of stored data. */
+  private static final long URGENT = 64 << 20;
+
+  private static final Duration TO_DELETE = Duration.ofSeconds(10);
+
+  /**
+   * A lack of room, since its start or the last eviction.
+   *
+   * @param missing bytes
+   * @param before each job's bytes at that time
+   * @param now the bytes of each job that is not evicted
+   * @param deleting the bytes that evicted jobs still have
+   */
+  record Shortage(
+      long missing, Duration age, Map<String, Long> before, Map<String, Long> now, long deleting) {}
+
+  private EvictionRules() {}
+
+  /** The job to evict at this moment, which is always the largest. */
+  static Optional<String> victim(Shortage shortage) {
+    if (shortage.deleting() >= shortage.missing() && shortage.age().compareTo(TO_DELETE) < 0) {
+      return Optional.empty();
+    }
+    return shortage.now().entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .filter(largest -> isDue(shortage, largest.getValue()))
+        .map(Map.Entry::getKey);
+  }
+
+  private static boolean isDue(Shortage shortage, long bytes) {
+    long grown =
+        shortage.now().entrySet().stream()
+            .mapToLong(job -> job.getValue() - shortage.before().getOrDefault(job.getKey(), 0L))
+            .sum();
+    return grown > GROWTH
+        || Math.min(bytes, shortage.missing()) > URGENT
+        || shortage.age().compareTo(delay(bytes)) >= 0;
+  }
+
+  /**
+   * Nodes that share a disk do not know each other's jobs. The larger a job, the sooner its node
+   * acts: at once for a TiB, and after 3 s for a MiB.
+   */
+  private static Duration delay(long bytes) {
+    int halvings = Long.numberOfLeadingZeros(bytes) - Long.numberOfLeadingZeros(1L << 40);
+    return Duration.ofMillis(150L * Math.min(halvings, 20));
+  }
+
+  /** The pause after which a writer of 4 GiB a second has not gone far beyond this room. */
+  static Duration nextCheck(long room) {
+    return Duration.ofMillis(Math.max(5, Math.min(room >> 22, 500)));
+  }
+}

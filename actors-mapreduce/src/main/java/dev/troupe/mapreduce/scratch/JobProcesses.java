@@ -1,0 +1,21 @@
+package dev.troupe.mapreduce.scratch;
+
+import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The processes that run tasks, with the programs that they start. All methods may block. */
+@InternalApi
+public interface JobProcesses {
+  /** For tasks that run on threads. */
+  JobProcesses NONE = new JobProcesses() {};
+
+  /** The bytes of each job's temporary files, and of those that it has unlinked but keeps open. */
+  default Map<String, Long> temporaryBytes() {
+    return Map.of();
+  }
+
+  /** Suspends them all, or lets them go on. */
+  default void suspend(boolean suspended) {}
+
+  default void kill(String job) {}
+}

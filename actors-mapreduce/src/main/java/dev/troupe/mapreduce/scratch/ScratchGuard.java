@@ -1,0 +1,157 @@
+package dev.troupe.mapreduce.scratch;
+
+import dev.troupe.mapreduce.TaskLogFolder;
+import dev.troupe.mapreduce.scratch.EvictionRules.Shortage;
+import dev.troupe.mapreduce.task.child.Folders;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches a worker's disk. When the room is used up, it suspends all tasks, counts each job's
+ * files, and evicts the largest job. It has its own thread, since a busy dispatcher would come too
+ * late.
+ */
+@InternalApi
+public final class ScratchGuard implements RoomWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(ScratchGuard.class);
+  private static final Duration WHILE_IDLE = Duration.ofMillis(500);
+  private static final Duration WHILE_FREEING = Duration.ofMillis(10);
+
+  /** The latest logs may explain what has filled the disk. */
+  private static final long LOGS_KEPT = 1 << 20;
+
+  private final ScratchFiles files;
+  private final Consumer<News> listener;
+  private final Thread thread;
+  private volatile Set<String> jobs = Set.of();
+  private volatile boolean closed;
+
+  // The thread's own.
+  private final Set<String> evicted = new HashSet<>();
+  private News told = new Enough();
+  private long sinceNanos;
+
+  /** As {@link Shortage#before}; null while there is room. */
+  private Map<String, Long> before;
+
+  private ScratchGuard(Supplier<ScratchRoom> room, ScratchFiles files, Consumer<News> listener) {
+    this.files = files;
+    this.listener = listener;
+    this.thread = new Thread(() -> run(room.get()), "troupe-scratch");
+  }
+
+  public static Starter within(ScratchRoom room, ScratchFiles files) {
+    return listener -> new ScratchGuard(() -> room, files, listener).start();
+  }
+
+  /** For a worker without a node. */
+  public static Starter withinFreeSpace(ScratchFiles files) {
+    return listener -> new ScratchGuard(() -> FreeSpace.of(files.jobs()), files, listener).start();
+  }
+
+  private ScratchGuard start() {
+    thread.setDaemon(true);
+    thread.start();
+    return this;
+  }
+
+  @Override
+  public void watch(Set<String> now) {
+    jobs = Set.copyOf(now);
+    LockSupport.unpark(thread);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    LockSupport.unpark(thread);
+  }
+
+  private void run(ScratchRoom room) {
+    while (!closed) {
+      Duration pause = WHILE_IDLE;
+      try {
+        pause = check(room, jobs);
+      } catch (RuntimeException e) {
+        LOG.warn("The room of jobs could not be checked", e);
+      }
+      LockSupport.parkNanos(pause.toNanos());
+    }
+    files.processes().get().suspend(false);
+  }
+
+  private Duration check(ScratchRoom room, Set<String> present) {
+    evicted.retainAll(present);
+    long left = room.measure();
+    files.processes().get().suspend(left < 0);
+    if (left < 0) {
+      return free(room, present);
+    }
+    before = null;
+    tell(new Enough());
+    return present.isEmpty() ? WHILE_IDLE : EvictionRules.nextCheck(left);
+  }
+
+  private Duration free(ScratchRoom room, Set<String> present) {
+    Shortage shortage = shortage(room, present);
+    if (shortage.missing() <= 0) {
+      return Duration.ZERO;
+    }
+    long largest = shortage.now().values().stream().reduce(shortage.deleting(), Math::max);
+    if (files.logBytes() > Math.max(largest, LOGS_KEPT)) {
+      files.logs().ifPresent(TaskLogFolder::deleteOlderHalf);
+    }
+    if (shortage.now().isEmpty()) {
+      before = null;
+      tell(new Full(room.limit()));
+      return WHILE_IDLE;
+    }
+    tell(new Freeing());
+    EvictionRules.victim(shortage)
+        .ifPresent(job -> evict(job, shortage.now().get(job), room.limit()));
+    return WHILE_FREEING;
+  }
+
+  /** Measures last, or bytes that are freed meanwhile would be missing and belong to nobody. */
+  private Shortage shortage(ScratchRoom room, Set<String> present) {
+    Map<String, Long> now = files.bytesOf(present);
+    long deleting = evicted.stream().mapToLong(now::get).sum();
+    now.keySet().removeAll(evicted);
+    if (before == null) {
+      before = now;
+      sinceNanos = System.nanoTime();
+    }
+    Duration age = Duration.ofNanos(System.nanoTime() - sinceNanos);
+    return new Shortage(-room.recount(), age, before, now, deleting);
+  }
+
+  private void evict(String job, long bytes, String limit) {
+    String cause = "the job's files have reached " + (bytes >> 20) + " MiB; " + limit;
+    listener.accept(new Evicted(job, cause)); // before an attempt can miss a file
+    evicted.add(job);
+    before = null;
+    files.processes().get().kill(job);
+    try {
+      Folders.delete(files.jobs().resolve(job));
+    } catch (IOException e) {
+      LOG.debug("The worker deletes the rest of {} when its attempts have ended", job, e);
+    }
+    LOG.warn("Job {} has no room on this node: {}", job, cause);
+  }
+
+  private void tell(News news) {
+    if (!news.equals(told)) {
+      told = news;
+      listener.accept(news);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package dev.troupe.mapreduce.scratch;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** The room that jobs have on a local disk. All methods may block. */
+@InternalApi
+public interface ScratchRoom {
+
+  /** The bytes by which their files may grow; negative if they have too many. Must be cheap. */
+  long measure();
+
+  /** The same, after it has counted their files anew. */
+  default long recount() {
+    return measure();
+  }
+
+  /** Names the limit, for people. */
+  String limit();
+}
