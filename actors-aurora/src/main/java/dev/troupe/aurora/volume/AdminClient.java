@@ -26,7 +26,11 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Sends an operator's calls to the manager until they are answered. */
+/**
+ * Sends an operator's calls to the manager until they are answered. One request for the status is
+ * under way at a time, and the calls that come meanwhile share the next. Else polls would pile up
+ * before the heartbeats of a slow manager.
+ */
 final class AdminClient implements VolumeAdmin {
   static final String NAME = "aurora-admin";
   private static final int MOST_CALLS = 1024;
@@ -40,7 +44,11 @@ final class AdminClient implements VolumeAdmin {
   private record Caller(Consumer<ToAdmin> answer, Consumer<Exception> failure) {}
 
   private record Call(long number, ToManager order, long deadline, ResendBackoff backoff, Caller to)
-      implements Input {}
+      implements Input {
+    boolean isStatus() {
+      return order instanceof Order it && it.kind() == Order.Kind.STATUS;
+    }
+  }
 
   private final Host host;
   private final ActorRef<Input> actor;
@@ -48,6 +56,9 @@ final class AdminClient implements VolumeAdmin {
 
   /** Only the actor touches it. */
   private final Map<Long, Call> calls = new LinkedHashMap<>();
+
+  /** The call whose request for the status was sent last. */
+  private long asking;
 
   AdminClient(Host host, VolumeNode.Spawner spawner) {
     this.host = host;
@@ -99,11 +110,12 @@ final class AdminClient implements VolumeAdmin {
           if (input instanceof Call call) {
             begin(call);
           } else if (input instanceof ToAdmin answer) {
-            Optional.ofNullable(calls.remove(answer.call()))
+            Optional.ofNullable(calls.get(answer.call()))
                 .ifPresent(call -> onAnswer(call, answer));
           } else {
             List.copyOf(calls.values()).forEach(this::repeat);
           }
+          askForStatus();
           if (!calls.isEmpty() && !timers.isTimerActive(Signal.REPEAT)) {
             timers.startSingleTimer(Signal.REPEAT, host.settings.tick().multipliedBy(2));
           }
@@ -114,13 +126,27 @@ final class AdminClient implements VolumeAdmin {
   private void begin(Call call) {
     if (calls.size() < MOST_CALLS) {
       calls.put(call.number(), call);
-      host.sendToManager(call.order());
+      if (!call.isStatus()) {host.sendToManager(call.order());}
     } else {
       fail(call, MOST_CALLS + " calls are already waiting for the manager");
     }
   }
 
+  private void askForStatus() {
+    if (!calls.containsKey(asking)) {
+      calls.values().stream().filter(Call::isStatus).reduce((older, newer) -> newer).ifPresent(call -> {
+        asking = call.number();
+        host.sendToManager(call.order());
+      });
+    }
+  }
+
   private void onAnswer(Call call, ToAdmin answer) {
+    if (call.isStatus()) {
+      List<Call> earlier = calls.values().stream().takeWhile(it -> it.number() != call.number()).filter(Call::isStatus).toList();
+      earlier.forEach(it -> calls.remove(it.number()).to().answer().accept(answer));
+    }
+    calls.remove(call.number());
     if (answer instanceof Working) {
       calls.put(
           call.number(),
@@ -136,7 +162,7 @@ final class AdminClient implements VolumeAdmin {
     if (host.now() > call.deadline()) {
       calls.remove(call.number());
       fail(call, "the manager has not answered in time");
-    } else if (call.backoff().tick(host.manager())) {
+    } else if ((!call.isStatus() || call.number() == asking) && call.backoff().tick(host.manager())) {
       host.sendToManager(call.order());
     }
   }
