@@ -110,8 +110,7 @@ final class AdminClient implements VolumeAdmin {
           if (input instanceof Call call) {
             begin(call);
           } else if (input instanceof ToAdmin answer) {
-            Optional.ofNullable(calls.get(answer.call()))
-                .ifPresent(call -> onAnswer(call, answer));
+            Optional.ofNullable(calls.get(answer.call())).ifPresent(call -> onAnswer(call, answer));
           } else {
             List.copyOf(calls.values()).forEach(this::repeat);
           }
@@ -126,7 +125,9 @@ final class AdminClient implements VolumeAdmin {
   private void begin(Call call) {
     if (calls.size() < MOST_CALLS) {
       calls.put(call.number(), call);
-      if (!call.isStatus()) {host.sendToManager(call.order());}
+      if (!call.isStatus()) {
+        host.sendToManager(call.order());
+      }
     } else {
       fail(call, MOST_CALLS + " calls are already waiting for the manager");
     }
@@ -134,16 +135,24 @@ final class AdminClient implements VolumeAdmin {
 
   private void askForStatus() {
     if (!calls.containsKey(asking)) {
-      calls.values().stream().filter(Call::isStatus).reduce((older, newer) -> newer).ifPresent(call -> {
-        asking = call.number();
-        host.sendToManager(call.order());
-      });
+      calls.values().stream()
+          .filter(Call::isStatus)
+          .reduce((older, newer) -> newer)
+          .ifPresent(
+              call -> {
+                asking = call.number();
+                host.sendToManager(call.order());
+              });
     }
   }
 
   private void onAnswer(Call call, ToAdmin answer) {
     if (call.isStatus()) {
-      List<Call> earlier = calls.values().stream().takeWhile(it -> it.number() != call.number()).filter(Call::isStatus).toList();
+      List<Call> earlier =
+          calls.values().stream()
+              .takeWhile(it -> it.number() != call.number())
+              .filter(Call::isStatus)
+              .toList();
       earlier.forEach(it -> calls.remove(it.number()).to().answer().accept(answer));
     }
     calls.remove(call.number());
@@ -162,7 +171,8 @@ final class AdminClient implements VolumeAdmin {
     if (host.now() > call.deadline()) {
       calls.remove(call.number());
       fail(call, "the manager has not answered in time");
-    } else if ((!call.isStatus() || call.number() == asking) && call.backoff().tick(host.manager())) {
+    } else if ((!call.isStatus() || call.number() == asking)
+        && call.backoff().tick(host.manager())) {
       host.sendToManager(call.order());
     }
   }

@@ -1,14 +1,16 @@
 package dev.troupe.aurora.volume;
 
-import java.util.List;
-import java.util.stream.Stream;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.troupe.aurora.volume.VolumeMessage.Described;
 import dev.troupe.aurora.volume.VolumeMessage.Order;
 import dev.troupe.aurora.volume.VolumeStatus.NodeStatus;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
 class StatusPollsTest extends Scripted {
   @Test
   void pollsOfASlowManagerShareRequestsButNoneThatHasLeftBeforeThem() {
@@ -20,7 +22,8 @@ class StatusPollsTest extends Scripted {
     var unused = world.order(admin -> admin.drain("n1"));
     sim.runFor(Duration.ofMillis(20));
 
-    List<CompletableFuture<VolumeStatus>> later = Stream.generate(() -> world.order(VolumeAdmin::status)).limit(100).toList();
+    List<CompletableFuture<VolumeStatus>> later =
+        Stream.generate(() -> world.order(VolumeAdmin::status)).limit(100).toList();
 
     assertThat(await(first).nodes()).noneMatch(NodeStatus::drained);
     later.forEach(poll -> assertThat(await(poll).nodes()).anyMatch(NodeStatus::drained));
