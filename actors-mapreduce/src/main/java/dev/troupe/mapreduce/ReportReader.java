@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.TaskId;
@@ -152,7 +153,8 @@ final class ReportReader {
     lose(outputs.damagedFor(attempt));
     TaskTrouble trouble = state.trouble(id.task()).and(failure);
     int failures = trouble.count(setup.spec().skipBadRecords());
-    if (fault.kind().isLasting() || failures >= setup.spec().attempts()) {
+    if (fault.kind().isLasting()
+        || failures >= AttemptPolicy.attempts(setup.spec(), id.task().kind())) {
       events.add(new JobFinished(error(trouble, failures, fault), setup.clock().wallMillis()));
     }
   }

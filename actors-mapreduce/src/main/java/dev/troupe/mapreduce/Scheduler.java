@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.MapReduceRules.Assignment;
 import dev.troupe.mapreduce.MapReduceRules.Free;
 import dev.troupe.mapreduce.TaskTable.Attempt;
 import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.TaskId;
 import dev.troupe.mapreduce.task.TaskId.Kind;
@@ -204,7 +205,7 @@ final class Scheduler {
       // A reduce task that waits for map tasks is not slow.
       tasks.all().stream().filter(Attempt::fetches).forEach(attempt -> attempt.restartClock(now));
     }
-    if (waiting.containsKey(phase)) {
+    if (waiting.containsKey(phase) && AttemptPolicy.allowsBackups(setup.spec(), phase)) {
       boolean nearEnd = waiting.get(phase).size() == 0;
       slow.addAll(tasks.slow(phase, setup.settings().patience(), nearEnd, now));
       slow.forEach(this::update);

@@ -10,9 +10,13 @@ import dev.troupe.net.sim.SimulatedNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When tasks begin and what they fetch, on three simulated workers with one slot each. */
 class SchedulingTest {
@@ -140,6 +144,26 @@ class SchedulingTest {
           });
       jobs.world.sim.runFor(Duration.ofSeconds(1));
       assertThat(MapReduceWorld.inside(attempts)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "job.backup-tasks, false",
+    "mapreduce.map.speculative, false",
+    "mapreduce.reduce.speculative, true"
+  })
+  void aSlowMapTaskRunsTwiceUnlessTheJobForbidsIt(String switchedOff, boolean twice) {
+    try (OneOwner jobs = world()) {
+      AtomicBoolean first = new AtomicBoolean(true);
+      jobs.world.withDurations(random -> first.getAndSet(false) ? Duration.ofSeconds(30) : TASK);
+      jobs.putText("/short", 1_000);
+      JobSpec spec = OneOwner.spec("/short", "/out").withParameters(Map.of(switchedOff, "false"));
+      jobs.ask(client -> client.submit("job", spec));
+      JobStatus end = jobs.awaitEnd("job", LIMIT);
+
+      assertThat(end.phase()).isEqualTo(JobPhase.DONE);
+      assertThat(end.endedMillis() - end.acceptedMillis() < 30_000).isEqualTo(twice);
     }
   }
 }

@@ -54,7 +54,7 @@ final class WorkFolder {
   Process start(List<String> words) throws IOException {
     List<String> command = new ArrayList<>(words);
     String name = words.get(0).substring(words.get(0).lastIndexOf('/') + 1);
-    if (sideFiles.contains(name)) {
+    if (sideFiles.contains(name) && !Files.isDirectory(folder.resolve(name))) {
       command.set(0, folder.resolve(name).toString());
     }
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
