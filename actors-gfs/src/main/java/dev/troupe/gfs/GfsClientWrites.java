@@ -22,7 +22,7 @@ final class GfsClientWrites {
             (materializer, attributes) -> {
               long session = sessions.incrementAndGet();
               client.tell(begin.apply(session));
-              return WritePieces.flow()
+              return WritePieces.flow(attributes.getAttribute(PieceSize.class, PieceSize.FULL))
                   .mapAsync(
                       client.settings.writeWindow(),
                       piece ->

@@ -10,8 +10,8 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Makes pieces of equal size out of bytes as they come, so that each begins with a block that has a
- * checksum (§5.2).
+ * Makes pieces of whole blocks out of bytes as they come, so that each begins with a block that has
+ * a checksum (§5.2).
  */
 final class WritePieces {
 
@@ -20,29 +20,39 @@ final class WritePieces {
   /** Whether a piece was full; until then the file may be tiny, and its buffer grows as needed. */
   private boolean large;
 
-  private WritePieces() {}
+  private final PieceSize sizes;
 
-  static Flow<ByteString, byte[], NotUsed> flow() {
+  /** Of the piece that is being filled. */
+  private int size;
+
+  private WritePieces(PieceSize sizes) {
+    this.sizes = sizes;
+  }
+
+  static Flow<ByteString, byte[], NotUsed> flow(PieceSize sizes) {
     return Flow.of(ByteString.class)
         .statefulMap(
-            WritePieces::new,
+            () -> new WritePieces(sizes),
             (pieces, bytes) -> Pair.create(pieces, pieces.add(bytes)),
             pieces -> Optional.of(pieces.rest()))
         .mapConcat(pieces -> pieces);
   }
 
   private List<byte[]> add(ByteString bytes) {
-    if (piece.position() == 0 && bytes.size() == GfsLimits.PIECE) {
+    if (piece.position() == 0 && bytes.size() == sizes.bytes().getAsInt()) {
       large = true;
       return List.of(bytes.toArrayUnsafe()); // nobody changes a piece
     }
     List<byte[]> full = new ArrayList<>();
     ByteString left = bytes;
     while (!left.isEmpty()) {
+      if (piece.position() == 0) {
+        size = sizes.bytes().getAsInt();
+      }
       makeRoom(left.size());
       int copied = left.copyToBuffer(piece);
       left = left.drop(copied);
-      if (piece.position() == GfsLimits.PIECE) {
+      if (piece.position() == size) {
         full.add(piece.array());
         piece = ByteBuffer.allocate(0);
         large = true;
@@ -52,12 +62,9 @@ final class WritePieces {
   }
 
   private void makeRoom(int bytes) {
-    if (piece.remaining() < bytes && piece.capacity() < GfsLimits.PIECE) {
-      long wanted =
-          large
-              ? GfsLimits.PIECE
-              : Math.max(2L * piece.capacity(), (long) piece.position() + bytes);
-      piece = ByteBuffer.allocate((int) Math.min(GfsLimits.PIECE, wanted)).put(piece.flip());
+    if (piece.remaining() < bytes && piece.capacity() < size) {
+      long wanted = large ? size : Math.max(2L * piece.capacity(), (long) piece.position() + bytes);
+      piece = ByteBuffer.allocate((int) Math.min(size, wanted)).put(piece.flip());
     }
   }
 

@@ -26,7 +26,7 @@ class WritePiecesTest {
 
   private List<byte[]> pieces(List<ByteString> parts) throws Exception {
     return Source.from(parts)
-        .via(WritePieces.flow())
+        .via(WritePieces.flow(PieceSize.FULL))
         .runWith(Sink.seq(), kit.system())
         .toCompletableFuture()
         .get(60, SECONDS);

@@ -3,15 +3,20 @@ package dev.troupe.gfs.webhdfs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
+import dev.troupe.gfs.webhdfs.WebHdfsServer.Node;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -20,14 +25,19 @@ final class Admission {
 
   private static final Pattern LOOPBACK =
       Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[?(::1|0:0:0:0:0:0:0:1)]?");
+  private static final Pattern WEBHDFS_URL =
+      Pattern.compile(
+          "https?://(?<authority>(?<host>[^/@]+?)(:(?<port>\\d+))?)" + Request.PREFIX + "/");
   private static final String BEARER = "Bearer ";
 
   private final WebHdfsSettings settings;
+  private final Supplier<Map<String, Node>> nodes;
 
   /** What a delegation token carries in place of the token itself. */
   private final Optional<byte[]> password;
 
-  Admission(WebHdfsSettings settings) {
+  Admission(WebHdfsSettings settings, Supplier<Map<String, Node>> nodes) {
+    this.nodes = nodes;
     this.settings = settings;
     this.password = settings.token().map(Admission::digest);
   }
@@ -47,7 +57,7 @@ final class Admission {
    */
   void refuseWebPages(HttpRequest http) {
     if (http.getHeader("Origin").isPresent()
-        || http.getHeader("Referer").isPresent()
+        || http.getHeader("Referer").filter(from -> !isFirstStep(from.value(), http)).isPresent()
         || http.getHeader("Sec-Fetch-Site")
             .filter(site -> !site.value().equals("none"))
             .isPresent()) {
@@ -57,6 +67,24 @@ final class Admission {
     if (!settings.authenticates() && !LOOPBACK.matcher(host).matches()) {
       throw Kind.DENIED.because("this port answers only as localhost or 127.0.0.1, not as " + host);
     }
+  }
+
+  /**
+   * npm's client names the URL that has redirected its read. No page has such a URL, because the
+   * cluster's ports serve none. Beyond loopback a node may have names that we do not know, but
+   * there TLS is in use, with which browsers send Sec-Fetch-Site.
+   */
+  private boolean isFirstStep(String referer, HttpRequest http) {
+    Matcher url = WEBHDFS_URL.matcher(referer);
+    if (!http.method().equals(HttpMethods.GET) || !url.lookingAt()) {
+      return false;
+    }
+    String own = http.getHeader("Host").map(HttpHeader::value).orElse("");
+    return own.equalsIgnoreCase(url.group("authority"))
+        || ((!settings.host().isLoopbackAddress() || LOOPBACK.matcher(url.group("host")).matches())
+            && nodes.get().values().stream()
+                .flatMap(node -> node.url().stream())
+                .anyMatch(other -> Integer.toString(other.getPort()).equals(url.group("port"))));
   }
 
   /** The request of a client that is let in, with the user that its delegation token names. */

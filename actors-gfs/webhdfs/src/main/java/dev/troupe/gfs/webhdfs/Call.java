@@ -2,6 +2,7 @@ package dev.troupe.gfs.webhdfs;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.Refusal;
 import java.util.Optional;
@@ -28,17 +29,40 @@ record Call(Request request, Gfs gfs, Optional<String> checked, ActorSystem<?> s
   /**
    * Gives a new file or folder its owner and permission. It is there by now, so the call succeeds
    * even if somebody has moved it, or a cluster in mid-upgrade refuses attributes.
+   *
+   * @param at the path as it was before
+   * @param onTheWay the permission of the folders that were made with it
    */
-  CompletionStage<?> label(String path, int permission) {
-    Optional<String> owner = request.user();
-    if (owner.isEmpty() && request.permission().isEmpty()) {
+  CompletionStage<?> label(Lookup at, int permission, int onTheWay) {
+    if (request.user().isEmpty() && request.permission().isEmpty()) {
       return completedFuture(Done.done());
     }
+    int usable = onTheWay | ((Lookup.WRITE | Lookup.EXECUTE) << 6);
+    CompletionStage<Done> labelled = setAttributes(at.path(), permission);
+    for (String folder : at.missingAbove()) {
+      labelled = labelled.thenCompose(done -> setUnlessSet(folder, usable));
+    }
+    return labelled.exceptionally(
+        RemoteException.onRefusal(
+            Done.done(), Refusal.NOT_FOUND, Refusal.NOT_A_FOLDER, Refusal.BAD_REQUEST));
+  }
+
+  /** Somebody else may have made the folder during an upload. */
+  private CompletionStage<Done> setUnlessSet(String folder, int permission) {
+    return gfs.stat(folder)
+        .thenCompose(
+            now ->
+                now.attributes().equals(FileAttributes.NONE)
+                    ? setAttributes(folder, permission)
+                    : completedFuture(Done.done()));
+  }
+
+  private CompletionStage<Done> setAttributes(String path, int permission) {
     CompletionStage<Done> owned =
-        owner.map(name -> gfs.setOwner(path, name, null)).orElse(completedFuture(Done.done()));
-    return gfs.setPermission(path, request.permission().orElse(permission))
-        .thenCombine(owned, (first, second) -> first)
-        .exceptionally(
-            RemoteException.onRefusal(Done.done(), Refusal.NOT_FOUND, Refusal.BAD_REQUEST));
+        request
+            .user()
+            .map(name -> gfs.setOwner(path, name, null))
+            .orElse(completedFuture(Done.done()));
+    return gfs.setPermission(path, permission).thenCombine(owned, (first, second) -> first);
   }
 }

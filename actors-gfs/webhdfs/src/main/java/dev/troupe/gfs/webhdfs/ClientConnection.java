@@ -126,7 +126,7 @@ final class ClientConnection {
 
   private HttpResponse watched(HttpResponse response) {
     HttpEntity body = response.entity();
-    if (body instanceof HttpEntity.Strict) {
+    if (body instanceof HttpEntity.Strict || body.isCloseDelimited()) {
       answered(setup.settings().requestWait());
       return response;
     }

@@ -6,8 +6,10 @@ import dev.troupe.gfs.FileKind;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsSettings;
+import dev.troupe.gfs.PieceSize;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
+import dev.troupe.gfs.webhdfs.Transfers.Transfer;
 import java.io.EOFException;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,8 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -27,6 +31,8 @@ import org.apache.pekko.util.ByteString;
  * node, and the second, marked by {@code data=true}, carries the bytes there.
  */
 final class DataOperations {
+
+  private record Range(long offset, int length) {}
 
   private final Call call;
   private final Request request;
@@ -58,8 +64,33 @@ final class DataOperations {
     } else if (length == 0) {
       return completedFuture(Responses.empty());
     }
-    Source<ByteString, ?> bytes = gfs.read(file, offset, length);
-    return transfers.begin(() -> Responses.bytes(length, bytes, transfers::end, call.system()));
+    Transfer transfer = transfers.begin();
+    return Responses.bytes(
+        length, read(file, offset, offset + length, transfer), transfer::end, call.system());
+  }
+
+  /** Pieces end at multiples of their size, so that no block is checked twice. */
+  private Source<ByteString, ?> read(FileStatus file, long begin, long end, Transfer transfer) {
+    return Source.<Long, Range>unfold(
+            begin,
+            at -> {
+              if (at == end) {
+                return Optional.empty();
+              }
+              int most = transfer.pieceBytes();
+              int length = (int) (end - at <= most ? end - at : most - at % most);
+              return Optional.of(Pair.create(at + length, new Range(at, length)));
+            })
+        .mapAsync(1, range -> gfs.readAt(file, range.offset(), range.length()));
+  }
+
+  private CompletionStage<FileStatus> write(
+      HttpEntity body, Sink<ByteString, CompletionStage<FileStatus>> file) {
+    return transfers.run(
+        transfer -> {
+          Attributes pieces = Attributes.apply(new PieceSize(transfer::pieceBytes));
+          return whole(body).runWith(file.addAttributes(pieces), call.system());
+        });
   }
 
   CompletionStage<HttpResponse> checksum(Lookup at) {
@@ -69,7 +100,7 @@ final class DataOperations {
     }
     var sum = Sink.fold(new FileChecksum(file.chunkSize()), FileChecksum::add);
     return transfers
-        .run(() -> gfs.read(file, 0, file.length()).runWith(sum, call.system()))
+        .run(transfer -> read(file, 0, file.length(), transfer).runWith(sum, call.system()))
         .thenApply(all -> Responses.json("FileChecksum", all.json()));
   }
 
@@ -106,9 +137,8 @@ final class DataOperations {
     if (isFirstStep()) {
       return completedFuture(redirects.to(request, node -> true));
     }
-    return transfers
-        .run(() -> whole(body).runWith(gfs.write(at.path(), options), call.system()))
-        .thenCompose(file -> call.label(at.path(), permission))
+    return write(body, gfs.write(at.path(), options))
+        .thenCompose(file -> call.label(at, permission, at.inheritedPermission()))
         .thenApply(done -> Responses.empty().withStatus(201).addHeader(redirects.created(request)));
   }
 
@@ -116,15 +146,16 @@ final class DataOperations {
   CompletionStage<HttpResponse> append(Lookup at, HttpEntity body) {
     Optional<Long> id = request.number("fileid", 1, Long.MAX_VALUE).filter(any -> !isFirstStep());
     boolean moved = id.isPresent() && !id.equals(at.found().map(FileStatus::fileId));
+    if (!moved && at.hasFolder()) {
+      throw Kind.EXISTS.because(at.path() + " already exists as a folder");
+    }
     FileStatus file =
         moved
             ? new FileStatus(at.path(), id.orElseThrow(), FileKind.PLAIN, 0, 0, 0, 0, 0)
             : at.plainFile(Lookup.WRITE);
     return isFirstStep()
         ? completedFuture(redirects.to(request.with("fileid", file.fileId()), node -> true))
-        : transfers
-            .run(() -> whole(body).runWith(gfs.appendTo(file), call.system()))
-            .thenApply(done -> Responses.empty());
+        : write(body, gfs.appendTo(file)).thenApply(done -> Responses.empty());
   }
 
   /** The file is ready at once, so the answer is always true. */
@@ -152,7 +183,7 @@ final class DataOperations {
                     found.mayChangeName();
                   });
     }
-    return checked.thenCompose(all -> transfers.run(() -> gfs.concat(at.path(), sources)));
+    return checked.thenCompose(all -> transfers.copy(() -> gfs.concat(at.path(), sources)));
   }
 
   /**

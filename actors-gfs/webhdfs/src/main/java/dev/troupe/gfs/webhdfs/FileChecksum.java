@@ -87,12 +87,13 @@ final class FileChecksum {
     }
     int bytesPerCrc = blocks == 0 ? 0 : BYTES_PER_CRC;
     long crcsPerBlock = blocks > 1 ? (blockSize + BYTES_PER_CRC - 1) / BYTES_PER_CRC : 0;
-    ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Long.BYTES + MD5_BYTES);
+    // HDFS shows the unused end of its buffer too, and scripts compare the text.
+    ByteBuffer bytes = ByteBuffer.allocate(FIRST_BUFFER);
     bytes.putInt(bytesPerCrc).putLong(crcsPerBlock).put(file.digest());
     String crcName = blocks == 0 ? "CRC32" : "CRC32C";
     return HdfsJson.object()
         .put("algorithm", "MD5-of-" + crcsPerBlock + "MD5-of-" + bytesPerCrc + crcName)
         .put("bytes", HexFormat.of().formatHex(bytes.array()))
-        .put("length", bytes.capacity());
+        .put("length", bytes.position());
   }
 }

@@ -33,7 +33,8 @@ final class HdfsJson {
   static ObjectNode status(FileStatus file, String suffix) {
     FileAttributes attributes = file.attributes();
     boolean folder = file.kind() == FileKind.FOLDER;
-    return object()
+    // The master keeps no count of a folder's entries.
+    return (folder ? object() : object().put("childrenNum", 0))
         .put("accessTime", attributes.accessedMillis())
         .put("blockSize", folder ? 0 : file.chunkSize())
         .put("fileId", file.fileId())
@@ -44,10 +45,11 @@ final class HdfsJson {
         .put("pathSuffix", suffix)
         .put("permission", Integer.toOctalString(Lookup.permission(file)))
         .put("replication", folder ? 0 : file.replication())
+        .put("storagePolicy", 0)
         .put("type", folder ? "DIRECTORY" : "FILE");
   }
 
-  /** Serves as a QuotaUsage too. GFS has no quotas. */
+  /** Serves as a QuotaUsage too. GFS has no quotas, and keeps snapshots outside their folders. */
   static ObjectNode summary(ContentSummary summary) {
     return object()
         .put("directoryCount", summary.folders())
@@ -56,7 +58,13 @@ final class HdfsJson {
         .put("length", summary.length())
         .put("quota", -1)
         .put("spaceConsumed", summary.replicatedLength())
-        .put("spaceQuota", -1);
+        .put("spaceQuota", -1)
+        .put("ecPolicy", "")
+        .put("snapshotDirectoryCount", 0)
+        .put("snapshotFileCount", 0)
+        .put("snapshotLength", 0)
+        .put("snapshotSpaceConsumed", 0)
+        .set("typeQuota", object());
   }
 
   static ObjectNode usage(List<ChunkServerUsage> servers) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What is at a path and above it, and what a user may do there. The checks throw the protocol's
@@ -58,12 +59,7 @@ record Lookup(
   private static CompletionStage<List<FileStatus>> walk(
       Gfs gfs, String path, List<FileStatus> known) {
     List<CompletableFuture<Optional<FileStatus>>> next =
-        IntStream.range(0, path.length() - 1)
-            .filter(at -> path.charAt(at) == '/')
-            .skip(known.size())
-            .limit(AT_ONCE)
-            .mapToObj(slash -> find(gfs, path.substring(0, Math.max(1, slash))))
-            .toList();
+        way(path, known.size()).limit(AT_ONCE).map(folder -> find(gfs, folder)).toList();
     return CompletableFuture.allOf(next.toArray(CompletableFuture<?>[]::new))
         .thenCompose(
             all -> {
@@ -76,6 +72,14 @@ record Lookup(
                   ? completedFuture(known)
                   : walk(gfs, path, known);
             });
+  }
+
+  /** The folders above a path, from the root on. */
+  private static Stream<String> way(String path, int skipped) {
+    return IntStream.range(0, path.length() - 1)
+        .filter(at -> path.charAt(at) == '/')
+        .skip(skipped)
+        .mapToObj(slash -> path.substring(0, Math.max(1, slash)));
   }
 
   private Lookup passed() {
@@ -108,6 +112,16 @@ record Lookup(
   /** Of a path at which nothing is. */
   boolean hasParent() {
     return above.size() == path.chars().filter(c -> c == '/').count();
+  }
+
+  /** The folders on the way that do not exist, from the top down. */
+  List<String> missingAbove() {
+    return found.isPresent() ? List.of() : way(path, above.size()).toList();
+  }
+
+  /** That of the nearest folder above. */
+  int inheritedPermission() {
+    return above.isEmpty() ? OPEN_FOLDER : permission(above.get(above.size() - 1)) & ~STICKY;
   }
 
   /** What is there, if the user has these rights to it. */

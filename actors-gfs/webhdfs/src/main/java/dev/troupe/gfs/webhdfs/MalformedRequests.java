@@ -13,6 +13,6 @@ final class MalformedRequests extends ParsingErrorHandler {
   @Override
   public HttpResponse handle(
       StatusCode status, ErrorInfo error, LoggingAdapter log, ServerSettings settings) {
-    return RemoteException.Kind.BAD_ARGUMENT.because(error.summary()).response().withStatus(status);
+    return RemoteException.Kind.BAD_ARGUMENT.because(error.summary()).response();
   }
 }

@@ -26,7 +26,7 @@ final class Operations {
     this.system = system;
     this.setup = setup;
     this.settings = setup.settings();
-    this.admission = new Admission(settings);
+    this.admission = new Admission(settings, setup.nodes());
     this.transfers = new Transfers(system, settings);
   }
 
@@ -42,7 +42,11 @@ final class Operations {
   CompletionStage<HttpResponse> answer(HttpRequest http, InetAddress client, Runnable admitted) {
     return completedFuture(http)
         .thenCompose(same -> admit(http, client, admitted))
-        .exceptionally(failure -> RemoteException.of(failure).response())
+        .exceptionally(
+            failure ->
+                Redirects.mayIgnoreStatus(http)
+                    ? RemoteException.of(failure).brokenResponse()
+                    : RemoteException.of(failure).response())
         .thenApply(
             response ->
                 response

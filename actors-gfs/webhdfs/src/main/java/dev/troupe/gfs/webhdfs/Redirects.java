@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
@@ -26,6 +27,19 @@ record Redirects(
   /** The parameter that marks the second step, as in Hadoop's HttpFS. */
   static final String SECOND_STEP = "data";
 
+  /** Tells the second step of a read from a read that has skipped the first. */
+  private static final String REDIRECTED = "redirected";
+
+  /**
+   * Whether the client may take an error for the file, as fsspec does when it fetches the URL that
+   * a first step has named. A client with a Referer was led here by its HTTP library, and checks
+   * this answer as its only one.
+   */
+  static boolean mayIgnoreStatus(HttpRequest http) {
+    return http.getHeader("Referer").isEmpty()
+        && http.getUri().rawQueryString().orElse("").contains("&" + REDIRECTED + "=true");
+  }
+
   List<Node> holders(FileChunk chunk) {
     return chunk.nodes().stream().map(nodes::get).filter(Objects::nonNull).toList();
   }
@@ -42,7 +56,9 @@ record Redirects(
             .toList();
     Request second =
         request.without("noredirect").without("excludedatanodes").with(SECOND_STEP, true);
-    String location = choose(usable) + second.target();
+    String location =
+        choose(usable)
+            + (request.op() == Op.OPEN ? second.with(REDIRECTED, true) : second).target();
     return request.flag("noredirect", false)
         ? Responses.json("Location", location)
         : Responses.empty().withStatus(307).addHeader(RawHeader.create("Location", location));

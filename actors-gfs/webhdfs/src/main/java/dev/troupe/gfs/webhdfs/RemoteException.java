@@ -6,11 +6,18 @@ import dev.troupe.gfs.Refusal;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.javadsl.model.headers.TransferEncoding;
+import org.apache.pekko.http.scaladsl.model.TransferEncodings;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import scala.collection.immutable.Map$;
 
 /** An error as the protocol tells it. Hadoop's client throws the class that its kind names. */
 final class RemoteException extends RuntimeException {
@@ -19,7 +26,10 @@ final class RemoteException extends RuntimeException {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteException.class);
   private static final int MOST_SHOWN = 1000;
 
-  /** The statuses are those of "Error Responses" in WebHDFS' manual, but for 503. */
+  /**
+   * The statuses are those of "Error Responses" in WebHDFS' manual. npm's client takes any other,
+   * such as 414 or 503, for success.
+   */
   enum Kind {
     BAD_ARGUMENT(400, "java.lang.IllegalArgumentException"),
     UNSUPPORTED(400, "java.lang.UnsupportedOperationException"),
@@ -33,7 +43,7 @@ final class RemoteException extends RuntimeException {
     FAILED(403, "java.io.IOException"),
     NOT_FOUND(404, "java.io.FileNotFoundException"),
     INTERNAL(500, "java.lang.RuntimeException"),
-    BUSY(503, "org.apache.hadoop.ipc.RetriableException");
+    BUSY(403, "org.apache.hadoop.ipc.RetriableException");
 
     private final int status;
     private final String javaClass;
@@ -102,6 +112,27 @@ final class RemoteException extends RuntimeException {
 
   Kind kind() {
     return kind;
+  }
+
+  /**
+   * The same answer in a chunked body that breaks off behind the JSON, for a client that would take
+   * any whole body for the file. The cause stands in place of the next chunk's size, where Python
+   * quotes it in its exception. Without an end of that line, Hadoop's client still reads the JSON.
+   */
+  HttpResponse brokenResponse() {
+    HttpResponse whole = response();
+    String cause = "WebHDFS: " + getMessage().replaceAll("[^ -~]", "?").replace(';', ',');
+    ByteString body =
+        ChunkedBody.chunk(((HttpEntity.Strict) whole.entity()).getData())
+            .concat(ByteString.fromString(cause).take(MOST_SHOWN));
+    // Pekko would finish a body that it knows to be chunked.
+    return whole
+        .addHeader(
+            TransferEncoding.create(
+                new TransferEncodings.Extension("chunked", Map$.MODULE$.empty())))
+        .withEntity(
+            HttpEntities.createCloseDelimited(
+                whole.entity().getContentType(), Source.single(body)));
   }
 
   HttpResponse response() {

@@ -28,6 +28,7 @@ record Request(Op op, String path, SortedMap<String, String> parameters) {
   static final String USER = "user.name";
 
   private static final Pattern ORIGIN = Pattern.compile("(?i)^https?://[^/?]*");
+  private static final Pattern SLASHES = Pattern.compile("//+");
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}._@$-]{0,63}");
   private static final int MOST_PERMISSION = Integer.parseInt("1777", 8);
 
@@ -37,7 +38,9 @@ record Request(Op op, String path, SortedMap<String, String> parameters) {
     if (!halves[0].equals(PREFIX) && !halves[0].startsWith(PREFIX + "/")) {
       throw Kind.NOT_FOUND.because("this is WebHDFS, whose paths begin with " + PREFIX);
     }
-    String path = decode(halves[0].substring(PREFIX.length()));
+    String given = halves[0].substring(PREFIX.length());
+    // As in HDFS, only a read may have doubled slashes: they often stand for an empty variable.
+    String path = decode(method.equals("GET") ? SLASHES.matcher(given).replaceAll("/") : given);
     SortedMap<String, String> parameters = new TreeMap<>();
     for (String pair : (halves.length == 1 ? "" : halves[1].replace('+', ' ')).split("&", -1)) {
       String[] sides = pair.split("=", 2);

@@ -5,14 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.apache.pekko.util.ByteString;
 
 /**
  * Escapes the bytes beyond ASCII in the request lines of one connection. Hadoop's client sends such
  * paths as they are, and Pekko HTTP would refuse them.
  *
- * <p>It does not parse bodies. From the first one on it changes nothing, so a connection should end
- * with a request that has a body.
+ * <p>It hands a chunked body to {@link ChunkedBody}. It does not look for the end of a body, so a
+ * connection should end with a request that has one.
  */
 final class RequestLines {
 
@@ -23,6 +25,7 @@ final class RequestLines {
   }
 
   private static final int MOST_KEPT = 32;
+  private static final Pattern CHUNKED = Pattern.compile("transfer-encoding:\\s*chunked\\s*");
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   /** The beginning of the present line, without its CR. */
@@ -30,10 +33,11 @@ final class RequestLines {
 
   private State state = State.REQUEST_LINE;
   private boolean hasBody;
+  private UnaryOperator<ByteString> body = UnaryOperator.identity();
 
   ByteString escaped(ByteString bytes) {
     if (state == State.BODY) {
-      return bytes;
+      return body.apply(bytes);
     }
     byte[] in = bytes.toArray();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -50,7 +54,7 @@ final class RequestLines {
         line.append((char) (in[at] & 0xff));
       }
     }
-    return ByteString.fromArrayUnsafe(out.toByteArray()).concat(bytes.drop(at));
+    return ByteString.fromArrayUnsafe(out.toByteArray()).concat(body.apply(bytes.drop(at)));
   }
 
   private void endLine(String text) {
@@ -62,6 +66,9 @@ final class RequestLines {
     } else {
       hasBody |= text.startsWith("transfer-encoding");
       hasBody |= text.startsWith("content-length") && !text.equals("content-length: 0");
+      if (CHUNKED.matcher(text).matches()) {
+        body = new ChunkedBody()::reframed;
+      }
     }
   }
 }

@@ -73,6 +73,11 @@ final class Nodes implements AutoCloseable {
     return cluster.on("n1", GfsNode::get).chunkServerStatus().orElseThrow().readBytes();
   }
 
+  /** The same for what it has stored. */
+  long writtenBytes() {
+    return cluster.on("n1", GfsNode::get).chunkServerStatus().orElseThrow().writtenBytes();
+  }
+
   ActorSystem<?> system() {
     return cluster.system("n1");
   }

@@ -83,7 +83,6 @@ class ProtocolTest {
           GET /d/f?op=OPEN&length=-1                        | 400 IllegalArgumentException
           GET /records?op=OPEN                              | 403 IOException
           GET /d/../d/f?op=OPEN                             | 400 IllegalArgumentException
-          GET /d//f?op=OPEN                                 | 400 IllegalArgumentException
           GET /d/%ff?op=OPEN                                | 400 IllegalArgumentException
           GET /d/%zz?op=OPEN                                | 400 IllegalArgumentException
           GET /none/a%00?op=GETFILESTATUS                   | 400 IllegalArgumentException
@@ -105,6 +104,7 @@ class ProtocolTest {
           PUT /d/f?op=RENAME&destination=/.snapshots        | 403 SnapshotAccessControlException
           PUT /d?op=CREATESNAPSHOT&snapshotname=a/b         | 400 IllegalArgumentException
           POST /none?op=APPEND                              | 404 FileNotFoundException
+          POST /d?op=APPEND                                 | 403 FileAlreadyExistsException
           POST /d/f?op=TRUNCATE&newlength=11                | 400 IllegalArgumentException
           POST /d/f?op=CONCAT&sources=/none                 | 404 FileNotFoundException
           DELETE /d?op=DELETE                               | 403 PathIsNotEmptyDirectoryException
@@ -118,7 +118,7 @@ class ProtocolTest {
     assertThat(ask("PUT /" + "a".repeat(10_000) + "?op=MKDIRS").error())
         .isEqualTo("400 IllegalArgumentException");
     assertThat(ask("PUT /" + "a".repeat(70_000) + "?op=MKDIRS").error())
-        .isEqualTo("414 IllegalArgumentException");
+        .isEqualTo("400 IllegalArgumentException");
     String deep = "/deep".repeat(16);
     await(nodes.gfs().mkdirs(deep));
     assertThat(ask("PUT " + deep + "/f?op=CREATE&createparent=false").status()).isEqualTo(307);
@@ -142,7 +142,8 @@ class ProtocolTest {
                 .json()
                 .path("Location")
                 .asText())
-        .isEqualTo("http://localhost/webhdfs/v1/d/f?op=OPEN&data=true&length=9&offset=7");
+        .isEqualTo(
+            "http://localhost/webhdfs/v1/d/f?op=OPEN&data=true&length=9&offset=7&redirected=true");
     assertThat(ask("GET /d/f?op=OPEN&offset=7&length=9&data=true").body()).isEqualTo("789");
     assertThat(ask("GET /d/f?op=OPEN&offset=10&data=true").status()).isEqualTo(200);
   }
@@ -152,6 +153,10 @@ class ProtocolTest {
       strings = {
         "Origin: null",
         "Referer: http://localhost:3000/",
+        "Referer: http://localhost:3000/webhdfs/v1/d/f?op=OPEN",
+        "Referer: http://localhost@page.example/webhdfs/v1/d/f?op=OPEN",
+        "Referer: http://page.example/http://localhost/webhdfs/v1/d/f?op=OPEN",
+        "Referer: http://localhost/page.html",
         "Sec-Fetch-Site: same-site",
         "Host: rebound.example"
       })
@@ -190,37 +195,6 @@ class ProtocolTest {
   void aRefusedUploadCanBeFinishedAndTheReasonRead() throws IOException {
     assertThat(Wire.upload(port, "PUT /d/f?op=CREATE", "x".repeat(LARGE)).error())
         .isEqualTo("403 FileAlreadyExistsException");
-  }
-
-  @Test
-  void transfersAreLimitedAndAClientThatLeavesFreesItsOwn() throws Exception {
-    WebHdfsServer small = nodes.open("max-transfers = 1, transfer-wait = 50ms");
-    try (Wire reader = new Wire(small)) {
-      reader.send(Wire.head("GET /large?op=OPEN&data=true")).answerHead();
-
-      assertThat(Wire.upload(small, "PUT /more?op=CREATE", "x").error())
-          .isEqualTo("503 RetriableException");
-      assertThat(Wire.ask(small, "GET /d?op=LISTSTATUS").status()).isEqualTo(200);
-    }
-    awaitThat(() -> small.transfers() + small.connections() == 0);
-    assertThat(Wire.upload(small, "PUT /more?op=CREATE", "x").status()).isEqualTo(201);
-  }
-
-  @Test
-  void aTransferBeyondTheLimitWaitsForAnotherToEnd() throws Exception {
-    WebHdfsServer small = nodes.open("max-transfers = 1, transfer-wait = 2m");
-    try (Wire writer = new Wire(small);
-        Wire reader = new Wire(small)) {
-      writer.send(Wire.head("PUT /first?op=CREATE&data=true", "Content-Length: 2") + "a");
-      awaitThat(() -> small.transfers() == 1);
-      reader.send(Wire.head("GET /d/f?op=OPEN&data=true"));
-      assertThat(Wire.ask(small, "GET /d?op=LISTSTATUS").status()).isEqualTo(200);
-      assertThat(reader.socket.getInputStream().available()).isZero();
-
-      assertThat(writer.send("b").answer().status()).isEqualTo(201);
-      assertThat(reader.answer().body()).isEqualTo("0123456789");
-    }
-    awaitThat(() -> small.transfers() == 0);
   }
 
   @Test

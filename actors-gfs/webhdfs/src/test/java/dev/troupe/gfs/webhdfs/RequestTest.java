@@ -109,7 +109,7 @@ class RequestTest {
         "GET /é HTTP/1.1\r\nX: é\r\n\r\nPUT /世 HTTP/1.1\r\nContent-Length: 0\r\n\r\nPUT /é HTTP/1.1\r\n";
     String escaped = plain.replace("/é", "/%C3%A9").replace("/世", "/%E4%B8%96");
     List<String> framings =
-        List.of("Content-Length: 07", "content-length:\r\n 9", "Transfer-Encoding: chunked");
+        List.of("Content-Length: 07", "content-length:\r\n 9", "Transfer-Encoding: gzip");
     for (int seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed);
       String rest =
