@@ -1,5 +1,6 @@
 package dev.troupe.aurora;
 
+import dev.troupe.aurora.session.SqlClient;
 import dev.troupe.aurora.session.SqlCounters;
 import dev.troupe.aurora.session.SqlNode;
 import dev.troupe.aurora.volume.Volume;
@@ -7,6 +8,7 @@ import dev.troupe.aurora.volume.VolumeAdmin;
 import dev.troupe.aurora.volume.VolumeCounters;
 import dev.troupe.aurora.volume.VolumeNode;
 import dev.troupe.cluster.NodeExtensionId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +61,12 @@ public final class AuroraNode implements Extension {
   /** The database, for this process. */
   public Aurora client() {
     return sql.client();
+  }
+
+  /** Exports the database without a file, and blocks until that is done. */
+  @InternalApi
+  public void export(SqlClient.Target target) throws IOException {
+    sql.client().export(target, (done, total) -> {});
   }
 
   /** What this node's engines have done, without a message. */

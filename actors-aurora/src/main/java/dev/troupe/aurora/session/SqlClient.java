@@ -7,8 +7,9 @@ import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.engine.SqliteFile;
 import dev.troupe.aurora.session.Call.Op;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -23,11 +24,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens sessions, and moves files piece by piece on a thread that may block. */
-final class SqlClient implements Aurora {
+@InternalApi
+public final class SqlClient implements Aurora {
   private static final Logger LOG = LoggerFactory.getLogger(SqlClient.class);
 
   private final Router router;
@@ -110,29 +113,41 @@ final class SqlClient implements Aurora {
       }
     }
     Path partial = Files.createTempFile(path.getParent(), ".aurora-export", ".partial");
-    try (ClientSession session = new ClientSession(router, false)) {
+    try {
       long size;
       try (FileChannel out = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-        await(session.execute("BEGIN"));
-        do {
-          List<Object> row = await(session.step(Op.EXPORT, out.position()));
-          ByteBuffer piece = ByteBuffer.wrap((byte[]) row.get(1));
-          size = (Long) row.get(0);
-          if (size == 0) {
-            piece = ByteBuffer.wrap(SqliteFile.empty());
-            size = piece.remaining();
-          }
-          while (piece.hasRemaining()) {
-            out.write(piece);
-          }
-          progress.moved(out.position(), size);
-        } while (out.position() < size);
+        size = export(length -> Channels.newOutputStream(out), progress);
         out.force(true);
       }
       Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
       return size;
     } finally {
       Files.deleteIfExists(partial);
+    }
+  }
+
+  /** Takes an export, once its length is known. */
+  public interface Target {
+    OutputStream open(long length) throws IOException;
+  }
+
+  /** Blocks while it writes one state of the database, and returns its length. Closes no stream. */
+  public long export(Target target, Progress progress) throws IOException {
+    try (ClientSession session = new ClientSession(router, false)) {
+      await(session.execute("BEGIN"));
+      List<Object> first = await(session.step(Op.EXPORT, 0L));
+      boolean empty = (Long) first.get(0) == 0;
+      byte[] piece = empty ? SqliteFile.empty() : (byte[]) first.get(1);
+      long size = empty ? piece.length : (Long) first.get(0);
+      OutputStream out = target.open(size);
+      for (long done = piece.length; ; done += piece.length) {
+        out.write(piece);
+        progress.moved(done, size);
+        if (done >= size) {
+          return size;
+        }
+        piece = (byte[]) await(session.step(Op.EXPORT, done)).get(1);
+      }
     }
   }
 

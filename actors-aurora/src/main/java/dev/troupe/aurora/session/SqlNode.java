@@ -1,6 +1,5 @@
 package dev.troupe.aurora.session;
 
-import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.engine.Engine;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.VolumeNode;
@@ -24,7 +23,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class SqlNode {
   private final Database database;
-  private final Aurora client;
+  private final SqlClient client;
 
   /** {@code reachable} gives the hosts of the nodes that run the database and seem alive. */
   SqlNode(
@@ -61,7 +60,7 @@ public final class SqlNode {
   }
 
   /** The database, from this node. */
-  public Aurora client() {
+  public SqlClient client() {
     return client;
   }
 

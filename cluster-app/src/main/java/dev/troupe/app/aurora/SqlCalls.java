@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The routes below {@code /sql}, for {@code troupe sql} and for backups. */
 final class SqlCalls implements AutoCloseable {
@@ -152,28 +153,35 @@ final class SqlCalls implements AutoCloseable {
     }
   }
 
+  /**
+   * A file keeps a slow client from holding a snapshot. Without room for one, the pages go
+   * directly.
+   */
   private void save(Call call) throws IOException {
-    try (Transfer transfer = new Transfer(call)) {
-      Aurora.Progress withinRoom =
-          (done, total) -> {
-            transfer.moved(done, total);
-            requireForExport(total - done);
-          };
-      call.await(aurora.client().exportFile(transfer.file, withinRoom));
-      call.answerWith(transfer.file);
+    if (room.recount() <= 0 || !savedThroughFile(call)) {
+      aurora.export(call::answerWith);
     }
   }
 
-  private void requireForExport(long bytes) {
-    try {
-      if (bytes > 0) {
-        room.requireForSaving(bytes);
+  private boolean savedThroughFile(Call call) throws IOException {
+    AtomicBoolean fits = new AtomicBoolean(true);
+    try (Transfer transfer = new Transfer(call)) {
+      Aurora.Progress withinRoom =
+          (done, total) -> {
+            if (room.recount() < total - done) {
+              fits.set(false);
+              throw new SqlException(SqlException.Reason.CANCELLED, room.limit());
+            }
+            transfer.moved(done, total);
+          };
+      call.await(aurora.client().exportFile(transfer.file, withinRoom));
+      call.answerWith(transfer.file);
+    } catch (SqlException e) {
+      if (fits.get()) {
+        throw e;
       }
-    } catch (IOException full) {
-      throw new SqlException(
-          SqlException.Reason.BAD_FILE,
-          "the export does not fit on the node: " + full.getMessage());
     }
+    return fits.get();
   }
 
   @Override

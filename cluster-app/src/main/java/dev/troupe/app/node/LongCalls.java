@@ -203,8 +203,13 @@ public final class LongCalls implements AutoCloseable {
 
     /** Sends a file, after a result with its {@code bytes}. */
     public void answerWith(Path file) throws IOException {
-      answer(Map.of("bytes", Files.size(file)));
-      Files.copy(file, out);
+      Files.copy(file, answerWith(Files.size(file)));
+    }
+
+    /** Announces so many bytes, and gives the stream for them. */
+    public OutputStream answerWith(long bytes) throws IOException {
+      answer(Map.of("bytes", bytes));
+      return out;
     }
 
     private void line(Object json) throws IOException {

@@ -18,6 +18,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +82,37 @@ class AuroraServiceTest {
     files();
     backups();
     guard(nodes.places().get(0));
+  }
+
+  @Test
+  @Tag("slow")
+  void aNodeWithoutRoomSaysSoAndStillExports() throws Exception {
+    start(
+        0,
+        "troupe.node { roles = [store, gfs], with = [aurora] }\ntroupe.disk.max-bytes { aurora-transfers = 1 KiB, gfs = 0 }");
+    troupe.run(
+        OK, "sql", "CREATE TABLE t AS SELECT randomblob(900000) AS b FROM (VALUES (1), (2))");
+    Path file = folder.resolve("direct.db");
+    troupe.run(OK, "sql", "export", "" + file);
+    try (Connection sqlite = JDBC.createConnection("jdbc:sqlite:" + file, new Properties());
+        Statement statement = sqlite.createStatement();
+        var sum = statement.executeQuery("SELECT sum(length(hex(b))) FROM t")) {
+      assertThat(sum.getLong(1)).isEqualTo(3_600_000);
+    }
+    assertThat(troupe.run(FAILED, "sql", "import", "--replace", "" + file))
+        .contains("max-bytes.aurora-transfers");
+    assertThat(troupe.run(3, "status"))
+        .contains("short of room: gfs uses 0 B", "USED BY", "journal ");
+    assertThat(fetch("/health").statusCode()).isEqualTo(200);
+    assertThat(fetch("/health/gfs").statusCode()).isEqualTo(503);
+    assertThat(fetch("/metrics").body())
+        .contains("troupe_disk_short{system=\"gfs\"} 1", "troupe_disk_short{system=\"store\"} 0");
+  }
+
+  private HttpResponse<String> fetch(String path) throws Exception {
+    URI uri = URI.create("http://127.0.0.1:" + nodes.places().get(0).http() + path);
+    return HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
   }
 
   private void statements() throws IOException {
