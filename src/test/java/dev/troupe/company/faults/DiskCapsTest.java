@@ -1,5 +1,7 @@
 package dev.troupe.company.faults;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -22,9 +24,10 @@ import dev.troupe.vmft.wasm.WasmLoader;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
@@ -136,12 +139,12 @@ class DiskCapsTest {
   void frangipani() throws IOException {
     Path root = CLUSTER.on("n1", FrangipaniNode::get).files().getPath("/");
     Write write =
-        i ->
-            Files.write(
-                root.resolve("f" + i),
-                bytes(1 << 20),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.SYNC);
+        i -> {
+          try (FileChannel file = FileChannel.open(root.resolve("f" + i), CREATE, WRITE)) {
+            file.write(ByteBuffer.wrap(bytes(1 << 20)));
+            file.force(true);
+          }
+        };
     assertThat(refusalOf(write)).hasMessageContaining("No space left");
     assertThat(Files.readAllBytes(root.resolve("f0"))).hasSize(1 << 20);
     for (int i = 0; i < written; i++) {
