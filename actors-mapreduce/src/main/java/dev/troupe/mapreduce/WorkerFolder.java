@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +29,11 @@ final class WorkerFolder {
   private static final String OUTPUTS = "outputs";
   private static final String OUTPUT = "output";
   private static final String LENGTHS = "lengths";
+
+  /** Nearly any name can be a job's id, so this tells its folder from somebody else's. */
+  private static final String MARK = ".troupe-job";
+
+  private static final Pattern ATTEMPT = Pattern.compile("(map|reduce)-\\d{5,}-\\d+");
   private static final Pattern MAP_ATTEMPT = Pattern.compile("map-(\\d{1,9})-(\\d{1,9})");
 
   /** A range of a file. */
@@ -44,7 +50,11 @@ final class WorkerFolder {
   }
 
   Path jar(String job) throws IOException {
-    return Files.createDirectories(job(job)).resolve("job.jar");
+    return marked(job).resolve("job.jar");
+  }
+
+  private Path marked(String job) throws IOException {
+    return Files.createDirectories(job(job).resolve(MARK)).getParent();
   }
 
   private static String name(AttemptId attempt) {
@@ -61,6 +71,7 @@ final class WorkerFolder {
 
   /** A new, empty folder for an attempt. */
   Path begin(AttemptId attempt) throws IOException {
+    marked(attempt.job());
     Path folder = running(attempt);
     Folders.delete(folder);
     return Files.createDirectories(folder);
@@ -192,16 +203,30 @@ final class WorkerFolder {
   }
 
   void dropJob(String job) throws IOException {
+// The mark goes last, so that the next start knows what a crash leaves here.
+for (String name : Files.isDirectory(job(job)) ? names(job(job)) : List.<String>of()) {
+if (!name.equals(MARK)) { Folders.delete(job(job).resolve(name)); }
+}
     Folders.delete(job(job));
   }
 
   /** After a start: no attempt runs. Tells the jobs of which something is there. */
   List<String> restart() throws IOException {
     Files.createDirectories(root);
-    List<String> jobs = names(root);
+    List<String> jobs = names(root).stream().filter(this::isJob).toList();
     for (String job : jobs) {
-      Folders.delete(job(job).resolve(RUNNING));
+      Folders.delete(marked(job).resolve(RUNNING));
     }
     return jobs;
+  }
+
+  /** Earlier releases have left no mark, so their attempts count as one. */
+  private boolean isJob(String name) {
+    return Files.exists(job(name).resolve(MARK))
+        || Stream.of(RUNNING, OUTPUTS)
+            .map(part -> job(name).resolve(part).toFile().list())
+            .filter(Objects::nonNull)
+            .flatMap(Stream::of)
+            .anyMatch(ATTEMPT.asMatchPredicate());
   }
 }

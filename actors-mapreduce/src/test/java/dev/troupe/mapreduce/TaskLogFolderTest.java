@@ -75,6 +75,15 @@ class TaskLogFolderTest {
   }
 
   @Test
+  void otherPeoplesFilesStay() throws IOException {
+    Path old = Files.createFile(Files.createDirectories(root.resolve("mine")).resolve("run-1.log"));
+    Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+    Path notes = Files.createFile(root.resolve("notes.txt"));
+    logs.trim();
+    assertThat(List.of(old, notes)).allMatch(Files::exists);
+  }
+
+  @Test
   void oldLogsGoWithTheirFolder() throws IOException {
     write("old", 0, "a", Duration.ofDays(8));
     write("recent", 0, "a", Duration.ofDays(6));

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.task.TaskId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,6 +33,18 @@ class WorkerFolderTest {
 
     assertThat(attempt).doesNotExist();
     assertThat(model).hasContent("precious");
+  }
+
+  @Test
+  void otherPeoplesFilesAreNoJobs() throws IOException {
+    Path thesis = Files.createDirectories(folder.resolve("thesis/attempts/first"));
+    Files.createFile(folder.resolve("notes.txt"));
+    Files.createDirectories(folder.resolve("earlier/attempts/reduce-00000-0"));
+    WorkerFolder worker = new WorkerFolder(folder);
+    worker.jar("job");
+
+    assertThat(List.of(worker.restart(), worker.restart())).containsOnly(List.of("earlier", "job"));
+    assertThat(thesis).exists();
   }
 
   /** Only a user without privileges is stopped by permissions. */

@@ -83,7 +83,7 @@ final class CheckpointFiles implements SnapshotFiles {
   /** Drafts that a crash has left. */
   private void deleteLeftovers() throws IOException {
     for (Path other : Disk.real().list(dir)) {
-      if (other.toString().endsWith(DRAFT) && !openDrafts.contains(other)) {
+      if (other.getFileName().toString().matches("\\d+\\" + DRAFT) && !openDrafts.contains(other)) {
         delete(other);
       }
     }
@@ -177,7 +177,7 @@ final class CheckpointFiles implements SnapshotFiles {
     String first = String.format(Locale.ROOT, "%020d", index);
     for (Path folder : Disk.real().list(dir)) {
       String name = folder.getFileName().toString();
-      if (name.endsWith(SUFFIX) && name.compareTo(first) < 0) {
+      if (name.matches("\\d{20}-\\d+-[0-9a-f]{8}\\" + SUFFIX) && name.compareTo(first) < 0) {
         delete(folder);
       }
     }

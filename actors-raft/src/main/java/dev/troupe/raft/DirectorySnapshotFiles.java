@@ -109,7 +109,8 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
   private void deleteLeftovers(String purpose) throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, purpose + "-*" + DRAFT)) {
       for (Path file : files) {
-        if (!openDrafts.contains(file)) {
+        String rest = file.getFileName().toString().substring(purpose.length());
+        if (rest.matches("-\\d+\\" + DRAFT) && !openDrafts.contains(file)) {
           Files.deleteIfExists(file);
         }
       }
@@ -196,7 +197,8 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
     String first = String.format(Locale.ROOT, "%020d", index);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(dir, "*" + SUFFIX)) {
       for (Path file : files) {
-        if (asciiDigits(file.getFileName().toString()).compareTo(first) < 0) {
+        String name = asciiDigits(file.getFileName().toString());
+        if (name.matches("\\d{20}-\\d+(-[0-9a-f]{8})?\\" + SUFFIX) && name.compareTo(first) < 0) {
           Files.deleteIfExists(file);
         }
       }

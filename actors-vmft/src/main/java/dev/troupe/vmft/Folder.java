@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** A node's files: on its disk, or a simulation's. All calls may block. */
 interface Folder {
@@ -31,12 +32,14 @@ interface Folder {
   /** A folder on the disk, which is made if need be. */
   record Real(Path path) implements Folder {
     private static final String UNFINISHED = ".new";
+    private static final Pattern LEFTOVER =
+        Pattern.compile("([0-9a-f]{64}\\.wasm|\\d+(-\\d+){3}\\.(suspended|resumed))\\.new");
 
     static Real open(Path path) throws IOException {
       Disk.real().createFolders(path);
       Real folder = new Real(path);
       for (String name : folder.list()) {
-        if (name.endsWith(UNFINISHED)) {
+        if (LEFTOVER.matcher(name).matches()) {
           folder.delete(name);
         }
       }

@@ -151,6 +151,6 @@ final class GroupsCommand implements Callable<Integer> {
         Duration.ofSeconds(quiet),
         (long) heap << 20,
         timing,
-        folder.toAbsolutePath().resolve("data"));
+        folder.toAbsolutePath().resolve(Reporting.DATA));
   }
 }

@@ -143,7 +143,7 @@ final class RaftCommand implements Callable<Integer> {
         Duration.ofSeconds(warmUp),
         Duration.ofSeconds(seconds),
         COMMAND_BYTES,
-        folder.toAbsolutePath().resolve("data"));
+        folder.toAbsolutePath().resolve(Reporting.DATA));
   }
 
   private List<Peer> peers() {

@@ -116,7 +116,7 @@ final class RedisCommand implements Callable<Integer> {
         runs,
         Duration.ofSeconds(warmUp),
         Duration.ofSeconds(seconds),
-        folder.toAbsolutePath().resolve("data"));
+        folder.toAbsolutePath().resolve(Reporting.DATA));
   }
 
   private int measure(RedisPlan plan, RedisBenchmark tool)

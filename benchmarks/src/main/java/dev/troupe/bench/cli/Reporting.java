@@ -19,6 +19,8 @@ import picocli.CommandLine.Spec;
 
 /** What the benchmarks have in common that compare nobody: where they write, and what they say. */
 final class Reporting {
+  /** Benchmarks empty this folder, so its name must be nobody else's. */
+  static final String DATA = "troupe-bench-data";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -36,7 +38,7 @@ final class Reporting {
 
   /** Where nodes write; of this benchmark alone. */
   Path data(String benchmark) {
-    return folder.toAbsolutePath().resolve("data").resolve(benchmark);
+    return folder.toAbsolutePath().resolve(DATA).resolve(benchmark);
   }
 
   /** Where a benchmark keeps what it has fetched or compiled, from one call to the next. */
@@ -46,7 +48,7 @@ final class Reporting {
 
   /** Where the stacks of a benchmark's last profile stay. */
   Path profiles(String benchmark) {
-    return folder.toAbsolutePath().resolve("profiles").resolve(benchmark);
+    return folder.toAbsolutePath().resolve("troupe-bench-profiles").resolve(benchmark);
   }
 
   /** Looks at the machine, and says what it is; for a benchmark with the default transport. */

@@ -57,9 +57,13 @@ public final class NativeLibrary {
     }
   }
 
-  private static void clear(Path folder) throws IOException {
+  private static boolean isLibrary(Path file) {
+    return file.getFileName().toString().startsWith("librocksdbjni");
+  }
+
+  static void clear(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
+      for (Path file : files.filter(NativeLibrary::isLibrary).toList()) {
         try {
           Files.deleteIfExists(file);
         } catch (IOException e) {

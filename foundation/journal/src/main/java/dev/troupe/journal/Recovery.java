@@ -103,7 +103,7 @@ final class Recovery {
       String name = path.getFileName().toString();
       if (NAME.matcher(name).matches()) {
         files.add(path);
-      } else if (name.endsWith(".tmp") && tidies) {
+      } else if (name.matches("(spare(-\\d+)?|room)\\.tmp") && tidies) {
         disk.delete(path);
       }
     }

@@ -93,7 +93,9 @@ final class SnapshotFolder {
   /** Deletes what a crash left of snapshots that were being written. */
   void dropUnfinished(String persistenceId) throws IOException {
     for (Path file : disk.list(folderOf(persistenceId))) {
-      if (file.getFileName().toString().endsWith(".tmp")) {
+      if (file.getFileName()
+          .toString()
+          .matches("\\p{Nd}{19}-\\p{Nd}{19}\\.snapshot\\.\\d+\\.tmp")) {
         disk.delete(file);
       }
     }

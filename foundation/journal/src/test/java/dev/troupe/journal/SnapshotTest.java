@@ -84,9 +84,11 @@ class SnapshotTest {
     Path whole = folder().list("id/ with ü").get(0).file();
     Path half = whole.resolveSibling(whole.getFileName() + ".9.tmp");
     Files.write(half, new byte[3]);
+    Path foreign = Files.createFile(whole.resolveSibling("notes.tmp"));
     assertThat(folder().list("id/ with ü")).hasSize(1);
     folder().dropUnfinished("id/ with ü");
     assertThat(half).doesNotExist();
+    assertThat(foreign).exists();
     assertThat(whole).exists();
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.mapreduce.task.child;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -62,7 +63,9 @@ class OrphanTest {
       pids.forEach(Scripts::awaitEnd);
     }
     assertThat(folder.resolve("children")).isNotEmptyDirectory();
-    ProcessTaskRunner.cleanUp(folder.resolve("children"));
+Path foreign = Files.createFile(folder.resolve("children/child-names.txt"));
+ProcessTaskRunner.cleanUp(folder.resolve("children"));
+assertThat(Files.deleteIfExists(foreign)).as("somebody else's file has stayed").isTrue();
     assertThat(folder.resolve("children")).isEmptyDirectory();
   }
 }
