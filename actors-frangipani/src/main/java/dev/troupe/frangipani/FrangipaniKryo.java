@@ -65,6 +65,8 @@ public final class FrangipaniKryo implements KryoModule {
     table.add(727, PetalMessage.TakeSnapshot.class);
     table.add(728, PetalMessage.DeleteSnapshot.class);
     table.add(729, Bundle.class);
+    table.add(730, PetalMessage.ManagerBehind.class);
+    table.add(731, PetalMessage.HasGeneration.class);
     table.add(740, Mode.class);
     table.add(741, Lease.class);
     table.add(742, ClerkTable.class);

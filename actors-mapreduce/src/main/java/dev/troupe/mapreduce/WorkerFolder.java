@@ -203,10 +203,12 @@ final class WorkerFolder {
   }
 
   void dropJob(String job) throws IOException {
-// The mark goes last, so that the next start knows what a crash leaves here.
-for (String name : Files.isDirectory(job(job)) ? names(job(job)) : List.<String>of()) {
-if (!name.equals(MARK)) { Folders.delete(job(job).resolve(name)); }
-}
+    // The mark goes last, so that the next start knows what a crash leaves here.
+    for (String name : Files.isDirectory(job(job)) ? names(job(job)) : List.<String>of()) {
+      if (!name.equals(MARK)) {
+        Folders.delete(job(job).resolve(name));
+      }
+    }
     Folders.delete(job(job));
   }
 

@@ -34,6 +34,7 @@ final class SimulatedDisk {
   Runnable whenRefused = () -> {};
   boolean wasGivenDamage;
   long commits;
+  long epoch;
 
   /** The stamps of all versions that it has ever had. */
   final Set<Long> committed = new HashSet<>();
@@ -60,6 +61,18 @@ final class SimulatedDisk {
     }
     labels.write();
     return new BlockStore() {
+      private long entered;
+
+      @Override
+      public long epoch() {
+        return epoch;
+      }
+
+      @Override
+      public void enter(long next) {
+        entered = next;
+      }
+
       @Override
       public long disk() {
         return number;
@@ -88,6 +101,7 @@ final class SimulatedDisk {
           throw new IOException("No space left on device");
         }
         List<Version> replaced = commit(changes);
+        epoch = entered;
         files.syncFolder();
         labels.write();
         return replaced;

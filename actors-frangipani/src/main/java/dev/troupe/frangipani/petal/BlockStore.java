@@ -35,6 +35,16 @@ public interface BlockStore extends AutoCloseable {
    */
   List<Version> write(Collection<Version> versions) throws IOException;
 
+  /** The epoch of the map under which it has last written; 0 if that is not known. */
+  @InternalApi
+  default long epoch() {
+    return 0;
+  }
+
+  /** The following writes belong to this epoch, which becomes durable with them. */
+  @InternalApi
+  default void enter(long epoch) {}
+
   /** Comes at each heartbeat, for work that need not hold up a write. */
   default void tick() throws IOException {}
 

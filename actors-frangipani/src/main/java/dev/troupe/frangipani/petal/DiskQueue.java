@@ -21,6 +21,9 @@ final class DiskQueue {
     T run(Replica replica) throws IOException;
   }
 
+  /** A store as it was opened: its last epoch, and the highest generation of its versions. */
+  record Opened(long disk, long epoch, long generation) {}
+
   private final BlockStore.Opener opener;
   private final Executor disk;
   private final Executor actor;
@@ -29,6 +32,7 @@ final class DiskQueue {
   private Map<BlockKey, Version> writes = new LinkedHashMap<>();
   private List<Job<Runnable>> jobs = new ArrayList<>();
   private boolean busy;
+  private volatile long epoch;
 
   /** The bundle whose further parts the queue waits for, while it has nothing else. */
   private OptionalLong held = OptionalLong.empty();
@@ -54,9 +58,12 @@ final class DiskQueue {
     this.onFailure = onFailure;
   }
 
-  /** Tells the number of the disk. */
-  void open(Consumer<Long> then) {
-    read(opened -> store.disk(), then);
+  void open(Consumer<Opened> then) {
+    read(found -> new Opened(store.disk(), store.epoch(), found.generationAtStart()), then);
+  }
+
+  void enter(long next) {
+    epoch = next;
   }
 
   <T> void read(Job<T> job, Consumer<T> then) {
@@ -124,6 +131,7 @@ final class DiskQueue {
         replica = new Replica(store);
       }
       if (!versions.isEmpty()) {
+        store.enter(epoch);
         replica.write(versions);
       }
       List<Runnable> callbacks = new ArrayList<>();

@@ -31,12 +31,16 @@ public final class FolderStore implements BlockStore {
   private static final Logger LOG = LoggerFactory.getLogger(FolderStore.class);
   private static final int SHORT_BYTES = 16 << 10;
 
+  /** An operator makes this file to have the store forget its epoch. */
+  static final String ACCEPT_OLDER_MAP = "accept-older-map";
+
   private final Path folder;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private PhysicalMap map;
   private SlotFile slots;
   private LabelFile labelFile;
   private Header header;
+  private long epoch;
 
   /** What the file {@code label} has durably. */
   private Label synced;
@@ -92,6 +96,7 @@ public final class FolderStore implements BlockStore {
     Disk.real().syncFolder(folder.toAbsolutePath().getParent());
     long newDisk = UnusedFolder.disk(folder).orElseGet(() -> new SecureRandom().nextLong());
     header = found.header.orElseGet(() -> Header.unlabelled(newDisk));
+    epoch = Files.exists(folder.resolve(ACCEPT_OLDER_MAP)) ? 0 : header.epoch();
     long digest = found.digest;
     try (Batch batch = map.batch()) {
       if (found.inLabelSlot.isPresent()) {
@@ -109,6 +114,7 @@ public final class FolderStore implements BlockStore {
     slots.shrink();
     Files.deleteIfExists(folder.resolve(Inspection.VERIFY));
     Files.deleteIfExists(folder.resolve(Inspection.ACCEPT_LOSS));
+    Files.deleteIfExists(folder.resolve(ACCEPT_OLDER_MAP));
     Files.deleteIfExists(folder.resolve(UnusedFolder.FILE));
     Disk.real().syncFolder(folder);
   }
@@ -126,6 +132,18 @@ public final class FolderStore implements BlockStore {
   @Override
   public long disk() {
     return header.label().disk();
+  }
+
+  @Override
+  @InternalApi
+  public long epoch() {
+    return header.epoch();
+  }
+
+  @Override
+  @InternalApi
+  public void enter(long next) {
+    epoch = next;
   }
 
   @Override
@@ -181,7 +199,7 @@ public final class FolderStore implements BlockStore {
       }
       if (versions.stream().anyMatch(FolderStore::isLong)) {
         // Also if the commit fails: it may be in the log, and no later label may deny its slots.
-        header = new Header(header.format(), header.label().afterSlots(), header.digest());
+        header = new Header(header.format(), header.label().afterSlots(), header.digest(), epoch);
         slots.write(header.label());
         slots.sync();
       }
@@ -235,7 +253,7 @@ public final class FolderStore implements BlockStore {
    * Until then it outlasts the process, but not the machine.
    */
   private void commit(Batch batch, long digest) throws RocksDBException, IOException {
-    Header next = new Header(Header.FORMAT, header.label().afterCommit(), digest);
+    Header next = new Header(Header.FORMAT, header.label().afterCommit(), digest, epoch);
     batch.commit(next);
     header = next;
     labelFile.write(header.label());

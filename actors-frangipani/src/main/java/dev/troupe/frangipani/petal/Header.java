@@ -8,10 +8,15 @@ import java.nio.ByteBuffer;
  *
  * @param digest the sum of the rows' digests. RocksDB takes a cut MANIFEST or a cut older log for a
  *     whole one, and then has the last commit without some earlier ones
+ * @param epoch as {@link BlockStore#epoch}. Earlier releases neither write nor read it
  */
-record Header(int format, Label label, long digest) {
+record Header(int format, Label label, long digest, long epoch) {
   static final int UNLABELLED = 1;
   static final int FORMAT = 2;
+
+  Header(int format, Label label, long digest) {
+    this(format, label, digest, 0);
+  }
 
   static Header unlabelled(long disk) {
     return new Header(UNLABELLED, new Label(disk, 0, 0), 0);
@@ -21,7 +26,11 @@ record Header(int format, Label label, long digest) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     int format = in.getInt();
     return format == FORMAT
-        ? new Header(format, new Label(in.getLong(), in.getLong(), in.getLong()), in.getLong())
+        ? new Header(
+            format,
+            new Label(in.getLong(), in.getLong(), in.getLong()),
+            in.getLong(),
+            in.hasRemaining() ? in.getLong() : 0)
         : new Header(format, new Label(format == UNLABELLED ? in.getLong() : 0, 0, 0), 0);
   }
 
@@ -31,9 +40,9 @@ record Header(int format, Label label, long digest) {
 
   byte[] bytes() {
     ByteBuffer out =
-        ByteBuffer.allocate(isLabelled() ? 36 : 12).putInt(format).putLong(label.disk());
+        ByteBuffer.allocate(isLabelled() ? 44 : 12).putInt(format).putLong(label.disk());
     if (isLabelled()) {
-      out.putLong(label.commits()).putLong(label.slotCommits()).putLong(digest);
+      out.putLong(label.commits()).putLong(label.slotCommits()).putLong(digest).putLong(epoch);
     }
     return out.array();
   }

@@ -81,7 +81,9 @@ final class Liveness {
     SortedMap<Long, Server> all = new TreeMap<>();
     map.servers().forEach(server -> all.put(server.disk(), server));
     byDisk.forEach((disk, heard) -> all.put(disk, heard.heartbeat().server()));
-    return all.values().stream().map(server -> isDown(server) ? server.down() : server).toList();
+    return all.values().stream()
+        .map(server -> isDown(server) ? server.down(map.lastEpochOf(server.disk())) : server)
+        .toList();
   }
 
   boolean isGone(long disk) {
@@ -91,6 +93,11 @@ final class Liveness {
   private boolean isSilent(long disk, Duration time) {
     Heard heard = byDisk.get(disk);
     return tick - (heard == null ? 0 : heard.tick()) > settings.ticks(time);
+  }
+
+  /** Whether each server that is up in this map has sent this manager a heartbeat. */
+  boolean hasHeardAllOf(PetalMap map) {
+    return map.servers().stream().allMatch(it -> !it.up() || byDisk.containsKey(it.disk()));
   }
 
   boolean anyHasBlocks() {

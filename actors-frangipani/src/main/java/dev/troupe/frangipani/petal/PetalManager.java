@@ -3,7 +3,9 @@ package dev.troupe.frangipani.petal;
 import dev.troupe.frangipani.petal.PetalMessage.DeleteSnapshot;
 import dev.troupe.frangipani.petal.PetalMessage.Fence;
 import dev.troupe.frangipani.petal.PetalMessage.FenceSet;
+import dev.troupe.frangipani.petal.PetalMessage.HasGeneration;
 import dev.troupe.frangipani.petal.PetalMessage.Heartbeat;
+import dev.troupe.frangipani.petal.PetalMessage.ManagerBehind;
 import dev.troupe.frangipani.petal.PetalMessage.TakeSnapshot;
 import dev.troupe.net.Address;
 import dev.troupe.net.MastersJournal;
@@ -57,6 +59,7 @@ public final class PetalManager
   private final StashGuard<Command> stash;
   private final Address self;
   private Liveness heard;
+  private ServersAhead ahead;
 
   private PetalManager(
       ActorContext<Command> context,
@@ -159,6 +162,7 @@ public final class PetalManager
             RecoveryCompleted.instance(),
             map -> {
               heard = new Liveness(settings, hints);
+              ahead = new ServersAhead(settings);
               timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.heartbeat());
             })
         .build();
@@ -181,6 +185,9 @@ public final class PetalManager
         .onCommand(Fence.class, this::onFence)
         .onCommand(TakeSnapshot.class, this::onTake)
         .onCommand(
+            HasGeneration.class,
+            (map, has) -> change(map, map.with(map.snapshots().reaching(has.generation()))))
+        .onCommand(
             DeleteSnapshot.class,
             (map, delete) -> change(map, map.with(map.snapshots().without(delete.snapshot()))))
         .onAnyCommand(() -> Effect().unhandled());
@@ -188,11 +195,18 @@ public final class PetalManager
 
   private Effect<PetalMap, PetalMap> onTick(PetalMap map, Tick tick) {
     heard.tick();
+    ahead.tick();
     return revise(map);
   }
 
   private Effect<PetalMap, PetalMap> onHeartbeat(PetalMap map, Heartbeat heartbeat) {
-    if (heartbeat.epoch() < map.epoch()) {
+    boolean isAhead = ahead.hear(heartbeat, map);
+    if (ahead.isLasting()) {
+      network.send(heartbeat.server().address(), new ManagerBehind(ahead.nodes()));
+    }
+    if (isAhead) {
+      return Effect().none();
+    } else if (heartbeat.epoch() < map.epoch()) {
       network.send(heartbeat.server().address(), map);
     }
     heard.hear(heartbeat, map);
@@ -221,7 +235,10 @@ public final class PetalManager
   }
 
   private Effect<PetalMap, PetalMap> change(PetalMap map, PetalMap wanted) {
+    // A server that is offered a map before it is heard could not be told from one that is ahead.
     if (wanted.partitions().isEmpty()
+        || ahead.any()
+        || !heard.hasHeardAllOf(wanted)
         || (wanted.equals(map) && map.manager().equals(Optional.of(self)))) {
       return Effect().none();
     }

@@ -72,6 +72,16 @@ public record PetalMap(
             .count();
   }
 
+  /** No later map than this one can have been adopted by the server of a disk. */
+  long lastEpochOf(long disk) {
+    return servers.stream()
+        .filter(server -> server.disk() == disk && !server.up())
+        .mapToLong(Server::life)
+        .filter(last -> last > 0 && last <= epoch) // earlier releases leave the random life there
+        .findFirst()
+        .orElse(epoch);
+  }
+
   PetalMap with(Leases later) {
     return new PetalMap(epoch, leastCopies, servers, partitions, later, snapshots, manager);
   }

@@ -7,6 +7,7 @@ import dev.troupe.net.Bulk;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /** What clients, servers and the manager tell each other. A {@link PetalMap} is a message, too. */
 public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalManager.Command {
@@ -138,6 +139,7 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   /**
    * Of a server whose disk answers.
    *
+   * @param epoch of its map; until it has one, that under which it has last written
    * @param settled the partitions of which it is the primary, and that have nothing to copy or
    *     sweep
    * @param unreached the members that have not answered its primaries for long
@@ -145,6 +147,14 @@ public interface PetalMessage extends KryoMessage, PetalServer.Command, PetalMan
   record Heartbeat(
       Server server, long epoch, List<Integer> settled, List<Long> unreached, long used, long free)
       implements PetalMessage {}
+
+  /** The manager makes no map, because the servers of these nodes know later ones. */
+  @InternalApi
+  record ManagerBehind(List<String> nodes) implements PetalMessage {}
+
+  /** A server refuses a map whose generation would hide its versions of this one. */
+  @InternalApi
+  record HasGeneration(long generation) implements PetalMessage {}
 
   /** Asks that Petal refuse the writes of leases that are over. */
   record Fence(Address from, Leases leases) implements PetalMessage {}

@@ -1,7 +1,9 @@
 package dev.troupe.frangipani.petal;
 
 import dev.troupe.frangipani.petal.PetalMessage.GetMap;
+import dev.troupe.frangipani.petal.PetalMessage.HasGeneration;
 import dev.troupe.frangipani.petal.PetalMessage.Heartbeat;
+import dev.troupe.frangipani.petal.PetalMessage.ManagerBehind;
 import dev.troupe.frangipani.petal.PetalMessage.Order;
 import dev.troupe.frangipani.petal.PetalMessage.Request;
 import dev.troupe.frangipani.petal.PetalMessage.Result;
@@ -76,6 +78,12 @@ public final class PetalServer {
   private Duties duties;
   private long ticksSinceDisk;
   private String failure = "";
+  private DiskQueue.Opened opened;
+
+  /** Why the manager makes no map, and for how many more ticks that counts. */
+  private String managerProblem = "";
+
+  private long managerProblemTicks;
 
   private PetalServer(
       ActorContext<Command> context,
@@ -126,7 +134,11 @@ public final class PetalServer {
             cause -> actor.tell(new DiskFailed(cause)),
             () -> timers.startSingleTimer(Timer.RELEASE, HOLD_LIMIT));
     self = null;
-    disk.open(number -> self = new Server(number, world.random().nextLong(), address, true));
+    disk.open(
+        found -> {
+          opened = found;
+          self = new Server(found.disk(), world.random().nextLong(), address, true);
+        });
     return withDisk()
         .onMessage(
             FromDisk.class,
@@ -181,10 +193,10 @@ public final class PetalServer {
     PetalMap map = duties.map();
     if (message instanceof PetalMap later) {
       if (later.epoch() > map.epoch() && later.servers().contains(self)) {
-        duties.end(later);
-        failure = "";
-        begin(later);
+        adopt(later);
       }
+    } else if (message instanceof ManagerBehind behind) {
+      onManagerBehind(behind);
     } else if (message instanceof GetMap ask && ask.known() < map.epoch()) {
       world.network().send(ask.from(), map);
     } else if (epochOf(message) == map.epoch()) {
@@ -194,6 +206,29 @@ public final class PetalServer {
     } else if (message instanceof Request stale) {
       world.network().send(stale.from(), map);
     }
+  }
+
+  private void adopt(PetalMap later) {
+    if (later.snapshots().generation() < opened.generation()) {
+      world.broadcast(PetalManager.NAME, new HasGeneration(opened.generation()));
+      return;
+    }
+    duties.end(later);
+    failure = "";
+    disk.enter(later.epoch());
+    begin(later);
+  }
+
+  private void onManagerBehind(ManagerBehind behind) {
+    String problem =
+        "the masters' journal is older than the blocks on "
+            + String.join(", ", behind.nodes())
+            + ": see \"Petal has no map\" in docs/operate/faults.md";
+    if (!problem.equals(managerProblem)) {
+      context.getLog().error("Petal's manager has stopped, because {}", problem);
+    }
+    managerProblem = problem;
+    managerProblemTicks = settings.ticks(settings.downAfter());
   }
 
   private static long epochOf(PetalMessage message) {
@@ -214,6 +249,9 @@ public final class PetalServer {
   }
 
   private void onTick() {
+    if (--managerProblemTicks < 0) {
+      managerProblem = "";
+    }
     absences.tick(duties.map());
     duties.tick();
     if (ticksSinceDisk++ == 0) {
@@ -234,11 +272,12 @@ public final class PetalServer {
   private void beat() {
     if (ticksSinceDisk < HANGS_AFTER * settings.ticks(settings.downAfter())) {
       long used = disk.used(KeyRange.ALL);
+      long epoch = duties.map().epoch() == 0 && used > 0 ? opened.epoch() : duties.map().epoch();
       world.broadcast(
           PetalManager.NAME,
-          new Heartbeat(
-              self, duties.map().epoch(), duties.settled(), duties.unreached(), used, disk.free()));
-      watcher.accept(new PetalStatus(duties.state(), duties.map(), used, disk.free(), ""));
+          new Heartbeat(self, epoch, duties.settled(), duties.unreached(), used, disk.free()));
+      watcher.accept(
+          new PetalStatus(duties.state(), duties.map(), used, disk.free(), managerProblem));
     }
   }
 }

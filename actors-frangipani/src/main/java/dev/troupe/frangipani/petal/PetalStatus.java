@@ -5,7 +5,7 @@ package dev.troupe.frangipani.petal;
  *
  * @param used bytes of the blocks on it
  * @param free bytes that its disk can still take
- * @param failure why its store is closed; else empty
+ * @param failure why its store is closed, or why the manager makes no map; else empty
  */
 public record PetalStatus(State state, PetalMap map, long used, long free, String failure) {
   public static final PetalStatus STARTING =

@@ -25,6 +25,7 @@ final class Replica {
   private final BlockStore store;
   private final long[] digests = new long[Blocks.STRIPES];
   private final AtomicLongArray used = new AtomicLongArray(Blocks.STRIPES);
+  private long generationAtStart;
 
   Replica(BlockStore store) throws IOException {
     this.store = store;
@@ -32,6 +33,7 @@ final class Replica {
         KeyRange.ALL,
         version -> {
           count(version, 1);
+          generationAtStart = Math.max(generationAtStart, version.key().generation());
           return true;
         });
   }
@@ -39,6 +41,11 @@ final class Replica {
   void write(Collection<Version> versions) throws IOException {
     store.write(versions).forEach(replaced -> count(replaced, -1));
     versions.forEach(version -> count(version, 1));
+  }
+
+  /** The highest of the versions with which the store was opened. */
+  long generationAtStart() {
+    return generationAtStart;
   }
 
   void tick() throws IOException {

@@ -8,10 +8,11 @@ import dev.troupe.net.Address;
  *
  * @param disk drawn when its folder was made: a node with an empty disk is another server
  * @param life drawn at each start. A server adopts only maps that name its life, so it never
- *     returns to an epoch that it has left
+ *     returns to an epoch that it has left. A server that is down has no life, and here stands the
+ *     last epoch in which it was up: the record cannot grow while earlier releases read it
  */
 public record Server(long disk, long life, Address address, boolean up) implements KryoMessage {
-  Server down() {
-    return new Server(disk, life, address, false);
+  Server down(long lastEpoch) {
+    return new Server(disk, lastEpoch, address, false);
   }
 }

@@ -52,6 +52,11 @@ public record Snapshots(
     return new Snapshots(generation, rest, pending, sweep || rest.size() < taken.size());
   }
 
+  /** Of an older map. Its snapshots go, since their blocks may have been swept meanwhile. */
+  Snapshots reaching(long stored) {
+    return stored > generation ? new Snapshots(stored, List.of(), Optional.empty(), true) : this;
+  }
+
   Snapshots swept() {
     return new Snapshots(generation, taken, pending, false);
   }

@@ -23,6 +23,7 @@ final class UnusedFolder implements BlockStore {
 
   private final Path folder;
   private final long disk;
+  private long epoch;
 
   /** Null until the first write. */
   private FolderStore store;
@@ -73,6 +74,16 @@ final class UnusedFolder implements BlockStore {
   }
 
   @Override
+  public long epoch() {
+    return store == null ? 0 : store.epoch();
+  }
+
+  @Override
+  public void enter(long next) {
+    epoch = next;
+  }
+
+  @Override
   public void scan(KeyRange range, Predicate<Version> visitor) throws IOException {
     if (store != null) {
       store.scan(range, visitor);
@@ -92,6 +103,7 @@ final class UnusedFolder implements BlockStore {
     if (store.disk() != disk) {
       throw new IOException(folder + " was emptied or replaced while its server ran");
     }
+    store.enter(epoch);
     return store.write(versions);
   }
 

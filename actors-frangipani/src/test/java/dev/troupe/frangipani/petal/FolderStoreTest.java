@@ -49,6 +49,24 @@ class FolderStoreTest {
   }
 
   @Test
+  void itRemembersTheEpochOfItsLastWriteUntilAnOlderMapIsAccepted() throws IOException {
+    try (BlockStore store = FolderStore.openAtFirstUse(folder)) {
+      store.enter(7);
+      store.write(List.of(version(1, 1, Blocks.SIZE)));
+    }
+    assertThat(List.of(epochAtStart(), epochAtStart())).containsOnly(7L);
+    Path accept = Files.createFile(folder.resolve(FolderStore.ACCEPT_OLDER_MAP));
+    assertThat(List.of(epochAtStart(), epochAtStart())).containsOnly(0L);
+    assertThat(accept).doesNotExist();
+  }
+
+  private long epochAtStart() throws IOException {
+    try (BlockStore store = FolderStore.open(folder)) {
+      return store.epoch();
+    }
+  }
+
+  @Test
   void itNoticesDamageAndGivesRoomBack() throws IOException {
     List<Version> versions =
         LongStream.rangeClosed(1, 64).mapToObj(i -> version(i, i, Blocks.SIZE)).toList();

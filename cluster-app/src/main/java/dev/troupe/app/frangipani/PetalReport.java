@@ -63,7 +63,11 @@ final class PetalReport {
       PetalStatus petal, Duration inState, Optional<String> manager) {
     PetalMap map = petal.map();
     if (!petal.failure().isEmpty()) {
-      return Optional.of("Petal's store has failed: " + petal.failure());
+      return Optional.of(
+          (petal.state() == PetalStatus.State.OPENING
+                  ? "Petal's store has failed: "
+                  : "Petal's manager has stopped: ")
+              + petal.failure());
     } else if (petal.state() == PetalStatus.State.OPENING) {
       return Optional.of("Petal opens its store");
     } else if (manager.isEmpty()) {

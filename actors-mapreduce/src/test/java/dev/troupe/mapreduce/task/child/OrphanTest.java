@@ -1,6 +1,5 @@
 package dev.troupe.mapreduce.task.child;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -8,6 +7,7 @@ import dev.troupe.mapreduce.task.SplitRun;
 import dev.troupe.testkit.process.JavaProcess;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -63,9 +63,9 @@ class OrphanTest {
       pids.forEach(Scripts::awaitEnd);
     }
     assertThat(folder.resolve("children")).isNotEmptyDirectory();
-Path foreign = Files.createFile(folder.resolve("children/child-names.txt"));
-ProcessTaskRunner.cleanUp(folder.resolve("children"));
-assertThat(Files.deleteIfExists(foreign)).as("somebody else's file has stayed").isTrue();
+    Path foreign = Files.createFile(folder.resolve("children/child-names.txt"));
+    ProcessTaskRunner.cleanUp(folder.resolve("children"));
+    assertThat(Files.deleteIfExists(foreign)).as("somebody else's file has stayed").isTrue();
     assertThat(folder.resolve("children")).isEmptyDirectory();
   }
 }
