@@ -154,6 +154,7 @@ public final class TaskLogFolder {
     List<Stored> all =
         jobs.stream()
             .flatMap(job -> filesIn(job).stream())
+            .filter(TaskLogFolder::isLog)
             .map(file -> new Stored(file, file.lastModified(), Math.max(BLOCK, file.length())))
             .sorted(Comparator.comparingLong(Stored::millis))
             .toList();
@@ -164,9 +165,14 @@ public final class TaskLogFolder {
     for (Stored log : all) {
       if ((room > goal || log.millis() < oldest) && log.file().delete()) {
         room -= log.room();
+        log.file().getParentFile().delete(); // only an empty one goes
       }
     }
-    jobs.forEach(File::delete); // only empty ones go
+  }
+
+  private static boolean isLog(File file) {
+    Matcher name = NAME.matcher(file.getName());
+    return name.matches() && TaskLogs.task(name.group(1)).isPresent();
   }
 
   private static List<File> filesIn(File folder) {

@@ -26,6 +26,16 @@ record BudgetedStore(BlockStore store, DiskAccount account, long keptFree) imple
   }
 
   @Override
+  public long epoch() {
+    return store.epoch();
+  }
+
+  @Override
+  public void enter(long epoch) {
+    store.enter(epoch);
+  }
+
+  @Override
   public void scan(KeyRange range, Predicate<Version> visitor) throws IOException {
     store.scan(range, visitor);
   }

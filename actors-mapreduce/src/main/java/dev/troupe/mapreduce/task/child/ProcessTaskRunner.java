@@ -110,7 +110,9 @@ public final class ProcessTaskRunner implements TaskRunner {
   public static void cleanUp(Path folder) {
     try {
       for (Path file : Files.isDirectory(folder) ? Folders.list(folder) : List.<Path>of()) {
-        Folders.delete(file);
+        if (file.getFileName().toString().matches("child-\\d+")) {
+          Folders.delete(file);
+        }
       }
     } catch (IOException e) {
       LOG.warn("Files of a child JVM are left behind: {}", e.toString());
