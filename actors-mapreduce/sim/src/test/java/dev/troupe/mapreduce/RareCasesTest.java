@@ -164,6 +164,23 @@ class RareCasesTest {
     }
   }
 
+  /** The second job waits through the restart, and starts its coordinator before the others. */
+  @Test
+  void aRestartedRegistryStartsEachCoordinatorOnce() {
+    jobs.world.delay(id -> Duration.ofSeconds(1));
+    sim.node("n1").disk().failNext(1);
+    MapReduceWorld.ask(
+        sim.node("owner"), client -> client.submit("first", spec("first", "/short")), (s, f) -> {});
+    submit("second", "/short");
+    submit("first", "/short");
+
+    assertThat(sim.node("n1").system().printTree().lines())
+        .filteredOn(actor -> actor.contains(" coordinator-"))
+        .hasSize(2);
+    awaitDone("first");
+    awaitDone("second");
+  }
+
   // ---- clients
 
   @Test
