@@ -56,7 +56,7 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
                   sim,
                   List.of(VolumeWorld.MANAGER),
                   List.of(Manager.NAME),
-                  JournalStalls.LARGE_FLOOD)
+                  JournalStalls.SMALL_FLOOD)
               .begin();
       Cancellable mishaps = sim.events("mishap", Duration.ofMillis(700), new Mishaps(world));
       sim.runFor(FAULTS);

@@ -11,6 +11,7 @@ import dev.troupe.net.sim.FilteredNetwork;
 import dev.troupe.net.sim.SimulatedNetwork;
 import dev.troupe.net.sim.WatchedNetwork;
 import dev.troupe.testkit.sim.Counts;
+import dev.troupe.testkit.sim.JournalStalls;
 import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
@@ -85,7 +86,7 @@ final class VolumeWorld implements AutoCloseable {
    * @param settings keys of {@code troupe.aurora.volume} in place of the small ones
    */
   VolumeWorld(long seed, String replay, int count, String settings) {
-    String all = SMALL + "troupe.aurora.volume {" + settings + "}";
+    String all = SMALL + JournalStalls.SMALL_STASH + "troupe.aurora.volume {" + settings + "}";
     SimSettings simulated = SETTINGS.computeIfAbsent(all, SimSettings.defaults()::withNodeConfig);
     sim = Sim.seeded(seed, simulated.withReplayHint(replay));
     invariants = new Invariants(sim, this::count);

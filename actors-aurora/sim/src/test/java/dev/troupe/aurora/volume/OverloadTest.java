@@ -12,8 +12,15 @@ import org.junit.jupiter.api.Test;
 class OverloadTest extends Scripted {
   private void stallTheManager() {
     new JournalStalls(
-            sim, List.of(VolumeWorld.MANAGER), List.of(Manager.NAME), JournalStalls.LARGE_FLOOD)
+            sim, List.of(VolumeWorld.MANAGER), List.of(Manager.NAME), JournalStalls.SMALL_FLOOD)
         .strike(Duration.ofSeconds(3));
+  }
+
+  /** The order's copies fill the stash before the manager's next tick. */
+  private void floodDuringTheStall() {
+    sim.runUntil(
+        () -> sim.node(VolumeWorld.MANAGER).disk().unsyncedWrites() > 0, VolumeWorld.LIMIT);
+    assertThat(failure(world.order(VolumeAdmin::status))).isEqualTo(Reason.UNAVAILABLE);
   }
 
   @Test
@@ -21,6 +28,7 @@ class OverloadTest extends Scripted {
     world = new VolumeWorld(1, "run this test again", 3, "");
     sim = world.sim;
     stallTheManager();
+    floodDuringTheStall();
 
     world.awaitSettled();
 
@@ -30,12 +38,12 @@ class OverloadTest extends Scripted {
   @Test
   void aStallCostsTheWriterNothingAndItIsStillReplacedWhenItDies() {
     start(3, "");
+    sim.runFor(Duration.ofMillis(15)); // between two ticks
     String writer = world.writer();
     long epoch = world.configuration().epoch().number();
     stallTheManager();
     var unused = world.order(admin -> admin.drain("absent"));
-    sim.runFor(Duration.ofMillis(1));
-    assertThat(failure(world.order(VolumeAdmin::status))).isEqualTo(Reason.UNAVAILABLE);
+    floodDuringTheStall();
     sim.runFor(Duration.ofSeconds(3));
     assertThat(world.configuration().epoch().number()).isEqualTo(epoch);
 

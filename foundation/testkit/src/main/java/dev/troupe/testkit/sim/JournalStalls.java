@@ -16,9 +16,6 @@ public final class JournalStalls {
 
   public static final int SMALL_FLOOD = 128;
 
-  /** Fills a stash of Pekko's default size. */
-  public static final int LARGE_FLOOD = 4_200;
-
   private static final Duration EVERY = Duration.ofMillis(2_200);
   private static final int LEAST_MILLIS = 200;
   private static final int MOST_MILLIS = 900;
