@@ -20,7 +20,7 @@ final class MutantProbe {
     }
     Probe.tests(
         "dev.troupe.mapreduce",
-        "(?!.*(JobEnds|Scheduling|DamagedOutput|LinkedOutput|TwoReleases|RareCases|FoundSeeds)Test$).*");
+        "(?!.*(JobEnds|Scheduling|DamagedOutput|LinkedOutput|TwoReleases|RareCases)Test$).*");
     Probe.survived();
   }
 }

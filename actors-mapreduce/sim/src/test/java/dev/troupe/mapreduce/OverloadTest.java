@@ -24,7 +24,7 @@ class OverloadTest {
     try (OneOwner jobs = new OneOwner(disks, "OverloadTest", settings)) {
       Sim sim = jobs.world.sim;
       jobs.putText("/text", 500);
-      jobs.world.trouble.heal();
+
       sim.runFor(Duration.ofSeconds(1));
       MapReduceSimulation.stalls(jobs.world).strike(Duration.ofSeconds(2));
       List<String> ids = List.of("a", "b", "c", "d");

@@ -167,19 +167,20 @@ class RareCasesTest {
   /** The second job waits through the restart, and starts its coordinator before the others. */
   @Test
   void aRestartedRegistryStartsEachCoordinatorOnce() {
-    jobs.world.trouble.heal();
     jobs.world.delay(id -> Duration.ofSeconds(1));
-    sim.node("n1").disk().failNext(1);
-    MapReduceWorld.ask(
-        sim.node("owner"), client -> client.submit("first", spec("first", "/short")), (s, f) -> {});
-    submit("second", "/short");
     submit("first", "/short");
     sim.runFor(TASK);
+    sim.node("n1").disk().failNext(1);
+    MapReduceWorld.ask(
+        sim.node("owner"),
+        client -> {
+          var unused = client.submit("second", spec("second", "/short"));
+          return client.kill("first");
+        },
+        (s, f) -> {});
+    sim.runFor(TASK.multipliedBy(3));
 
-    assertThat(sim.node("n1").system().printTree().lines())
-        .filteredOn(actor -> actor.contains(" coordinator-"))
-        .hasSize(2);
-    awaitDone("first");
+    assertThat(sim.node("n1").system().printTree()).containsOnlyOnce(" coordinator-1-");
     awaitDone("second");
   }
 

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * #restart}, and calls {@link #release} first in its command handler.
  */
 @InternalApi
-public final class StashGuard<C> extends BehaviorInterceptor<C, C> {
+public final class StashGuard<C> extends BehaviorInterceptor<Object, Object> {
   /** For {@code EventSourcedBehavior.stashCapacity}. */
   public static final Optional<Integer> CAPACITY = Optional.of(Integer.MAX_VALUE);
 
@@ -48,8 +48,10 @@ public final class StashGuard<C> extends BehaviorInterceptor<C, C> {
   private static final Logger LOG = LoggerFactory.getLogger(StashGuard.class);
   private static final String LIMIT = "pekko.persistence.typed.stash-capacity";
 
+  private final Class<C> commands;
   private final long limit;
   private final Map<Object, Integer> waiting = new HashMap<>();
+  private Behavior<Object> current = Behaviors.empty();
   private boolean warned;
 
   /** Lets as many commands of each class wait as Pekko's {@code stash-capacity} says. */
@@ -59,7 +61,8 @@ public final class StashGuard<C> extends BehaviorInterceptor<C, C> {
 
   /** The same with a multiple of that limit. */
   public StashGuard(ActorContext<C> context, Class<C> commands, int factor) {
-    super(commands);
+    super(Object.class); // also the journal's answers, which change the behavior
+    this.commands = commands;
     limit = context.getSystem().settings().config().getLong(LIMIT) * factor;
   }
 
@@ -70,7 +73,7 @@ public final class StashGuard<C> extends BehaviorInterceptor<C, C> {
   }
 
   public Behavior<C> around(Behavior<C> eventSourced) {
-    return Behaviors.intercept(() -> this, eventSourced);
+    return Behaviors.<Object, Object>intercept(() -> this, eventSourced.unsafeCast()).narrow();
   }
 
   /** Frees the place of a command that has reached the command handler. */
@@ -85,23 +88,42 @@ public final class StashGuard<C> extends BehaviorInterceptor<C, C> {
   }
 
   @Override
-  public Behavior<C> aroundReceive(
-      TypedActorContext<C> context, C command, ReceiveTarget<C> target) {
-    Object key = keyOf(command);
-    int ahead = waiting.getOrDefault(key, 0);
-    if (key instanceof Enum<?> && ahead > 0) {
-      return Behaviors.same();
+  public Behavior<Object> aroundReceive(
+      TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+    if (commands.isInstance(message)) {
+      if (isSurplus(message) && !isIdle()) {
+        warnOnce(context, keyOf(message));
+        return Behaviors.same();
+      }
+      hold(commands.cast(message));
     }
-    if (ahead >= limit && (command instanceof KryoMessage || command instanceof Droppable)) {
-      warnOnce(context, key);
-      return Behaviors.same();
+    Behavior<Object> next = target.apply(context, message);
+    if (!next.equals(Behaviors.same()) && !Behavior.isUnhandled(next)) {
+      current = next;
     }
-    hold(command);
-    return target.apply(context, command);
+    return next;
   }
 
-  private void warnOnce(TypedActorContext<C> context, Object key) {
-    if (!warned) {
+  private boolean isSurplus(Object command) {
+    int ahead = waiting.getOrDefault(keyOf(command), 0);
+    if (command instanceof KryoMessage || command instanceof Droppable) {
+      return ahead >= limit;
+    }
+    return command instanceof Enum<?> && ahead > 0;
+  }
+
+  /**
+   * After a restart Pekko's stash may hold answers of the journal. Unstashing halts at each until a
+   * new command comes, so an idle actor must get every command. Only the name of Pekko's behavior
+   * tells that it is idle; {@code MastersBehaviorTest} fails if that changes.
+   */
+  private boolean isIdle() {
+    return Behavior.existsInStack(
+        current, it -> it.getClass().getName().endsWith("$HandlingCommands"));
+  }
+
+  private void warnOnce(TypedActorContext<Object> context, Object key) {
+    if (!warned && key instanceof Class<?>) {
       warned = true;
       LOG.warn(
           "{} waits for its journal with {} messages of {}, and drops further ones until it catches up",
