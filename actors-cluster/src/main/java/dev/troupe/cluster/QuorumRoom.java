@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
@@ -39,24 +40,24 @@ public final class QuorumRoom {
 
   private final ClusterNode node;
   private final String name;
-  private final Predicate<Directory.Node> holds;
+  private final Supplier<List<Predicate<Directory.Node>>> groups;
   private final IntUnaryOperator dispensable;
   private final Map<String, Shortage> shortages = new TreeMap<>();
   private final ActorRef<Shortage> receiver;
   private volatile Optional<String> refusal = Optional.empty();
 
   /**
-   * @param holds whether a node has copies of the system's data
+   * @param groups for each of its quorums, whether a node is a member
    * @param dispensable how many of so many such nodes a write quorum can do without
    */
   public QuorumRoom(
       ClusterNode node,
       String role,
-      Predicate<Directory.Node> holds,
+      Supplier<List<Predicate<Directory.Node>>> groups,
       IntUnaryOperator dispensable) {
     this.node = node;
     this.name = role + "-room";
-    this.holds = holds;
+    this.groups = groups;
     this.dispensable = dispensable;
     Behavior<Shortage> behavior =
         Behaviors.withTimers(timers -> Behaviors.receiveMessage(told -> onShortage(told, timers)));
@@ -98,9 +99,13 @@ public final class QuorumRoom {
       shortages.put(told.node(), told);
       timers.startSingleTimer(told.node(), new Shortage(told.node(), "", false), FORGOTTEN_AFTER);
     }
-    List<Directory.Node> holders =
-        node.directory().nodes().values().stream().filter(holds).toList();
-    refusal = decide(shortages, holders, dispensable.applyAsInt(holders.size()));
+    refusal =
+        groups.get().stream()
+            .map(member -> node.directory().nodes().values().stream().filter(member).toList())
+            .flatMap(
+                holders ->
+                    decide(shortages, holders, dispensable.applyAsInt(holders.size())).stream())
+            .findFirst();
     return Behaviors.same();
   }
 

@@ -50,7 +50,8 @@ final class MasterCapacity {
         || mostFree(turn) >= file.chunkSize() - deletedBytes(turn.state().names())) {
       return Optional.empty();
     }
-    String why = "no chunkserver has room for one more chunk; the nodes' status shows who uses it";
+    String why =
+        "no chunkserver has room for one more chunk; the nodes' status names the limit, and who uses the room";
     return Optional.of(new Refused(ask.id(), Refusal.NO_ROOM, GfsClientRules.FULL + why));
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -32,6 +33,7 @@ public final class ShardedStore implements GroupClient {
 
   private final Groups groups;
   private final ShardAdmin admin;
+  private final Executor clientsThread;
   private final ActorRef<Router.Command> router;
   private final AtomicInteger routed = new AtomicInteger();
 
@@ -40,6 +42,8 @@ public final class ShardedStore implements GroupClient {
 
   private ShardedStore(ActorSystem<?> system, ShardSetup setup) {
     groups = new Groups(setup, system.executionContext());
+    clientsThread =
+        system.dispatchers().lookup(DispatcherSelector.fromConfig("troupe.raft.dispatcher"));
     admin = new ShardAdmin(system, groups);
     router =
         system.systemActorOf(
@@ -94,6 +98,30 @@ public final class ShardedStore implements GroupClient {
 
   @Override
   public void submit(List<? extends Call> calls) {
+    Optional<String> noRoom = groups.setup.usage().lackOfRoom();
+    if (noRoom.isEmpty()) {
+      route(calls);
+      return;
+    }
+    List<Call> taken = new ArrayList<>();
+    for (Call call : calls) {
+      if (GrowthRules.isRefused(call)) {
+        clientsThread.execute(() -> refuse(call, noRoom.get()));
+      } else {
+        taken.add(call);
+      }
+    }
+    if (!taken.isEmpty()) {
+      route(taken);
+    }
+  }
+
+  private static void refuse(Call call, String why) {
+    CallOutcomes.reply(call, GrowthRules.reply(why));
+    Optional.ofNullable(CallOutcomes.afterwards(call)).ifPresent(Runnable::run);
+  }
+
+  private void route(List<? extends Call> calls) {
     if (!isSharded() && plain.updateAndGet(count -> count == 0 ? 0 : count + calls.size()) > 0) {
       List<Call> watched = new ArrayList<>(calls.size());
       calls.forEach(call -> watched.add(new Plain(call)));

@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -76,20 +77,20 @@ public final class StoreNode implements Extension {
     } else {
       part = StoreForwarding.start(node, host, usage, quick);
     }
-    QuorumRoom room = new QuorumRoom(node, ROLE, this::holdsKeys, this::dispensable);
+    QuorumRoom room = new QuorumRoom(node, ROLE, this::groups, QuorumRoom::minority);
     room.report(
         DiskBudget.of(node.system()).forLogged(ROLE, () -> usage.figures(0).bytes()), any -> true);
     usage.limitGrowth(room::refusal);
   }
 
-  private boolean holdsKeys(Directory.Node other) {
-    return (other.roles().contains(ROLE) && !other.roles().contains(Directory.NO_VOTE))
-        || !client().hosting().groupsOn(other.name()).isEmpty();
-  }
-
-  private int dispensable(int holders) {
-    Hosting hosting = client().hosting();
-    return QuorumRoom.minority(hosting.spread() ? Math.min(holders, hosting.copies()) : holders);
+  /** The voters, and each group of a spread store. */
+  private List<Predicate<Directory.Node>> groups() {
+    List<Predicate<Directory.Node>> all = new ArrayList<>();
+    all.add(it -> it.roles().contains(ROLE) && !it.roles().contains(Directory.NO_VOTE));
+    for (Hosting.Members members : client().hosting().groups().values()) {
+      all.add(it -> members.wanted().contains(it.name()));
+    }
+    return all;
   }
 
   /**

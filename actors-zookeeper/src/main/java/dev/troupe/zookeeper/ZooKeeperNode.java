@@ -108,7 +108,7 @@ public final class ZooKeeperNode implements Extension {
     ZooKeeperSettings settings = ZooKeeperSettings.of(node.system().settings().config());
     Predicate<Directory.Node> votes =
         it -> it.roles().contains(ROLE) && !it.roles().contains(Directory.NO_VOTE);
-    QuorumRoom room = new QuorumRoom(node, ROLE, votes, QuorumRoom::minority);
+    QuorumRoom room = new QuorumRoom(node, ROLE, () -> List.of(votes), QuorumRoom::minority);
     var member =
         ZooKeeperMember.start(
             node.system(),

@@ -17,6 +17,10 @@ import dev.troupe.craq.Result;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.raft.Call;
+import dev.troupe.raft.CallFailure;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
 import dev.troupe.shards.StoreNode;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.VmNode;
@@ -26,10 +30,12 @@ import dev.troupe.zookeeper.client.ZooKeeperClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.CreateMode;
@@ -107,9 +113,29 @@ class DiskCapsTest {
       Write write = i -> redis.set("k" + i, "v".repeat(100_000));
       assertThat(refusalOf(write)).hasMessageContainingAll("OOM", "n1", "max-bytes.store");
       assertThat(redis.get("k0")).hasSize(100_000);
+      assertThat(setWithoutAPort(store)).startsWith("-OOM");
       redis.flushAll();
       awaitRoomFor(write);
     }
+  }
+
+  private String setWithoutAPort(StoreNode store) {
+    CompletableFuture<String> outcome = new CompletableFuture<>();
+    store
+        .client()
+        .submit(
+            new Call(Call.Kind.WRITE, KvCommand.encode(KvOp.SET, bytes(8), bytes(8))) {
+              @Override
+              protected void onReply(byte[] reply) {
+                outcome.complete(new String(reply, StandardCharsets.UTF_8));
+              }
+
+              @Override
+              protected void onFailure(CallFailure failure) {
+                outcome.complete(failure.name());
+              }
+            });
+    return outcome.join();
   }
 
   @Test

@@ -107,6 +107,8 @@ class ZooKeeperSoak {
                   client.create("/items/", new byte[1000], OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL));
             } catch (KeeperException.ConnectionLossException unknown) {
               // The next write waits for the next connection.
+            } catch (KeeperException.QuotaExceededException full) {
+              // The disks are short of room.
             } catch (KeeperException | InterruptedException e) {
               throw new AssertionError(e);
             }

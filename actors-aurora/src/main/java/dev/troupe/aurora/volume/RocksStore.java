@@ -3,6 +3,7 @@ package dev.troupe.aurora.volume;
 import dev.troupe.journal.RocksRows;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -13,6 +14,7 @@ final class RocksStore extends RocksRows implements Store {
   private static final int ERASED_ROW = 16;
 
   private final AtomicLong erasedBytes = new AtomicLong();
+  private volatile BooleanSupplier takesWrites = () -> true;
 
   private RocksStore(Path folder, VolumeSettings settings) {
     super(
@@ -65,6 +67,15 @@ final class RocksStore extends RocksRows implements Store {
    */
   long erasedBytes() {
     return erasedBytes.get();
+  }
+
+  void takeWritesWhile(BooleanSupplier condition) {
+    takesWrites = condition;
+  }
+
+  @Override
+  public boolean hasRoomToShrink() {
+    return takesWrites.getAsBoolean();
   }
 
   void compact() {

@@ -7,6 +7,7 @@ import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,7 +31,7 @@ final class VolumeRoom {
     account = DiskBudget.of(node.system()).forData(role, folder, settings.keptFree());
     Predicate<Directory.Node> runsIt = other -> other.roles().contains(role);
     // Writes can do without two of a group's six segments (§2.1).
-    quorum = new QuorumRoom(node, role, runsIt, nodes -> Math.min(2, nodes / 3));
+    quorum = new QuorumRoom(node, role, () -> List.of(runsIt), nodes -> Math.min(2, nodes / 3));
     quorum.report(account, runsIt);
     account.afterEachCount(this::reclaim);
   }
@@ -38,8 +39,19 @@ final class VolumeRoom {
   Store openStore() {
     RocksStore opened = RocksStore.open(folder, settings);
     opened.keepWithin(account);
+    opened.takeWritesWhile(this::takesRedo);
     store = opened;
     return opened;
+  }
+
+  /**
+   * The room for deletions is open only while the writer refuses growth. A node that is full alone
+   * takes the commits that are under way, and then falls behind.
+   */
+  private boolean takesRedo() {
+    return account.measure() > 0
+        || (account.roomToShrink() > 0
+            && (refusal().isPresent() || account.aboveFloor() > -settings.keptFree() / 4));
   }
 
   Optional<String> refusal() {

@@ -177,11 +177,6 @@ public abstract class RocksRows {
     return account == null || account.measure() > 0;
   }
 
-  /** Whether it may write what deletions need. */
-  public final boolean hasRoomToShrink() {
-    return hasRoom() || account.roomToShrink() > 0;
-  }
-
   protected final boolean hasRoomToCompact() {
     return hasRoom() || account.roomToShrink() >= Math.min(account.usedBytes(), keptFree / 4);
   }

@@ -41,21 +41,19 @@ record BudgetRules(BudgetSettings settings, List<Usage> all) {
     return Math.max(keptFree, forJournal(2)) + nextSnapshots();
   }
 
-  /**
-   * The largest system stops first, so that it does not stop the others. Scratch may borrow that
-   * room, since it gives it back.
-   */
+  /** The largest system stops first, so that it does not stop the others. */
   private long leftToOthers(Usage own) {
     boolean alone = of(Priority.DATA).allMatch(other -> other.system().equals(own.system()));
     long share = Math.min(own.bytes() / 4, own.keptFree());
-    return alone ? 0 : Math.max(0, share - used(Priority.SCRATCH));
+    return alone ? 0 : share;
   }
 
   /** The lowest kept-free counts: a higher one is meant to leave room to others. */
   private long scratchFloor() {
     long keptFree = of(Priority.DATA).mapToLong(Usage::keptFree).min().orElse(settings.keptFree());
     long ofData = dataFloor(keptFree);
-    return ofData + Math.min(ofData, settings.keptFree()) / 4;
+    long ofLargest = of(Priority.DATA).mapToLong(this::leftToOthers).max().orElse(0);
+    return ofData + ofLargest + Math.min(ofData, settings.keptFree()) / 4;
   }
 
   private long used(Priority priority) {

@@ -50,15 +50,15 @@ class BudgetRulesTest {
   }
 
   @Test
-  void aFullCacheLeavesRoomForFilesAndJobs() {
+  void aFullCacheLeavesRoomForFiles() {
     assertThat(floors(data("craq", 512, 9000), data("gfs", 512, 40), jobs(0)))
-        .containsExactly(1024, 522, 640);
+        .containsExactly(1024, 522, 1152);
   }
 
   @Test
-  void scratchCostsALargeSystemNoRoom() {
+  void scratchStopsBeforeTheLargestSystem() {
     assertThat(floors(data("craq", 512, 0), data("gfs", 512, 9000), jobs(300)))
-        .containsExactly(512, 1024 - 300, 640);
+        .containsExactly(512, 1024, 1152);
   }
 
   @Test

@@ -1,0 +1,42 @@
+package dev.troupe.shards;
+
+import dev.troupe.raft.Call;
+import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvOp;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Picks the calls that a store without disk room refuses, also where no Redis port has seen them.
+ */
+final class GrowthRules {
+  private static final Set<KvOp> GROWING =
+      EnumSet.of(
+          KvOp.SET,
+          KvOp.APPEND,
+          KvOp.SETRANGE,
+          KvOp.INCRBY,
+          KvOp.MSET,
+          KvOp.MSETNX,
+          KvOp.CAS,
+          KvOp.COPY,
+          KvOp.INCRBYFLOAT,
+          KvOp.SETBIT,
+          KvOp.RESTORE);
+
+  private GrowthRules() {}
+
+  /** A numbered call may be the repeat of one that has run, and must get that one's reply. */
+  static boolean isRefused(Call call) {
+    return call.kind() == Call.Kind.WRITE
+        && call.session() == Call.NO_SESSION
+        && call.payload().length > 0
+        && GROWING.contains(KvCommand.op(call.payload()));
+  }
+
+  static byte[] reply(String why) {
+    return ("-OOM command not allowed: " + why.replaceAll("\\R", " ") + "; not executed\r\n")
+        .getBytes(StandardCharsets.UTF_8);
+  }
+}
