@@ -78,7 +78,7 @@ class ScratchRoomTest {
             "exec 3> hidden; rm hidden; head -c 120000000 /dev/zero >&3")) {
       assertThat(await(submit(greedy + "; sleep 1000")).error())
           .as(greedy)
-          .contains("no room on n1", "troupe.disk.max-bytes.mapreduce allows 32 MiB");
+          .contains("no room on n1", "troupe.disk.max-bytes.mapreduce allows 32.0 MiB");
     }
     Files.createFile(go);
     assertThat(await(jobs.outputLines(await(modest)))).containsExactly("kept\t");
