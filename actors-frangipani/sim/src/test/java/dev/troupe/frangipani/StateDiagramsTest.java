@@ -60,8 +60,8 @@ class StateDiagramsTest {
   void eachTransitionIsDrawnAndEachArrowIsTaken() throws IOException {
     Set<String> drawnForServer = StateDiagram.arrows(README, "The lock server");
     Set<String> drawnForLocks = StateDiagram.arrows(README, "A lock at a clerk");
-    // Only one seed in ten, such as 8, has a grant that ends a revoke.
-    for (long seed = 8; seed <= 80; seed++) {
+    // Only a few seeds, such as 30, have a grant that ends a revoke.
+    for (long seed = 30; seed <= 102; seed++) {
       FrangipaniSimulationTest.SIMULATION.run(seed);
       if (ofServer.containsAll(drawnForServer) && ofLocks.containsAll(drawnForLocks)) {
         break;

@@ -8,7 +8,7 @@ public final class SimSeeds {
 
   /**
    * Seeds 1 to count; with {@code -Dsim.seed=S} only that one, with {@code -Dsim.seeds=N} as many
-   * as said.
+   * as said, and with {@code -Dsim.from=S} beginning at that one.
    *
    * @throws NumberFormatException if a property is not a number
    */
@@ -17,6 +17,7 @@ public final class SimSeeds {
     if (one != null) {
       return LongStream.of(Long.parseLong(one));
     }
-    return LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", count));
+    long first = Long.getLong("sim.from", 1);
+    return LongStream.range(first, first + Integer.getInteger("sim.seeds", count));
   }
 }
