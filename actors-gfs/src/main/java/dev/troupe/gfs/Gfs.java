@@ -193,6 +193,12 @@ public interface Gfs extends AutoCloseable {
     return locations(path).thenApply(all -> all.stream().skip(first).limit(most).toList());
   }
 
+  /** The version of each chunk (§4.5). */
+  @InternalApi
+  default CompletionStage<List<Long>> versions(FileStatus file) {
+    return unsupported("versions");
+  }
+
   /**
    * The bytes of a plain file. A file of records is read with {@link #records(String)}.
    *

@@ -146,6 +146,15 @@ final class GfsClientStreams extends GfsClientNames {
                     .runWith(Sink.seq(), system));
   }
 
+  @Override
+  public CompletionStage<List<Long>> versions(FileStatus file) {
+    return Source.range(0, Math.max(0, file.chunks() - 1), PAGE)
+        .mapAsync(1, from -> places(file.path(), file, from))
+        .mapConcat(places -> places.chunks())
+        .map(ChunkPlace::version)
+        .runWith(Sink.seq(), system);
+  }
+
   private CompletionStage<GfsMessage.Places> places(String path, FileStatus file, int first) {
     return askMaster(
             path, (self, id) -> new GfsMessage.Locate(self, id, file.fileId(), first, PAGE))

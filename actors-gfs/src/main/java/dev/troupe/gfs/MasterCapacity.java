@@ -59,7 +59,7 @@ final class MasterCapacity {
   static Refused ofNames(MasterState state, Refused refused) {
     Namespace names = state.names();
     boolean frees =
-        names.hidden().size() > 0
+        (names.hidden().size() > 0 && MasterRoom.namesOfBackups(names) == 0)
             || names.hasGarbage()
             || unnamed(names).stream().anyMatch(file -> !file.isDraft());
     return frees

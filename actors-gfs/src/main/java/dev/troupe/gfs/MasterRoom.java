@@ -102,7 +102,7 @@ final class MasterRoom {
         || (ofBackups == 0 && exceeds(state, names.size(), MOST_WITH_BACKUP));
   }
 
-  private static long namesOfBackups(Namespace names) {
+  static long namesOfBackups(Namespace names) {
     long count = 0;
     for (Namespace.Child child : names.children(FolderRow.ROOT, BACKUP)) {
       if (!child.name().startsWith(BACKUP)) {
@@ -139,6 +139,9 @@ final class MasterRoom {
       why = "the names fill the master's share of its heap; see troupe.gfs.master.files";
     } else {
       return Optional.empty();
+    }
+    if (namesOfBackups(state.names()) > 0) {
+      why += ". If no backup runs, delete its snapshot /" + BACKUP + "* for good";
     }
     return Optional.of(new Refused(id, Refusal.NO_ROOM, why));
   }

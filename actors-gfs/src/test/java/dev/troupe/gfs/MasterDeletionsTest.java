@@ -177,6 +177,18 @@ class MasterDeletionsTest {
     }
   }
 
+  @Test
+  void aWriterIsToldAtOnceOfTheSnapshotThatAKilledBackupHasLeft() {
+    try (MasterWorld world = new MasterWorld(5, 1, KEPT + "troupe.gfs.master.files = 10")) {
+      world.ask(id -> new MakeFolder(client(), id, "/a/b/c/d"));
+      delete(world, "/a/b/c/d");
+      world.ask(id -> new GfsMessage.Snapshot(client(), id, "/", "/.troupe-backup-1"));
+      world.ask(id -> new MakeFolder(client(), id, "/e/f"));
+      Refused refused = (Refused) world.ask(id -> new MakeFolder(client(), id, "/new"));
+      assertThat(refused.text()).startsWith(GfsClientRules.FULL).contains("/.troupe-backup-");
+    }
+  }
+
   /** A file that was deleted long enough ago to go early, on disks that tell their use. */
   private static long hide(MasterWorld world, String path) {
     long handle = world.place(world.published(path, 3)).handle();

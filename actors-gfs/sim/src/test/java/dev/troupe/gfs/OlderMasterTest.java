@@ -105,6 +105,30 @@ class OlderMasterTest {
     assertThat(List.of(text("/snapshot"), text("/old"))).containsExactly("old", "old bbb");
   }
 
+  private List<Long> versionsInSnapshot(String path) {
+    audit.ask(user -> user.gfs().snapshot("/log", path));
+    FileStatus copy = audit.ask(user -> user.gfs().stat(path));
+    return audit.ask(user -> user.gfs().versions(copy));
+  }
+
+  /** A backup knows by them whether it has a chunk of records. */
+  @Test
+  void aSealedChunkKeepsItsVersionAndOneThatIsFilledAgainHasAnother() {
+    record("a");
+    JournalCopy copy = new JournalCopy(master);
+    world.switchOff("s3");
+    record("x");
+    List<Long> first = versionsInSnapshot("/first");
+    assertThat(versionsInSnapshot("/second")).hasSize(1).isEqualTo(first);
+    world.watch.acknowledged(Long.parseLong(handle("/log"), 16)).clear();
+    List.of("s1", "s2").forEach(world::switchOff);
+    copy.restore();
+    world.switchOn("s3");
+    master.restart();
+    record("b");
+    assertThat(versionsInSnapshot("/first")).hasSize(1).isNotEqualTo(first);
+  }
+
   @Test
   void theLaterJournalStillFindsItsChunks() {
     JournalCopy older = new JournalCopy(master);

@@ -147,7 +147,12 @@ final class GfsBackup implements FileService {
 
   private Found describe(String path, FileStatus file) {
     List<FileChunk> chunks = file.chunks() == 0 ? List.of() : await(gfs.locations(file.path()));
-    List<Piece> pieces = chunks.stream().map(chunk -> piece(file, chunk)).toList();
+    List<Long> versions =
+        file.kind() == FileKind.RECORDS && !chunks.isEmpty()
+            ? await(gfs.versions(file))
+            : List.of();
+    List<Piece> pieces =
+        chunks.stream().map(chunk -> piece(file, chunk, pieceName(chunk, versions))).toList();
     FileAttributes attributes = file.attributes();
     Entry entry =
         new Entry(
@@ -170,9 +175,20 @@ final class GfsBackup implements FileService {
     return new Found(entry, pieces);
   }
 
-  private Piece piece(FileStatus file, FileChunk chunk) {
+  /**
+   * A cluster that goes back to a copy of its folders fills a chunk of records a second time, under
+   * the same handle but another version.
+   *
+   * @param versions empty for a plain file
+   */
+  static String pieceName(FileChunk chunk, List<Long> versions) {
+    String version = versions.isEmpty() ? "" : " " + versions.get(chunk.index());
+    return Pieces.name(chunk.handle() + " " + chunk.length() + version);
+  }
+
+  private Piece piece(FileStatus file, FileChunk chunk, String name) {
     return new Piece(
-        Pieces.name(chunk.handle() + " " + chunk.length()),
+        name,
         /* compressed= */ false,
         out ->
             copy(

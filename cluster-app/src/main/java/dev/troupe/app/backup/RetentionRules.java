@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,12 +44,15 @@ final class RetentionRules {
 
   /** Of one service of one cluster, given the newest first. */
   private static Stream<Copy> irreplaceable(List<Copy> copies) {
-    Copy newest = copies.get(0);
-    Optional<Copy> whole = copies.stream().filter(copy -> copy.part().lacking() == 0).findFirst();
-    long most = copies.stream().mapToLong(copy -> copy.part().count()).max().orElseThrow();
-    Optional<Copy> beforeLoss =
-        copies.stream().filter(copy -> !hasShrunk(most, copy.part().count())).findFirst();
-    return Stream.of(Optional.of(newest), whole, beforeLoss).flatMap(Optional::stream);
+    // Each has more than twice the count of the one before, so they are few.
+    List<Copy> kept = new ArrayList<>(List.of(copies.get(0)));
+    for (Copy older : copies) {
+      if (hasShrunk(older.part().count(), kept.get(kept.size() - 1).part().count())) {
+        kept.add(older);
+      }
+    }
+    return Stream.concat(
+        kept.stream(), copies.stream().filter(copy -> copy.part().lacking() == 0).limit(1));
   }
 
   static boolean hasShrunk(long before, long now) {

@@ -8,6 +8,7 @@ import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.Entry.Kind;
 import dev.troupe.app.backup.FileService.Found;
 import dev.troupe.app.backup.Pieces.Piece;
+import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
 import java.io.IOException;
@@ -114,6 +115,14 @@ class FileSaveTest {
             });
     assertThatThrownBy(() -> save(large)).hasMessageContaining("No space");
     assertThat(folder.toFile().list()).containsExactly("pieces");
+  }
+
+  @Test
+  void recordsOfAnotherVersionAreAnotherPieceAndPlainPiecesKeepTheirNames() {
+    FileChunk chunk = new FileChunk(0, 0, 7, List.of(), "a1");
+    assertThat(GfsBackup.pieceName(chunk, List.of(1L)))
+        .isNotEqualTo(GfsBackup.pieceName(chunk, List.of(2L)));
+    assertThat(GfsBackup.pieceName(chunk, List.of())).isEqualTo(Pieces.name("a1 7"));
   }
 
   @Test

@@ -46,6 +46,14 @@ class RetentionRulesTest {
   }
 
   @Test
+  void theLastOneBeforeEachLossStays() {
+    for (long count : List.of(1000L, 400L, 0L)) {
+      nights(8, 1, Map.of("gfs", new Part(count, count, 0)));
+    }
+    assertThat(folder).containsOnlyKeys(8, 16, 23, 24);
+  }
+
+  @Test
   void theLastOneOfAFormerClusterStays() {
     nights(3, 1, Map.of("gfs", FULL));
     nights(9, 4, Map.of("gfs", FULL));
