@@ -42,9 +42,11 @@
       <outputDirectory>manual</outputDirectory>
       <includes>
         <include>README.md</include>
+        <include>CONTRIBUTING.md</include>
         <include>docs/*.md</include>
         <include>docs/*/*.md</include>
         <include>docs/*/*.png</include>
+        <include>docs/*/*.svg</include>
         <include>*/README.md</include>
         <include>foundation/*/README.md</include>
         <include>examples/*/README.md</include>
