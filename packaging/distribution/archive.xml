@@ -56,6 +56,8 @@
         <include>examples/*/pom.xml</include>
         <include>examples/*/src/**</include>
         <!-- What the pages link to; PageLinksTest names a file that is missing here. -->
+        <include>scripts/webhdfs-trial/differences.txt</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/streaming/RefusedProperties.java</include>
         <include>actors-2pc/sim/src/test/java/dev/troupe/tx/StateDiagramsTest.java</include>
         <include>actors-2pc/src/main/java/dev/troupe/tx/CoordinatorTransaction.java</include>
         <include>actors-2pc/src/main/java/dev/troupe/tx/EntityParticipant.java</include>
