@@ -31,29 +31,30 @@ record Call(Request request, Gfs gfs, Optional<String> checked, ActorSystem<?> s
    * even if somebody has moved it, or a cluster in mid-upgrade refuses attributes.
    *
    * @param at the path as it was before
-   * @param onTheWay the permission of the folders that were made with it
    */
-  CompletionStage<?> label(Lookup at, int permission, int onTheWay) {
+  CompletionStage<?> label(Lookup at, int permission) {
     if (request.user().isEmpty() && request.permission().isEmpty()) {
       return completedFuture(Done.done());
     }
-    int usable = onTheWay | ((Lookup.WRITE | Lookup.EXECUTE) << 6);
     CompletionStage<Done> labelled = setAttributes(at.path(), permission);
     for (String folder : at.missingAbove()) {
-      labelled = labelled.thenCompose(done -> setUnlessSet(folder, usable));
+      labelled = labelled.thenCompose(done -> setUnlessSet(folder));
     }
     return labelled.exceptionally(
         RemoteException.onRefusal(
             Done.done(), Refusal.NOT_FOUND, Refusal.NOT_A_FOLDER, Refusal.BAD_REQUEST));
   }
 
-  /** Somebody else may have made the folder during an upload. */
-  private CompletionStage<Done> setUnlessSet(String folder, int permission) {
+  /**
+   * A folder on the way stays open to all, unlike in HDFS, because programs of several users rely
+   * on that. Somebody else may have made it during an upload.
+   */
+  private CompletionStage<Done> setUnlessSet(String folder) {
     return gfs.stat(folder)
         .thenCompose(
             now ->
                 now.attributes().equals(FileAttributes.NONE)
-                    ? setAttributes(folder, permission)
+                    ? setAttributes(folder, 0777)
                     : completedFuture(Done.done()));
   }
 

@@ -138,7 +138,7 @@ final class DataOperations {
       return completedFuture(redirects.to(request, node -> true));
     }
     return write(body, gfs.write(at.path(), options))
-        .thenCompose(file -> call.label(at, permission, at.inheritedPermission()))
+        .thenCompose(file -> call.label(at, permission))
         .thenApply(done -> Responses.empty().withStatus(201).addHeader(redirects.created(request)));
   }
 

@@ -119,11 +119,6 @@ record Lookup(
     return found.isPresent() ? List.of() : way(path, above.size()).toList();
   }
 
-  /** That of the nearest folder above. */
-  int inheritedPermission() {
-    return above.isEmpty() ? OPEN_FOLDER : permission(above.get(above.size() - 1)) & ~STICKY;
-  }
-
   /** What is there, if the user has these rights to it. */
   FileStatus existing(int rights) {
     FileStatus file =

@@ -43,7 +43,7 @@ final class NameOperations {
     }
     at.mayChangeName();
     return gfs.mkdirs(at.path())
-        .thenCompose(made -> call.label(at, permission, permission))
+        .thenCompose(made -> call.label(at, permission))
         .thenApply(done -> true);
   }
 

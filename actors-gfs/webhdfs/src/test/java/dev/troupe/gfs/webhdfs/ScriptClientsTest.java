@@ -186,7 +186,7 @@ class ScriptClientsTest {
     assertThat(
             List.of(
                 label("/d"), label("/d/a"), label("/d/a/b"), label("/d/a/c"), label("/d/a/c/e")))
-        .containsExactly("gfs 777", "ada 750", "ada 550", "ada 700", "ada 750");
+        .containsExactly("gfs 777", "ada 777", "ada 550", "ada 700", "ada 777");
   }
 
   @Test
