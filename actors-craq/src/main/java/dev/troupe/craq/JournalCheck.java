@@ -97,7 +97,7 @@ final class JournalCheck {
   private Optional<String> cause(Configuration known) {
     if (!conflicting.isEmpty()) {
       return Optional.of(
-          "the masters' journal lacks changes known to %s: if that lasts, put the newest journal back, or move the folder craq away there"
+          "the masters' journal lacks changes known to %s: if that lasts, put the newest journal back, or start each with an empty folder craq"
               .formatted(String.join(", ", conflicting)));
     }
     if (newest == null) {

@@ -128,13 +128,14 @@ final class JournalCheck {
         .toList();
   }
 
-  /** Present while a node has a newer configuration that the manager cannot take over. */
-  Optional<String> conflict() {
-    return ahead.isEmpty()
+  /** Present while a node that is not lost has a configuration which the manager lacks. */
+  Optional<String> conflict(List<String> lost) {
+    List<String> names = ahead.keySet().stream().filter(node -> !lost.contains(node)).toList();
+    return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the masters' journal lacks changes known to %s, so the manager changes nothing: if that lasts, put the newest journal back, or move the folder aurora away there"
-                .formatted(String.join(", ", ahead.keySet())));
+            "the masters' journal lacks changes known to %s, so the manager changes nothing: if that lasts, put the newest journal back, or start each with an empty folder aurora"
+                .formatted(String.join(", ", names)));
   }
 
   /** Present until the manager has taken over a newer configuration. */

@@ -263,7 +263,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   private Optional<String> problem(Configuration stored) {
     return check
-        .conflict()
+        .conflict(List.of())
         .or(check::strangers)
         .or(new LossRules(check.known(stored), nodes)::problem)
         .or(() -> check.catchingUp(stored));
@@ -281,7 +281,7 @@ final class Manager extends EventSourcedBehavior<Manager.Input, Event, Configura
 
   private Effect<Event, Configuration> onAcceptLoss(Configuration configuration, AcceptLoss order) {
     LossAcceptance.Decision decision =
-        loss.decide(check.known(configuration), check.conflict(), order);
+        loss.decide(check.known(configuration), check.conflict(order.lost()), order);
     return persist(
         decision.events(), now -> host.send(order.from(), AdminClient.NAME, decision.answer()));
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.volume.VolumeException.Reason;
 import dev.troupe.aurora.volume.VolumeMessage.Copied;
+import dev.troupe.aurora.volume.VolumeMessage.Recalled;
 import dev.troupe.aurora.volume.VolumeMessage.ToStorage;
 import dev.troupe.testkit.sim.JournalCopy;
 import dev.troupe.testkit.sim.SimNode;
@@ -154,6 +155,31 @@ class AcceptLossTest extends Scripted {
     sim.heal();
 
     assertWhole(4, 1, 1, 1);
+  }
+
+  @Test
+  void aNodeThatDiedAheadOfTheManagerMayBeNamedAsLost() {
+    start(3, "");
+    write(1, 0);
+    world.awaitMerged();
+    crash(List.of("n3"));
+    JournalCopy journal = new JournalCopy(sim.node(VolumeWorld.MANAGER));
+    await(world.order(admin -> admin.drain("elsewhere")));
+    sim.runFor(Duration.ofMillis(100));
+    world.carries = sent -> !(sent.content() instanceof Recalled);
+    journal.restore();
+    sim.node(VolumeWorld.MANAGER).restart();
+    sim.runFor(Duration.ofMillis(300));
+    crash(others("n3"));
+    sim.runFor(Duration.ofMillis(100));
+    sim.node("n3").restart();
+    sim.runFor(Duration.ofSeconds(1));
+
+    assertThat(refusal(List.of("n1"))).contains("lacks changes known to n2");
+    await(accept(others("n3")));
+
+    sim.heal();
+    assertWhole(1, 0, 0, 0);
   }
 
   /** In odd seeds the manager's journal is lost too. */
