@@ -33,6 +33,9 @@ final class AuroraPart implements NodeService.Running {
   private final SqlCalls calls;
   private volatile Optional<AuroraMeters> meters = Optional.empty();
 
+  /** From the manager's last answer, also if that came too late for its own call. */
+  private volatile Optional<String> lastProblem = Optional.empty();
+
   AuroraPart(String self, AuroraNode aurora, PostgresPort sql, HranaPort hrana, SqlCalls calls) {
     this.self = self;
     this.aurora = aurora;
@@ -47,6 +50,8 @@ final class AuroraPart implements NodeService.Running {
     return aurora
         .admin()
         .status()
+        .whenComplete(
+            (volume, failure) -> lastProblem = volume == null ? Optional.empty() : volume.problem())
         .handle((volume, failure) -> Optional.ofNullable(volume))
         .toCompletableFuture()
         .completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS)
@@ -60,7 +65,7 @@ final class AuroraPart implements NodeService.Running {
         aurora.isReady()
             ? ServiceStatus.ready()
             : ServiceStatus.unready(
-                problem.orElse("is neither a writer with a quorum nor a replica that follows"));
+                lastProblem.orElse("is neither a writer with a quorum nor a replica that follows"));
     problem.filter(it -> status.problem().isEmpty()).ifPresent(status::degrade);
     status.details().put("manager", aurora.managerNode().orElse(null));
     volume.ifPresent(it -> describe(it, status.details()));
