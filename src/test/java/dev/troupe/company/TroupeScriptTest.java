@@ -315,7 +315,8 @@ class TroupeScriptTest {
   @ParameterizedTest
   @CsvSource({
     "mr sort --local -D job.heap-megabytes=900 a b, 900",
-    "mr sort -Djob.heap-megabytes=64 a b --local, 64",
+    "mr sort -Djob.heap-megabytes=640 a b --local, 640",
+    "mr sort -Djob.heap-megabytes=64 a b --local, 256",
     "mr sort --local -D job.heap-megabytes=1g a b, 256",
     "mr sort -D job.heap-megabytes=900 a b, 256"
   })

@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.net.Address;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -120,6 +121,8 @@ final class CoordinatorState {
         (name, amount) -> {
           if (sums.containsKey(name) || Counters.isOfEngine(name)) {
             sums.merge(name, amount, Long::sum);
+          } else if (InputWarnings.isWarning(name)) {
+            InputWarnings.add(sums, name, amount);
           } else if (current && letters >= MOST_LETTERS_OF_COUNTERS) {
             sums.merge(LEFT_OUT, 1L, Long::sum);
           } else {

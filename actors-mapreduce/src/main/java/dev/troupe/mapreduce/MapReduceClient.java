@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.MapReduceMessage.ListJobs;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToClient;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,7 +59,10 @@ public final class MapReduceClient {
    * stage ends the waiting, and not the job.
    */
   public CompletionStage<JobStatus> whenEnded(String job) {
-    return statusIn(ask((replyTo, id) -> new AskJob(replyTo, id, job), MapReduceClient::hasEnded));
+    CompletionStage<JobStatus> end =
+        statusIn(ask((replyTo, id) -> new AskJob(replyTo, id, job), MapReduceClient::hasEnded));
+    end.thenAccept(ended -> InputWarnings.logged(job, ended.counters()));
+    return end;
   }
 
   private static boolean hasEnded(ToClient answer) {

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.MapReduceEvent.MapsLost;
 import dev.troupe.mapreduce.MapReduceEvent.ReduceFinished;
 import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.TaskId;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.net.Address;
 import dev.troupe.net.NetKryo;
 import java.util.List;
@@ -85,5 +86,15 @@ class CoordinatorStateTest {
         .as("the engine's own, which come late")
         .containsEntry(Counters.SKIPPED_RECORDS, 1L)
         .containsEntry(Counters.REDUCE_OUTPUT_RECORDS, 1L);
+  }
+
+  @Test
+  void binaryFilesCrowdOutNoCounter() {
+    CoordinatorState state = begun(true);
+    for (int map = 0; map < 10_000; map++) {
+      state.apply(done(map, 0, InputWarnings.binary("/in/" + map)));
+    }
+    state.apply(new ReduceFinished(0, one("keys")));
+    assertThat(state.counters()).hasSize(11).containsKey("keys");
   }
 }

@@ -49,6 +49,7 @@ public final class JobBuilder {
   private InputKind input = InputKind.TEXT;
   private OutputKind output = OutputKind.TEXT;
   private int reducers = 4;
+  private boolean choseReducers;
   private Integer groupBy;
   private boolean skipBadRecords;
 
@@ -191,6 +192,7 @@ public final class JobBuilder {
 
   public JobBuilder reducers(int count) {
     reducers = count;
+    choseReducers = true;
     return this;
   }
 
@@ -204,8 +206,24 @@ public final class JobBuilder {
     hadoop.check();
     AttemptPolicy.check(parameters);
     hadoop.jobName().ifPresent(this::name);
-    hadoop.translated().forEach(this::parameter);
+    Map<String, String> translated = hadoop.translated();
+    if (translated.containsKey("job.reducers")
+        && !given.containsKey("job.reducers")
+        && reducer != null) {
+      checkReducers(Long.parseLong(translated.get("job.reducers")));
+    }
+    translated.forEach(this::parameter);
     InputParameters.implied(parameters).forEach(this::set);
+  }
+
+  /** A job's result may depend on its own number, so only Troupe's parameter overrides that. */
+  private void checkReducers(long ofHadoop) {
+    long own = parameters.get("job.reducers", choseReducers || ofHadoop == 0 ? reducers : ofHadoop);
+    if (own != ofHadoop) {
+      throw new IllegalArgumentException(
+          "mapreduce.job.reduces is %s, but the job has %s; -D job.reducers=N overrides it"
+              .formatted(ofHadoop, own));
+    }
   }
 
   private JobSpec build(List<String> inputs, String outputFolder, Optional<String> jar) {

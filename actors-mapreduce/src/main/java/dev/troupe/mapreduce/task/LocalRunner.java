@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.scratch.LocalGuard;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.InputNotes;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +65,7 @@ public final class LocalRunner {
       throws IOException, TaskFailure {
     ParameterWarnings.of(job)
         .forEach(text -> LoggerFactory.getLogger(LocalRunner.class).warn(text));
-    return toEnd(job, loader).counters();
+    return InputWarnings.logged(job.name(), toEnd(job, loader).counters());
   }
 
   /**
@@ -132,6 +133,18 @@ public final class LocalRunner {
             .map(Path::toString)
             .toList()
         : List.of();
+  }
+
+  /** Says so if the job asks for more heap than this JVM has. */
+  @InternalApi
+  public static Optional<String> heapWarning(JobSpec job) {
+    // A collector does not count one of its survivor spaces.
+    long megabytes = (Runtime.getRuntime().maxMemory() >> 20) * 8 / 7;
+    return job.parameters().containsKey("job.heap-megabytes") && job.heapMegabytes() > megabytes
+        ? Optional.of(
+            "the job asks for more heap than this process has; -D job.heap-megabytes=%s on the command line gives it to a local run"
+                .formatted(job.heapMegabytes()))
+        : Optional.empty();
   }
 
   private static Path newOutput(String folder) {

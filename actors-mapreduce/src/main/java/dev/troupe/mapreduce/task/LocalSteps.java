@@ -37,6 +37,7 @@ record LocalSteps(JobLoader loader, TemporaryFolder folder, Path target)
       Job job, List<String> inputs, String output, Map<String, String> parameters) {
     JobSpec spec = loader.describe(job, inputs, output, parameters, Optional.empty());
     try {
+      LocalRunner.heapWarning(spec).ifPresent(loader::warnOnce);
       JobStatus ended = LocalRunner.toEnd(spec, loader.classLoader());
       InputWarnings.of(ended.counters()).forEach(loader::warnOnce);
       return ended;

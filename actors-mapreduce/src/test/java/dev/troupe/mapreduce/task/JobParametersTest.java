@@ -90,6 +90,7 @@ class JobParametersTest {
   @ParameterizedTest
   @CsvSource({
     "mapreduce.map.speculative, no",
+    "mapreduce.job.reduces, 0",
     "mapreduce.reduce.maxattempts, 0",
     "textinputformat.record.delimiter, ;",
     "mapreduce.output.textoutputformat.separator, ;",
@@ -100,5 +101,23 @@ class JobParametersTest {
     assertThatThrownBy(() -> describe(name, value))
         .isInstanceOf(InvalidJobException.class)
         .hasMessageStartingWith(name);
+  }
+
+  @Test
+  void aJobKeepsItsOwnNumberOfReducers() {
+    assertThatThrownBy(
+            () ->
+                TestJobs.spec(
+                    TestJobs.of(TestJobs.Picky.class),
+                    Path.of("/in"),
+                    Path.of("/out"),
+                    Map.of("mapreduce.job.reduces", "7")))
+        .hasMessageContaining("is 7, but the job has 3");
+  }
+
+  @Test
+  void aHeapThatALocalRunLacksIsWarnedOf() throws IOException {
+    assertThat(LocalRunner.heapWarning(describe("job.heap-megabytes", "1000000"))).isPresent();
+    assertThat(LocalRunner.heapWarning(describe("job.heap-megabytes", "32"))).isEmpty();
   }
 }

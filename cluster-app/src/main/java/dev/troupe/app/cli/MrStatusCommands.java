@@ -11,6 +11,7 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.mapreduce.JobPhase;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.TaskLogs;
+import dev.troupe.mapreduce.task.input.InputWarnings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -93,6 +94,8 @@ final class MrStatusCommands {
     @Override
     int speak(MapReduceConnection connection) throws IOException, InterruptedException {
       JobStatus status = ask(connection);
+      InputWarnings.of(status.counters()).forEach(text -> err().println("warning: " + text));
+      err().flush();
       if (json) {
         print(JobJson.of(status));
       } else {

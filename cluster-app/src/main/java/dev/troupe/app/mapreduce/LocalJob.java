@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
+import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.SideFiles;
@@ -35,9 +36,10 @@ public final class LocalJob {
       }
       // The jar's path only tells a message that a class is missing there.
       Optional<String> jar = request.jars().stream().findFirst().map(Path::toString);
-      return LocalRunner.toEnd(
-          loader.describe(request.job(), request.inputs(), request.output(), parameters, jar),
-          loader.classLoader());
+      JobSpec spec =
+          loader.describe(request.job(), request.inputs(), request.output(), parameters, jar);
+      LocalRunner.heapWarning(spec).ifPresent(loader::warnOnce);
+      return LocalRunner.toEnd(spec, loader.classLoader());
     } catch (TaskFailure e) {
       throw JobStart.failed(e);
     } catch (OutOfMemoryError e) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.LoggerFactory;
 
 /** Turns what the tasks have counted about doubtful input into warnings. */
 @InternalApi
@@ -25,6 +26,29 @@ public final class InputWarnings {
         + (path.length() <= LONGEST_PATH
             ? path
             : "..." + path.substring(path.length() - LONGEST_PATH));
+  }
+
+  /** Whether the counter is one of these, which have a limit of their own. */
+  public static boolean isWarning(String counter) {
+    return counter.startsWith(BINARY) || counter.equals(QUOTED_ROWS);
+  }
+
+  /** Adds such a counter to a job's sums, which name only the first few files. */
+  public static void add(SortedMap<String, Long> sums, String counter, long amount) {
+    boolean full =
+        counter.startsWith(BINARY)
+            && !sums.containsKey(counter)
+            && sums.subMap(BINARY, BINARY + Character.MAX_VALUE).size() >= MOST_NAMED;
+    if (!full) {
+      sums.merge(counter, amount, Long::sum);
+    }
+  }
+
+  /** Logs the warnings for a program that has no terminal, and returns the counters. */
+  public static SortedMap<String, Long> logged(String job, SortedMap<String, Long> counters) {
+    of(counters)
+        .forEach(text -> LoggerFactory.getLogger(InputWarnings.class).warn("{}: {}", job, text));
+    return counters;
   }
 
   /** For a job that has ended with these counters. */
