@@ -92,7 +92,9 @@ final class ProtocolWatch {
           && replica.version() >= write.version()
           && replica.intact()
           && write.version() > shortenedIn.getOrDefault(new Holder(node.name(), write.handle()), 0L)
-          && !replica.holds(offset, bytes)) {
+          && !replica.holds(offset, bytes)
+          // A node that has just crashed may have holes which its journal will fill.
+          && !FoundReplica.replayed(node.files(), write.handle()).holds(offset, bytes)) {
         sim.found(
             Rule.ON_ALL_REPLICAS,
             String.format(

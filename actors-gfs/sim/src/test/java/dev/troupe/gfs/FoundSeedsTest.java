@@ -13,6 +13,12 @@ class FoundSeedsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(longs = 6100280)
+  void theJudgeAllowsForAHoleThatTheJournalWillFill(long seed) {
+    new GfsSimulation("run this test again").run(seed);
+  }
+
+  @ParameterizedTest
   @ValueSource(longs = 120138)
   void theJudgeAllowsForTheLateRenameOfADeadClient(long seed) throws Exception {
     run(seed);

@@ -82,20 +82,32 @@ final class DurableDisk {
   }
 
   Files files(long handle) {
+    return files(handle, false);
+  }
+
+  /**
+   * @param replayed whether the journal also fills the holes in them, as at the next start
+   */
+  Files files(long handle, boolean replayed) {
     byte[] data = files.durable(prefix + FileNames.data(handle));
     byte[] log = files.durable(prefix + FileNames.log(handle));
     for (Entry entry : journal.getOrDefault(handle, List.of())) {
       JournalEntry stored = entry.stored;
       int from = (int) stored.position();
       byte[] bytes = Arrays.copyOfRange(entry.segment, from, from + stored.dataBytes());
-      data = extended(data, (int) stored.dataAt(), bytes);
-      log = extended(log, stored.logAt(), stored.log());
+      data = extended(data, (int) stored.dataAt(), bytes, replayed);
+      log = extended(log, stored.logAt(), stored.log(), replayed);
     }
     return new Files(data, log);
   }
 
-  private static byte[] extended(byte[] file, int at, byte[] bytes) {
+  private static byte[] extended(byte[] file, int at, byte[] bytes, boolean replayed) {
     int length = file == null ? 0 : file.length;
+    if (replayed
+        && length > at
+        && !Arrays.equals(file, at, Math.min(length, at + bytes.length), bytes, 0, bytes.length)) {
+      length = at;
+    }
     if (length < at || length >= at + bytes.length) {
       return file;
     }

@@ -56,7 +56,7 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
   @InternalApi
   public static String disk(SimFiles files, long handle) {
     return DISKS.stream()
-        .max(Comparator.comparing(disk -> on(files, disk, handle), WORTH))
+        .max(Comparator.comparing(disk -> on(files, disk, handle, false), WORTH))
         .orElseThrow();
   }
 
@@ -68,16 +68,26 @@ public record FoundReplica(long handle, long version, byte[] bytes, boolean inta
 
   /** The best one of the node; null if there is none. */
   public static FoundReplica of(SimFiles files, long handle) {
+    return best(files, handle, false);
+  }
+
+  /** The best one after the node's next start. */
+  @InternalApi
+  public static FoundReplica replayed(SimFiles files, long handle) {
+    return best(files, handle, true);
+  }
+
+  private static FoundReplica best(SimFiles files, long handle, boolean replayed) {
     FoundReplica best = null;
     for (String disk : DISKS) {
-      FoundReplica one = on(files, disk, handle);
+      FoundReplica one = on(files, disk, handle, replayed);
       best = WORTH.compare(one, best) > 0 ? one : best;
     }
     return best;
   }
 
-  private static FoundReplica on(SimFiles files, String disk, long handle) {
-    DurableDisk.Files found = new DurableDisk(files, disk).files(handle);
+  private static FoundReplica on(SimFiles files, String disk, long handle, boolean replayed) {
+    DurableDisk.Files found = new DurableDisk(files, disk).files(handle, replayed);
     if (found.log() == null) {
       return null;
     }
