@@ -8,6 +8,7 @@ import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Context;
@@ -127,12 +128,13 @@ class ChainOnNodeTest {
   }
 
   @Test
-  void aMissingSideFileFailsTheJobByItsPath() {
+  void aMissingSideFileIsRefusedByItsPath() {
     await(gfs.writeString("/missing/in", "a\n"));
     Job job = builder -> builder.mapper(Labelled.class).sideFile("label", "/nowhere").mapOnly();
 
-    assertThat(run(job, List.of("/missing/in"), "/missing/out", Map.of()).error())
-        .contains("/nowhere");
+    assertThatThrownBy(() -> run(job, List.of("/missing/in"), "/missing/out", Map.of()))
+        .hasCauseInstanceOf(JobRefusedException.class)
+        .hasMessageContaining("/nowhere");
   }
 
   @Test
