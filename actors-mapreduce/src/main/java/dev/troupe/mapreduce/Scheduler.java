@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -56,7 +57,7 @@ final class Scheduler {
   /** The workers whose disks have room for the job. */
   private final Set<String> withRoom = new TreeSet<>();
 
-  private long lastRoomNanos;
+  private OptionalLong withoutRoomSince = OptionalLong.empty();
   private Locality locality = Locality.NONE;
 
   Scheduler(CoordinatorSetup setup, CoordinatorState state) {
@@ -67,7 +68,6 @@ final class Scheduler {
     for (Kind kind : Kind.values()) {
       mayBeFree.put(kind, new TreeSet<>());
     }
-    lastRoomNanos = now();
     // A node that has failed with the last coordinator never reports to this one.
     long due = now() + setup.settings().workerTimeout().toNanos();
     outputs.nodes().forEach(node -> workers.lose(node, due));
@@ -185,9 +185,14 @@ final class Scheduler {
     if (!withRoom.isEmpty()
         || workers.nodes().isEmpty()
         || !(waits(Kind.MAP) || waits(Kind.REDUCE))) {
-      lastRoomNanos = now();
+      withoutRoomSince = OptionalLong.empty();
+      return Optional.empty();
     }
-    if (now() - lastRoomNanos < setup.settings().workerTimeout().toNanos()) {
+    // From the first check that finds no room, so that an earlier pause of this process does not
+    // count.
+    long now = now();
+    withoutRoomSince = OptionalLong.of(withoutRoomSince.orElse(now));
+    if (now - withoutRoomSince.getAsLong() < setup.settings().workerTimeout().toNanos()) {
       return Optional.empty();
     }
     String node = Collections.min(workers.nodes());
