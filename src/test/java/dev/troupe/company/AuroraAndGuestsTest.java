@@ -63,7 +63,10 @@ class AuroraAndGuestsTest {
   }
 
   private static boolean hasWriterOtherThan(JsonNode status, String dead) {
-    List<JsonNode> living = status.findValues("aurora");
+    List<JsonNode> living =
+        status.findValues("services").stream()
+            .flatMap(it -> it.findValues("aurora").stream())
+            .toList();
     return living.size() == 2
         && living.stream()
             .allMatch(
