@@ -63,10 +63,7 @@ class AuroraAndGuestsTest {
   }
 
   private static boolean hasWriterOtherThan(JsonNode status, String dead) {
-    List<JsonNode> living =
-        status.findValues("services").stream()
-            .flatMap(it -> it.findValues("aurora").stream())
-            .toList();
+    List<JsonNode> living = status.findValues("aurora");
     return living.size() == 2
         && living.stream()
             .allMatch(

@@ -7,24 +7,30 @@ import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Shows a node's disk budget in its status, its services' health and its meters. */
 record DiskReport(DiskBudget budget) {
 
+  /** No key is a system's name, since scripts search a status for those to find the services. */
   ArrayNode json() {
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     for (DiskBudget.FileSystem disk : budget.fileSystems()) {
-      ObjectNode systems =
+      ArrayNode systems =
           all.addObject()
               .put("folder", disk.folder().toString())
               .put("totalBytes", disk.totalBytes())
               .put("freeBytes", disk.freeBytes())
-              .putObject("systems");
+              .putArray("systems");
+      Map<String, ObjectNode> byName = new HashMap<>();
       for (DiskAccount account : disk.accounts()) {
-        ObjectNode own = systems.withObjectProperty(account.system());
+        ObjectNode own =
+            byName.computeIfAbsent(
+                account.system(), name -> systems.addObject().put("system", name));
         own.put("usedBytes", own.path("usedBytes").asLong() + account.usedBytes())
             .put("roomBytes", Math.max(own.path("roomBytes").asLong(), account.room()))
             .put("short", own.path("short").asBoolean(true) && account.isShort());

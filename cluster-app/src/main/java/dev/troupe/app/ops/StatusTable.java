@@ -62,8 +62,9 @@ public final class StatusTable {
 
   /** The systems with a mebibyte or more, the largest first. */
   private static String users(JsonNode disk) {
-    return disk.path("systems").properties().stream()
-        .map(it -> Map.entry(it.getKey(), it.getValue().path("usedBytes").asLong()))
+    return disk.path("systems")
+        .valueStream()
+        .map(it -> Map.entry(it.path("system").asText(), it.path("usedBytes").asLong()))
         .filter(it -> it.getValue() >= 1 << 20)
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .map(it -> it.getKey() + " " + Sizes.of(it.getValue()))

@@ -59,14 +59,14 @@ function room(service) {
 }
 
 function disk(node, { folder, totalBytes, freeBytes, systems }) {
-  const users = Object.entries(systems).filter(([, it]) => it.short || it.usedBytes >= 2 ** 20)
-    .toSorted(([, a], [, b]) => b.usedBytes - a.usedBytes);
+  const users = systems.filter(it => it.short || it.usedBytes >= 2 ** 20)
+    .toSorted((a, b) => b.usedBytes - a.usedBytes);
   return [
     [h('b', {}, node.name), h('small', { class: 'detail' }, name(folder))],
     [h('small', {}, `${bytes(freeBytes)} of ${bytes(totalBytes)} free`),
       meter(1 - freeBytes / Math.max(1, totalBytes), 'Room in use')],
-    separated(users.map(([system, it]) =>
-      badge(`${system} ${bytes(it.usedBytes)}${it.short ? ', short of room' : ''}`, it.short ? 'warn' : '')), ' '),
+    separated(users.map(it =>
+      badge(`${it.system} ${bytes(it.usedBytes)}${it.short ? ', short of room' : ''}`, it.short ? 'warn' : '')), ' '),
   ];
 }
 
