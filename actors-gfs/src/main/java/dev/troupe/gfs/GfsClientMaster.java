@@ -142,7 +142,7 @@ final class GfsClientMaster {
       await();
     }
 
-    /** Who waits for a file's other writer keeps its pace, or each newcomer would get ahead. */
+    /** A client that waits for another writer keeps its pace, or newcomers would go first. */
     private boolean isOverload(Answer answer) {
       return answer instanceof Refused refused
           && refused.why() == Refusal.BUSY

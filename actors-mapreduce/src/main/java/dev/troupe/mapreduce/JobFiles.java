@@ -80,7 +80,7 @@ public interface JobFiles {
   /** The first bytes of a file; fewer if it is shorter. */
   CompletionStage<byte[]> head(String path, int bytes);
 
-  /** The same of the very file that a split was planned for. */
+  /** Reads from the very file that a split was planned for. */
   @InternalApi
   default CompletionStage<byte[]> head(Split split, int bytes) {
     return head(split.path(), bytes);
@@ -106,7 +106,7 @@ public interface JobFiles {
   /** Brings a whole file to the local disk. */
   CompletionStage<Done> fetch(String path, Path to);
 
-  /** The same for a file as {@link #pin} has found it. */
+  /** Fetches a file as {@link #pin} has found it. */
   @InternalApi
   default CompletionStage<Done> fetch(Split file, Path to) {
     return fetch(file.path(), to);

@@ -146,7 +146,7 @@ public final class Worker extends AbstractBehavior<Worker.Command> {
     return create(setup, ScratchGuard.withinFreeSpace(files));
   }
 
-  /** The same, with this watch over its disk. */
+  /** Creates a worker with this watch over its disk. */
   @InternalApi
   public static Behavior<Command> create(WorkerSetup setup, RoomWatch.Starter starter) {
     return Behaviors.withTimers(

@@ -9,7 +9,7 @@ public interface ScratchRoom {
   /** The bytes by which their files may grow; negative if they have too many. Must be cheap. */
   long measure();
 
-  /** The same, after it has counted their files anew. */
+  /** Measures the room after it has counted the files anew. */
   default long recount() {
     return measure();
   }

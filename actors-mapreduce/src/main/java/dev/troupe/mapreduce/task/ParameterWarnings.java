@@ -40,7 +40,7 @@ final class ParameterWarnings {
           .flatMap(names -> names)
           .toList();
 
-  /** What pandas, Spark and Python call them. */
+  /** The names that pandas, Spark and Python have for these parameters. */
   private static final Map<String, String> SYNONYMS =
       Map.of(
           "csv.delimiter",
