@@ -14,12 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of faults in docs/internals/raft.md names tests that are there. */
+/** The table of faults in faults.txt names tests that are there. */
 class FaultTableTest {
 
   private static final Path PROJECT = Path.of("..");
-  private static final Pattern NAMED =
-      Pattern.compile("`(?:[a-z]+\\.)?([A-Z]\\w*Test)(?:#(\\w+))?`");
+  private static final Pattern NAMED = Pattern.compile("(?m)^ +(\\w+)(?:#(\\w+))?");
 
   @Test
   void eachTestThatTheTableNamesIsThere() throws IOException {
@@ -44,10 +43,8 @@ class FaultTableTest {
   }
 
   private static List<String> rows() throws IOException {
-    return Files.readAllLines(PROJECT.resolve("docs/internals/raft.md")).stream()
-        .dropWhile(line -> !line.startsWith("| fault | answer | test |"))
-        .skip(2)
-        .takeWhile(line -> line.startsWith("|"))
+    return Stream.of(Files.readString(Path.of("src/test/resources/faults.txt")).split("\\R\\R"))
+        .filter(paragraph -> !paragraph.startsWith("#"))
         .toList();
   }
 

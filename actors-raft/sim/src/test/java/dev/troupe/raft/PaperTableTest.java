@@ -10,15 +10,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The list of the paper's rules in docs/internals/raft-tests.md names tests that are there. */
+/** The list of the paper's rules in paper-rules.txt names tests that are there. */
 class PaperTableTest {
 
   private static final List<Path> FOLDERS =
       List.of(
           Path.of("src/test/java/dev/troupe/raft"), Path.of("../src/test/java/dev/troupe/raft"));
 
-  private static final Pattern HEADING = Pattern.compile("### (Figure|Section) ([0-9.]+): .+");
-  private static final Pattern ITEM = Pattern.compile("- `(\\w+Test)#(\\w+)`(?:: .+)?");
+  private static final Pattern HEADING = Pattern.compile("(Figure|Section) ([0-9.]+): .+");
+  private static final Pattern ITEM = Pattern.compile("  (\\w+Test)#(\\w+)(?:: .+)?");
 
   @Test
   void eachTestThatTheTableNamesIsThereAndNamesItsSection() throws IOException {
@@ -52,10 +52,8 @@ class PaperTableTest {
   }
 
   private static List<String> lines() throws IOException {
-    return Files.readAllLines(Path.of("../../docs/internals/raft-tests.md")).stream()
-        .dropWhile(line -> !line.startsWith("### Figure 2:"))
-        .takeWhile(line -> !line.startsWith("## "))
-        .filter(line -> !line.isEmpty())
+    return Files.readAllLines(Path.of("src/test/resources/paper-rules.txt")).stream()
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
         .toList();
   }
 

@@ -12,7 +12,44 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 
-/** Runs one script. docs/internals/raft-tests.md explains its lines. */
+/**
+ * Runs one script.
+ *
+ * <p>A script's first line names its section of the paper or thesis. A leader begins its term with
+ * the entry {@code noop}, and a group's first leader adds {@code members}.
+ *
+ * <ul>
+ *   <li>{@code settings KEY = VALUE} sets a key of {@code troupe.raft}, before {@code nodes n1 n2
+ *       n3 spare n4} starts the members. Spares wait to be added.
+ *   <li>{@code elect n1 by n2 n3} lets an election timeout pass for all three, and delivers only
+ *       n1's pre-votes and votes. It repeats that if n1 first had to learn a later term.
+ *   <li>{@code timeout n1}, {@code heartbeat n1} and {@code late n1} fire n1's timer for elections,
+ *       heartbeats or confirmations of reads. {@code timeout} lets an election timeout pass first,
+ *       and fires again if n1 excuses it as late.
+ *   <li>{@code pass 0.5 n1 n2} lets that many minimal election timeouts pass, on these or all
+ *       clocks.
+ *   <li>{@code propose n1 k=v} and {@code read n1 k as r1} are a client's requests. A {@code
+ *       padded} command travels alone under {@code max-append-bytes = 1 KiB}.
+ *   <li>{@code change n1 to n1 n2 n4} and {@code transfer n1 to n2} are an operator's requests.
+ *   <li>{@code deliver n1->n2 [KIND]} delivers the messages under way, or the first of a kind.
+ *       {@code lose} drops them. {@code double n1->n2} and {@code reverse n1->n2} double or reverse
+ *       them.
+ *   <li>{@code settle [n1 n2]} delivers messages until none is left.
+ *   <li>{@code keep n1->n2 KIND as old} keeps a copy for a later {@code deliver old}.
+ *   <li>{@code crash n1} loses n1's unsynced state and the messages to it, until {@code restart
+ *       n1}.
+ *   <li>{@code disk n1 slow} holds n1's writes back, {@code disk n1 writes} ends the current write
+ *       of each slow disk, and {@code disk n1 fast} ends all of n1's.
+ *   <li>{@code expect n1 leader term=2 commit=3 log=1:noop,2:k=v members=n1+n2~n4 snapshot=0}
+ *       checks any of these, or {@code down}. {@code ~} marks learners, and {@code /} a joint
+ *       configuration's outgoing voters.
+ *   <li>{@code expect n1->n2 KIND KIND} (or {@code nothing}) checks the messages under way.
+ *   <li>{@code expect k=v answered v} (or {@code unanswered}, {@code refused}) checks a client's
+ *       reply, and {@code expect told done} (or {@code refused}, {@code notyet}, {@code nothing})
+ *       the operator's.
+ *   <li>{@code include FILE} runs another file, and {@code show} prints all states and messages.
+ * </ul>
+ */
 final class Script implements AutoCloseable {
 
   private static final int MOST_ROUNDS = 1000;
