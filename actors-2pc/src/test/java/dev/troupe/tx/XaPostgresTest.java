@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.troupe.testkit.process.Postgres;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,9 @@ class XaPostgresTest extends XaContract {
 
   @Override
   PGXADataSource source() {
-    return postgres.source();
+    PGXADataSource source = new PGXADataSource();
+    source.setURL("jdbc:" + postgres.url());
+    return source;
   }
 
   @Override

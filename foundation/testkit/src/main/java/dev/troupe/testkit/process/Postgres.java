@@ -1,9 +1,5 @@
-package dev.troupe.tx;
+package dev.troupe.testkit.process;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import dev.troupe.testkit.process.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +11,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.postgresql.xa.PGXADataSource;
+import org.apache.pekko.annotation.InternalApi;
+import org.opentest4j.TestAbortedException;
 
 /** A PostgreSQL server of a test's own, on a free port of the loopback interface. */
-final class Postgres {
+@InternalApi
+public final class Postgres {
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
   /** PostgreSQL does not run as root. */
@@ -33,7 +31,7 @@ final class Postgres {
   private Process server;
 
   /** Skips the test where PostgreSQL is not installed, and says so; on CI it fails instead. */
-  Postgres() throws IOException, InterruptedException {
+  public Postgres() throws IOException, InterruptedException {
     Path secret = Files.writeString(folder.resolve("password"), password);
     if (ROOT) {
       Files.setOwner(
@@ -55,8 +53,9 @@ final class Postgres {
             "password",
             "--pwfile=password",
             "--no-sync",
-            "--no-locale");
-    assertThat(initdb.waitFor()).as(this::log).isZero();
+            "--no-locale",
+            "--encoding=UTF8");
+    check(initdb.waitFor() == 0);
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> Optional.ofNullable(server).ifPresent(Process::destroy)));
   }
@@ -71,15 +70,14 @@ final class Postgres {
               .filter(bin -> Files.isExecutable(bin.resolve("initdb")))
               .findFirst();
     }
-    if ("true".equals(System.getenv("CI"))) {
-      assertThat(found).as("on CI nothing is skipped: PostgreSQL is not installed").isPresent();
-    }
-    assumeTrue(found.isPresent(), "PostgreSQL is not installed: scripts/install-test-tools");
-    return found.orElseThrow();
+    String why = "PostgreSQL is not installed: scripts/install-test-tools";
+    boolean maySkip = !"true".equals(System.getenv("CI"));
+    return found.orElseThrow(
+        () -> maySkip ? new TestAbortedException(why) : new IllegalStateException(why));
   }
 
   /** Starts the server, on another port each time. */
-  void start(int maxPreparedTransactions) throws IOException, InterruptedException {
+  public void start(int maxPreparedTransactions) throws IOException, InterruptedException {
     stop();
     port = FreePorts.one();
     server =
@@ -98,29 +96,31 @@ final class Postgres {
     while (spawn("pg_isready", "-h", "127.0.0.1", "-p", "" + port, "-U", "shop", "-d", "postgres")
             .waitFor()
         != 0) {
-      assertThat(server.waitFor(50, TimeUnit.MILLISECONDS)).as(this::log).isFalse();
+      check(!server.waitFor(50, TimeUnit.MILLISECONDS));
     }
   }
 
-  PGXADataSource source() {
-    PGXADataSource source = new PGXADataSource();
-    source.setURL("jdbc:postgresql://127.0.0.1:" + port + "/postgres?sslmode=disable");
-    source.setUser("shop");
-    source.setPassword(password);
-    return source;
+  /** Its address with user and password, for libpq, and behind {@code jdbc:} for pgjdbc. */
+  public String url() {
+    return "postgresql://127.0.0.1:%s/postgres?sslmode=disable&user=shop&password=%s"
+        .formatted(port, password);
+  }
+
+  /** The path of a program that comes with the server, such as psql. */
+  public String program(String name) {
+    return programs.resolve(name).toString();
   }
 
   private void stop() throws IOException, InterruptedException {
     if (server != null) {
-      assertThat(spawn("pg_ctl", "stop", "-D", "data", "-m", "fast").waitFor())
-          .as(this::log)
-          .isZero();
+      check(spawn("pg_ctl", "stop", "-D", "data", "-m", "fast").waitFor() == 0);
       server.waitFor();
       server = null;
     }
   }
 
-  void remove() throws IOException, InterruptedException {
+  /** Stops the server, and deletes its files. */
+  public void remove() throws IOException, InterruptedException {
     stop();
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -134,7 +134,7 @@ final class Postgres {
     if (ROOT) {
       words.addAll(List.of("setpriv", "--reuid=" + SERVER_USER, "--regid=65534", "--clear-groups"));
     }
-    words.add(programs.resolve(program).toString());
+    words.add(program(program));
     words.addAll(List.of(arguments));
     return new ProcessBuilder(words)
         .directory(folder.toFile())
@@ -143,11 +143,9 @@ final class Postgres {
         .start();
   }
 
-  private String log() {
-    try {
-      return Files.readString(folder.resolve("log"));
-    } catch (IOException e) {
-      return e.toString();
+  private void check(boolean succeeded) throws IOException {
+    if (!succeeded) {
+      throw new IOException(Files.readString(folder.resolve("log")));
     }
   }
 }
