@@ -63,6 +63,7 @@
         <include>actors-2pc/src/main/java/dev/troupe/tx/EntityParticipant.java</include>
         <include>actors-2pc/src/main/java/dev/troupe/tx/ParticipantTransaction.java</include>
         <include>actors-2pc/src/main/java/dev/troupe/tx/ResourceTransaction.java</include>
+        <include>actors-2pc/src/test/java/dev/troupe/tx/example/ReadmeTest.java</include>
         <include>actors-2pc/src/test/java/dev/troupe/tx/example/Seats.java</include>
         <include>actors-cluster/testkit/src/test/java/dev/troupe/cluster/testkit/Counting.java</include>
         <include>actors-frangipani/sim/src/test/java/dev/troupe/frangipani/StateDiagramsTest.java</include>
@@ -73,7 +74,10 @@
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Recovering.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Serving.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Starting.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/nio/package-info.java</include>
+        <include>actors-frangipani/src/main/java/dev/troupe/frangipani/sftp/SftpServer.java</include>
         <include>actors-frangipani/src/test/java/dev/troupe/frangipani/TestVolume.java</include>
+        <include>actors-frangipani/src/test/java/dev/troupe/frangipani/example/ReadmeTest.java</include>
         <include>actors-gfs/webhdfs/src/test/resources/contract-not-passed.txt</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/ChunkServer.java</include>
         <include>actors-gfs/src/main/java/dev/troupe/gfs/GfsMessage.java</include>
@@ -81,11 +85,17 @@
         <include>actors-mapreduce/sim/src/test/java/dev/troupe/mapreduce/StateDiagramTest.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/Coordinator.java</include>
         <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/JobState.java</include>
+        <include>actors-mapreduce/src/main/java/dev/troupe/mapreduce/task/packing/PackedFormat.java</include>
+        <include>actors-mapreduce/src/test/java/dev/troupe/mapreduce/example/Readings.java</include>
         <include>actors-raft-journal/sim/src/test/resources/mutants.txt</include>
         <include>actors-raft/sim/src/test/java/dev/troupe/raft/example/StockMachine.java</include>
         <include>actors-raft/sim/src/test/resources/mutants.txt</include>
+        <include>actors-raft/src/test/java/dev/troupe/raft/example/Listen.java</include>
         <include>actors-raft/src/test/java/dev/troupe/raft/example/OrderCall.java</include>
         <include>actors-raft/src/test/java/dev/troupe/raft/example/OrdersMachine.java</include>
+        <include>actors-raft/src/test/java/dev/troupe/raft/example/Snippets.java</include>
+        <include>actors-shards/src/test/java/dev/troupe/shards/example/WithoutClusterTest.java</include>
+        <include>actors-zookeeper/src/test/java/dev/troupe/zookeeper/example/WithoutClusterTest.java</include>
         <include>actors-zookeeper/src/test/java/dev/troupe/zookeeper/recipe/RecipesTest.java</include>
         <include>actors-zookeeper/src/test/resources/forms.txt</include>
         <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/CounterWorld.java</include>

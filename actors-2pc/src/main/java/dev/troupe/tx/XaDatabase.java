@@ -19,6 +19,9 @@ import javax.transaction.xa.XAResource;
  *
  * <p>A resource that wraps it returns the very list of {@link #recover}, by which the participant
  * knows it, and lets the failures of the other methods through.
+ *
+ * <p>With a copy of that list the Xids lack the coordinator's identity, and the participant takes
+ * all such branches of its name for its own.
  */
 public final class XaDatabase implements Resource {
 

@@ -17,6 +17,9 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
  *
  * <p>A holder can be frozen between {@link #checkLease} and its next act. So it sends its {@link
  * #token()} along, and the resource refuses a token below the highest that it has seen.
+ *
+ * <p>The holder counts the lease's time from when it sent its last renewal. The leader counts from
+ * when it saw that renewal, and a new leader counts anew.
  */
 public final class RaftLease extends Lease {
   /** The section that names this lease, for {@code use-lease} and {@code LeaseProvider}. */

@@ -42,6 +42,10 @@ import org.slf4j.LoggerFactory;
  * The store on a member of a Pekko cluster, and its Redis port. A voter has a member of each of the
  * store's groups, until the store is {@linkplain #spread spread}. Any node serves any key, with the
  * same guarantees.
+ *
+ * <p>{@link #client} takes the bytes of {@code KvCommand.encode}, and does not check {@code
+ * troupe.kv.max-bytes}. On a full disk it refuses plain writes, but passes on transactions, scripts
+ * and numbered calls. Open or resume a session at the node that takes its commands.
  */
 public final class StoreNode implements Extension {
   /** Its role in the cluster's directory. */

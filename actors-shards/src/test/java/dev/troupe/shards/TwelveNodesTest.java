@@ -27,7 +27,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Twelve real nodes hold four times the keys of three, while a further one joins and one retires
- * under load. docs/systems/store.md has the command.
+ * under load.
  */
 @Tag("soak")
 @Timeout(600)

@@ -23,6 +23,11 @@ import org.slf4j.LoggerFactory;
 /**
  * A port for sftp, scp and sshfs. Until its first connection it is only a listening socket: loading
  * SSHD and its cryptography takes seconds, and most nodes never see a client.
+ *
+ * <p>An application adds {@code sshd-sftp}, {@code sshd-scp} and {@code bcprov-jdk18on} in the
+ * versions of the parent POM. Switch off the loggers {@code ChannelAsyncOutputStream} and {@code
+ * BufferedIoOutputStream} in {@code org.apache.sshd.common.channel}, which warn of each abandoned
+ * download.
  */
 public final class SftpServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SftpServer.class);

@@ -10,7 +10,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** How to hear of elections, as the manual quotes it. */
+/** How to hear of elections; the manual links here. */
 final class Listen {
 
   private final Consumer<String> leaders;

@@ -27,7 +27,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Tells operators and their tools how one member stands. No method but {@link #bind} blocks. */
+/**
+ * Tells operators and their tools how one member stands. No method but {@link #bind} blocks.
+ *
+ * <p>{@link #bind} opens a member's port, with TLS if its last argument is {@code
+ * ClientPortTls.askingForCertificates(...)}.
+ */
 public final class ZooKeeperAdmin implements FourLetterWords {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 

@@ -22,6 +22,9 @@ import org.apache.zookeeper.common.PathUtils;
  *
  * <p>The paper has a single writer. Here a writer first raises the version of the configuration's
  * znode, and each of its writes checks that version. So a later writer shuts out an earlier one.
+ *
+ * <p>After a failed writer, readers keep what they have, and new ones wait for the next {@link
+ * Publish}.
  */
 public final class ConfigurationWriter extends OneAtATime<ConfigurationWriter.Publish> {
   /** Replaces all values. Each key becomes the name of a znode. */

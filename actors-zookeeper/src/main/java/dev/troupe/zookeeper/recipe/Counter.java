@@ -12,6 +12,8 @@ import org.apache.zookeeper.Op;
 /**
  * A number in a znode, at first 0. An addition reads it, and writes the sum if the version is still
  * the same (§2.2). A {@link Receipt} keeps an addition from counting twice.
+ *
+ * <p>The znode holds decimal text. Rivals must retry, so share one counter in a process.
  */
 public final class Counter extends OneAtATime<Counter.Command> {
   /** What the counter's actor takes. */

@@ -32,6 +32,9 @@ import org.apache.zookeeper.Op;
  * <pre>
  * outside -> registering -> counting -> admitted -> inside -> leaving -> outside
  * </pre>
+ *
+ * <p>Extra participants form the next round, which begins as soon as it is full. ACLs must let
+ * participants write each other's znodes.
  */
 public final class DoubleBarrier extends Recipe {
   /** All participants of a round are let in by one request. */

@@ -8,6 +8,9 @@ import org.apache.pekko.actor.typed.Behavior;
 /**
  * A lock without herd effect (§2.4). Owners are granted in the order of their znodes, and a release
  * wakes only the next one. An owner that stops releases. The lock is not reentrant.
+ *
+ * <p>The owner must be an actor or message adapter, not an {@code ask}. A waiter whose session
+ * expires goes to the end of the line.
  */
 public final class Lock {
   /** What the lock's actor takes. */

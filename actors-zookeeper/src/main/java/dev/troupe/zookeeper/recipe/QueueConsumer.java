@@ -27,6 +27,9 @@ import org.apache.zookeeper.KeeperException.Code;
  * <pre>
  * looking -> claiming -> fetching -> working -> finishing
  * </pre>
+ *
+ * <p>Items come oldest first, but a repeated one may follow younger ones. A worker whose session
+ * has expired must still say {@link Done} to get the next item.
  */
 public final class QueueConsumer extends Recipe {
   /** So many items are tried before the queue is listed again. */

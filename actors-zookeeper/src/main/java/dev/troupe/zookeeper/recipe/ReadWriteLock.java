@@ -8,6 +8,9 @@ import org.apache.pekko.actor.typed.Behavior;
 /**
  * A lock for many readers or one writer (§2.4, "Read/Write Locks"). A reader waits only for the
  * writers before it, so no writer starves. A {@link Lock} on the same path counts as a writer.
+ *
+ * <p>Readers that hold the lock together have different tokens, so compare a reader's token only
+ * with writers' tokens.
  */
 public final class ReadWriteLock {
   /** What the lock's actor takes. */

@@ -13,6 +13,9 @@ import org.apache.pekko.actor.Extension;
  * locked folder ends the start with a message, and not the first actor's recovery with a timeout.
  * The folder is flushed and released when the ActorSystem terminates, before {@code whenTerminated}
  * completes.
+ *
+ * <p>If RocksDB holds up a write for five minutes, the journal reopens its files. If RocksDB does
+ * not release them within 20 s, requests fail at once until it does.
  */
 public final class TroupeJournal implements Extension {
   private final JournalSettings settings;

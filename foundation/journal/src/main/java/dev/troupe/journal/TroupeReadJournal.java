@@ -31,6 +31,9 @@ import org.apache.pekko.stream.javadsl.Source;
  *
  * <p>The same holds for the events of an entity type, by slices. Only those that were stored before
  * the type's first query come entity by entity, and not in the order in which they were stored.
+ *
+ * <p>An offset by slices is valid for any range of slices. Ids without a {@code |} have the type
+ * {@code ""}. {@code persistenceIds} also lists ids whose events are all deleted.
  */
 public final class TroupeReadJournal
     implements PersistenceIdsQuery,
