@@ -29,6 +29,9 @@ public final class QuorumRoom {
   /** A node repeats its shortage after each measurement. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(15);
 
+  /** A group may serve before Pekko's cluster has formed and the directory shows its members. */
+  private static final Duration FORMING = Duration.ofMinutes(1);
+
   /**
    * A node's lack of room.
    *
@@ -40,6 +43,7 @@ public final class QuorumRoom {
 
   private final ClusterNode node;
   private final String name;
+  private final long startedAtSecond;
   private final Supplier<List<Predicate<Directory.Node>>> groups;
   private final IntUnaryOperator dispensable;
   private final Map<String, Shortage> shortages = new TreeMap<>();
@@ -57,6 +61,7 @@ public final class QuorumRoom {
       IntUnaryOperator dispensable) {
     this.node = node;
     this.name = role + "-room";
+    this.startedAtSecond = node.system().uptime();
     this.groups = groups;
     this.dispensable = dispensable;
     Behavior<Shortage> behavior =
@@ -99,24 +104,33 @@ public final class QuorumRoom {
       shortages.put(told.node(), told);
       timers.startSingleTimer(told.node(), new Shortage(told.node(), "", false), FORGOTTEN_AFTER);
     }
+    boolean forming = node.system().uptime() - startedAtSecond < FORMING.toSeconds();
+    int expected = forming ? node.settings().voters().size() : 0;
     refusal =
         groups.get().stream()
             .map(member -> node.directory().nodes().values().stream().filter(member).toList())
-            .flatMap(
-                holders ->
-                    decide(shortages, holders, dispensable.applyAsInt(holders.size())).stream())
+            .flatMap(holders -> decide(shortages, holders, expected, dispensable).stream())
             .findFirst();
     return Behaviors.same();
   }
 
-  /** One full disk stops nobody while a quorum works without it. A cap holds on every node. */
+  /**
+   * One full disk stops nobody while a quorum works without it. A cap holds on every node.
+   *
+   * @param expected the least size of the group; members that are not known yet count as having
+   *     room
+   */
   static Optional<String> decide(
-      Map<String, Shortage> shortages, Collection<Directory.Node> holders, int dispensable) {
+      Map<String, Shortage> shortages,
+      Collection<Directory.Node> holders,
+      int expected,
+      IntUnaryOperator dispensable) {
+    int spare = dispensable.applyAsInt(Math.max(expected, holders.size()));
     long unable =
         holders.stream().filter(it -> !it.reachable() || shortages.containsKey(it.name())).count();
     return holders.stream()
         .map(holder -> shortages.get(holder.name()))
-        .filter(it -> it != null && (it.capped() || unable > dispensable))
+        .filter(it -> it != null && (it.capped() || unable > spare))
         .findFirst()
         .map(it -> "no room on " + it.node() + ": " + it.limit());
   }

@@ -19,7 +19,15 @@ class QuorumRoomTest {
             .toList();
     Map<String, Shortage> shortages = new TreeMap<>();
     Stream.of(shortNodes).forEach(name -> shortages.put(name, new Shortage(name, "why", capped)));
-    return QuorumRoom.decide(shortages, holders, QuorumRoom.minority(3));
+    return QuorumRoom.decide(shortages, holders, 0, QuorumRoom::minority);
+  }
+
+  @Test
+  void aShortNodeThatDoesNotSeeItsPeersYetRefusesNothing() {
+    var alone = List.of(new Directory.Node("n3", new TreeSet<>(), "", 0, true, null));
+    var shortages = Map.of("n3", new Shortage("n3", "why", false));
+    assertThat(QuorumRoom.decide(shortages, alone, 3, QuorumRoom::minority)).isEmpty();
+    assertThat(QuorumRoom.decide(shortages, alone, 1, QuorumRoom::minority)).isPresent();
   }
 
   @Test
