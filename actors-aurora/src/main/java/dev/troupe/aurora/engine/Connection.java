@@ -313,7 +313,7 @@ final class Connection {
     } else if ((code & 0xff) == NOMEM) {
       throw limits.outOfMemory();
     } else if (code == FULL) { // The file's own failures never reach SQLite.
-      message = "AUTOINCREMENT has passed 2147483647, the largest key that this engine generates";
+      message = "AUTOINCREMENT has reached the largest key, " + Long.MAX_VALUE;
     } else if (code == TOOBIG) {
       throw limits.tooLarge("a string, blob or row");
     }

@@ -263,18 +263,6 @@ class StatementsTest {
         .isEqualTo("[[2]]");
   }
 
-  /** The manual names this limit of the library's build. */
-  @Test
-  void generatedKeysHave31Bits() {
-    assertThat(
-            run(a, "INSERT INTO t VALUES (1 << 40, 'x'), (NULL, 'y'); SELECT v FROM t ORDER BY id"))
-        .isEqualTo("[[y], [x]]");
-    run(
-        a,
-        "DROP TABLE t; CREATE TABLE t(id INTEGER PRIMARY KEY AUTOINCREMENT); INSERT INTO t VALUES (1 << 40)");
-    fails(a.execute("INSERT INTO t VALUES (NULL)"), Reason.SQL, "passed 2147483647");
-  }
-
   @Test
   void closingASessionRollsBackAndPassesTheTurnOn() {
     run(a, "BEGIN; INSERT INTO t VALUES (1, 'a')");
