@@ -200,17 +200,14 @@ final class ClientSession implements SqlSession {
       case BEGIN_WRITE, SAVEPOINT -> send(Op.WRITE, query, false);
       case RELEASE -> send(Op.WRITE, query, phase == Phase.WRITING);
       case BEGIN, BEGIN_READ -> local(forwarder.context().in(Phase.BEGUN));
-      case SET -> local(set(statement.flag(), statement.on(), alone));
+      case SET -> set(statement.flag(), statement.on());
       default -> local(forwarder.context());
     };
   }
 
-  /** As in SQLite, one of these pragmas acts only outside a transaction, and one only inside. */
-  private Context set(Flag flag, boolean on, boolean alone) {
-    Context context = forwarder.context();
-    return flag == (alone ? Flag.DEFER_FOREIGN_KEYS : Flag.FOREIGN_KEYS)
-        ? context
-        : context.with(context.variables().with(flag, on));
+  private CompletionStage<List<SqlResult>> set(Flag flag, boolean on) {
+    forwarder.set(flag, on);
+    return completedFuture(nothing());
   }
 
   private CompletionStage<List<SqlResult>> end(boolean commit, Query query, Phase phase) {

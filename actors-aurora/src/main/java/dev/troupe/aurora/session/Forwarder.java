@@ -26,6 +26,7 @@ final class Forwarder {
   private final Router router;
   private final boolean readsAtReplica;
   private final AtomicReference<Route> held = new AtomicReference<>();
+  private final Pragmas pragmas = new Pragmas();
   private volatile Context context = Context.INITIAL;
   private final AtomicLong call = new AtomicLong();
   private volatile long cancelledCall = -1;
@@ -45,8 +46,12 @@ final class Forwarder {
   }
 
   void become(Context next) {
-    boolean ended = next.phase() == Phase.NONE;
-    context = ended ? next.with(next.variables().with(Flag.DEFER_FOREIGN_KEYS, false)) : next;
+    boolean ends = next.phase() == Phase.NONE && context.phase() != Phase.NONE;
+    context = ends ? pragmas.afterTransaction(next) : next;
+  }
+
+  void set(Flag flag, boolean on) {
+    context = pragmas.set(context, flag, on);
   }
 
   void checkNotFailed() {
@@ -184,7 +189,8 @@ final class Forwarder {
         router.giveBack(route);
       }
       router.seen.accumulateAndGet(answer.context().seen(), Math::max);
-      become(answer.context());
+      boolean committedAlone = op.writes && answer.context().phase() == Phase.NONE;
+      become(committedAlone ? pragmas.afterTransaction(answer.context()) : answer.context());
       if (!(answer instanceof Outcome.Failure failure)) {
         current = null;
         done.complete((Done) answer);
