@@ -98,8 +98,8 @@ final class SqliteLoader extends ClassLoader {
             return new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, thrown) {
               @Override
               public void visitEnd() {
-WideRowids.widen(this);
-classes.add(SplitMethod.toClass(parts, this));
+                WideRowids.widen(this);
+                classes.add(SplitMethod.toClass(parts, this));
               }
             };
           }

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.postgres.catalog.CatalogQuery;
 import java.util.List;
 
 /** What a client's statement means here. {@link Translation} finds it out. */
@@ -10,6 +11,9 @@ sealed interface Command {
     WRITE,
     /** It writes, but never within a transaction. */
     VACUUM,
+    /** A pragma that can act only between transactions. */
+    FOREIGN_KEYS_ON,
+    FOREIGN_KEYS_OFF,
     /** Such as most pragmas, for which no transaction is opened unasked. */
     OTHER
   }
@@ -44,6 +48,11 @@ sealed interface Command {
   /** A null name means all prepared statements. */
   record Deallocate(String name) implements Command {}
 
-  /** COPY FROM STDIN; the names are as the client wrote them. */
-  record Copy(String table, String columns, CopyRows.Format format) implements Command {}
+  /** COPY of a table. The names have no quotes, and no columns means all that are not generated. */
+  record Copy(String table, List<String> columns, boolean inward, CopyRows.Format format)
+      implements Command {}
+
+  record CopyQuery(String query, CopyRows.Format format) implements Command {}
+
+  record Catalog(CatalogQuery query) implements Command {}
 }

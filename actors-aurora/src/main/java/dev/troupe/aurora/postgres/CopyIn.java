@@ -1,10 +1,14 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.postgres.catalog.Quoting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** One COPY FROM STDIN within its transaction. It inserts the rows in batches. */
@@ -20,21 +24,30 @@ final class CopyIn {
   private final List<ColumnType> types = new ArrayList<>();
   private final String insert;
   private final CopyRows reader;
+  private final long timeoutMillis;
+  private final long began = System.nanoTime();
   private List<List<Object>> batch = new ArrayList<>();
   private int batchBytes;
   private int messageBytes;
   private long count;
 
-  CopyIn(Command.Copy copy, List<SqlColumn> columns, SqlSession session, Steps steps, int maxLine) {
+  CopyIn(
+      Command.Copy copy,
+      List<SqlColumn> columns,
+      SqlSession session,
+      Steps steps,
+      int maxLine,
+      long timeoutMillis) {
+    this.timeoutMillis = timeoutMillis;
     this.session = session;
     this.steps = steps;
     columns.forEach(column -> types.add(ColumnType.declared(column.declaredType())));
     insert =
         "INSERT INTO %s (%s) VALUES (%s)"
             .formatted(
-                copy.table(),
+                Quoting.name(copy.table()),
                 columns.stream()
-                    .map(column -> '"' + column.name().replace("\"", "\"\"") + '"')
+                    .map(column -> Quoting.name(column.name()))
                     .collect(Collectors.joining(", ")),
                 String.join(", ", Collections.nCopies(columns.size(), "?")));
     reader = new CopyRows(copy.format(), maxLine, this::row);
@@ -92,10 +105,22 @@ final class CopyIn {
         : text;
   }
 
+  private CompletionStage<List<SqlResult>> executeInTime() {
+    long left = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+    if (timeoutMillis > 0 && left <= 0) {
+      throw new PgError("57014", "COPY ran longer than statement_timeout");
+    }
+    CompletionStage<List<SqlResult>> call = session.executeMany(insert, batch);
+    if (timeoutMillis > 0) {
+      steps.unlessDone(call, left, session::cancel);
+    }
+    return call;
+  }
+
   private void insert() {
     batchBytes = 0;
     if (!batch.isEmpty()) {
-      steps.await(session.executeMany(insert, batch), results -> count += results.size());
+      steps.await(executeInTime(), results -> count += results.size());
       batch = new ArrayList<>();
     }
   }

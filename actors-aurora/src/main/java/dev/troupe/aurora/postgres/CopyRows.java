@@ -2,6 +2,7 @@ package dev.troupe.aurora.postgres;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -15,6 +16,7 @@ final class CopyRows {
   record Format(boolean csv, boolean header, char delimiter, String nothing) {}
 
   private static final int MAX_COLUMNS = 32_767;
+  private static final byte[] END_MARKER = {'\\', '.'};
 
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final Format format;
@@ -27,6 +29,8 @@ final class CopyRows {
 
   private boolean afterReturn;
   private boolean ended;
+  private boolean hasLoneReturns;
+  private boolean hasLineFeeds;
 
   CopyRows(Format format, int maxLineBytes, Consumer<List<String>> rows) {
     this.format = format;
@@ -44,9 +48,10 @@ final class CopyRows {
   }
 
   void add(byte[] data, int from, int to) {
-    for (int at = from; at < to && !ended; at++) {
+    for (int at = from; at < to; at++) {
       byte b = data[at];
       boolean secondHalf = afterReturn && b == '\n';
+      checkLineEnds(b);
       afterReturn = !shielded && b == '\r';
       if (shielded || (b != '\n' && b != '\r')) {
         line.write(b);
@@ -57,6 +62,15 @@ final class CopyRows {
     }
     if (line.size() > maxLineBytes) {
       throw new PgError("54000", "a line is longer than max-request-bytes, " + maxLineBytes);
+    }
+  }
+
+  /** A carriage return within a value would otherwise make two rows of one. */
+  private void checkLineEnds(byte next) {
+    hasLoneReturns |= afterReturn && next != '\n';
+    hasLineFeeds |= !shielded && next == '\n';
+    if (hasLoneReturns && hasLineFeeds) {
+      throw new PgError("22P04", "literal carriage return found in data");
     }
   }
 
@@ -73,7 +87,10 @@ final class CopyRows {
   private void endLine() {
     byte[] bytes = line.toByteArray();
     line.reset();
-    ended = bytes.length == 2 && bytes[0] == '\\' && bytes[1] == '.';
+    if (ended && bytes.length > 0 && !Arrays.equals(bytes, END_MARKER)) {
+      throw new PgError("22P04", "rows follow the end-of-data marker \\.");
+    }
+    ended |= Arrays.equals(bytes, END_MARKER);
     if (!ended && !(format.header() && number == 1)) {
       rows.accept(fields(bytes, number == 1 && hasByteOrderMark(bytes) ? 3 : 0));
     }

@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class Queries {
   private static final String DIALECT =
-      "The dialect is SQLite's, without PostgreSQL's catalogue."
+      "The dialect is SQLite's, and PostgreSQL's catalogue serves only \\dt, \\d TABLE, getTables and getColumns."
           + " SELECT name, sql FROM sqlite_schema lists the tables.";
 
   private final Prepared prepared = new Prepared();
@@ -26,6 +26,7 @@ final class Queries {
   private final Replies replies;
   private final Transaction transaction;
   private final Runner runner;
+  private final ScriptGuard guard;
 
   /** The rest of a simple query, while one runs. */
   private Tokens script;
@@ -41,6 +42,7 @@ final class Queries {
   Queries(SqlSession session, Steps steps, Replies replies, Variables variables, int maxLineBytes) {
     this.steps = steps;
     this.replies = replies;
+    guard = new ScriptGuard(replies);
     transaction = new Transaction(session, steps, replies, variables);
     runner = new Runner(session, steps, replies, variables, transaction, prepared, maxLineBytes);
   }
@@ -91,6 +93,7 @@ final class Queries {
 
   /** Tells the client, and ends what the error ends. */
   void failed(PgError error) {
+    guard.beforeError();
     replies.error(error, asksCatalogue ? DIALECT : "");
     runner.dropCopy();
     trigger = new StringBuilder();
@@ -113,6 +116,7 @@ final class Queries {
   private void ready() {
     script = null;
     scriptBytes = 0;
+    guard.queryEnded();
     asksCatalogue = false;
     if (transaction.status() == 'I') {
       prepared.closePortals();
@@ -144,6 +148,7 @@ final class Queries {
     }
     steps.next(this::continueScript);
     String text = script.takeStatement();
+    guard.admit(text);
     Statement statement = new Statement(text, Translation.of(text), new int[0]);
     Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
     prepared.add("", portal);
@@ -208,6 +213,9 @@ final class Queries {
   }
 
   private static int parameters(Command command) {
+    if (command instanceof Command.Catalog catalog) {
+      return catalog.query().parameters();
+    }
     return command instanceof Command.Sql sql ? sql.parameters() : 0;
   }
 

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.SqlColumn;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import java.util.Arrays;
 import java.util.List;
 
 /** Writes the server's messages, and gathers them until the client needs them. */
@@ -16,6 +18,10 @@ final class Replies {
   private ByteBuf out;
   private int lengthAt;
   private boolean awaited;
+  private long copiesIn;
+
+  /** Null unless a result is being sent as the data of COPY. */
+  private CopyRows.Format copyOut;
 
   Replies(Channel channel) {
     this.channel = channel;
@@ -64,8 +70,12 @@ final class Replies {
   }
 
   void complete(String tag) {
+    if (copyOut != null) {
+      empty('c');
+    }
     begin('C');
-    string(tag);
+    string(copyOut == null ? tag : tag.replace("SELECT", "COPY"));
+    copyOut = null;
     end();
   }
 
@@ -78,6 +88,10 @@ final class Replies {
   }
 
   void rowDescription(List<SqlColumn> columns, ColumnType[] types, Formats formats) {
+    if (copyOut != null) {
+      beginCopyOut(columns);
+      return;
+    }
     begin('T').writeShort(types.length);
     for (int i = 0; i < types.length; i++) {
       string(columns.get(i).name());
@@ -88,6 +102,10 @@ final class Replies {
   }
 
   void row(List<Object> values, ColumnType[] types, Formats formats) {
+    if (copyOut != null) {
+      copyRow(values, types);
+      return;
+    }
     begin('D').writeShort(types.length);
     for (int i = 0; i < types.length; i++) {
       int at = out.writerIndex();
@@ -100,7 +118,43 @@ final class Replies {
     end();
   }
 
+  /** Sends the next result as the data of COPY. */
+  void copyOut(CopyRows.Format format) {
+    copyOut = format;
+  }
+
+  private void beginCopyOut(List<SqlColumn> columns) {
+    begin('H').writeByte(0).writeShort(columns.size()).writeZero(Short.BYTES * columns.size());
+    end();
+    if (copyOut.header()) {
+      copyLine(columns.stream().map(SqlColumn::name).toList());
+    }
+  }
+
+  private void copyRow(List<Object> values, ColumnType[] types) {
+    String[] fields = new String[types.length];
+    ByteBuf field = Unpooled.buffer();
+    for (int i = 0; i < types.length; i++) {
+      if (values.get(i) != null) {
+        types[i].write(field.clear(), values.get(i), false);
+        fields[i] = field.toString(UTF_8);
+      }
+    }
+    copyLine(Arrays.asList(fields));
+  }
+
+  private void copyLine(List<String> fields) {
+    begin('d').writeCharSequence(CopyOut.line(fields, copyOut), UTF_8);
+    end();
+  }
+
+  /** How often the client has been asked for the rows of a COPY. */
+  long copiesIn() {
+    return copiesIn;
+  }
+
   void copyIn(int columns) {
+    copiesIn++;
     begin('G').writeByte(0).writeShort(columns).writeZero(Short.BYTES * columns);
     end();
     flush();
@@ -113,6 +167,7 @@ final class Replies {
   }
 
   void error(PgError error, String hint) {
+    copyOut = null;
     fields('E', error.fatal ? "FATAL" : "ERROR", error.state, error.getMessage());
     if (!hint.isEmpty()) {
       string("H" + hint);

@@ -4,7 +4,11 @@ import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.postgres.Command.Kind;
+import dev.troupe.aurora.postgres.catalog.CatalogQuery;
+import dev.troupe.aurora.postgres.catalog.Quoting;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** Carries out a portal's command, and sends what comes of it. */
@@ -48,6 +52,8 @@ final class Runner {
     transaction.admit(command);
     if (command instanceof Command.Sql sql && sql.statements().size() == 1) {
       steps.await(session.describe(sql.statements().get(0)), it -> then.accept(it.columns()));
+    } else if (command instanceof Command.Catalog catalog) {
+      steps.next(() -> then.accept(catalog.query().columns()));
     } else {
       List<SqlColumn> columns = command instanceof Command.Show it ? show(it).columns() : List.of();
       steps.next(() -> then.accept(columns));
@@ -62,9 +68,11 @@ final class Runner {
   void run(Portal portal, Describe describe, int rows, boolean last) {
     Command command = portal.statement.command;
     transaction.admit(command);
-    if (command instanceof Command.Copy wanted) {
-      steps.next(() -> beginCopy(wanted, describe));
-      transaction.enter(Kind.WRITE, false);
+    if (command instanceof Command.Copy || command instanceof Command.CopyQuery) {
+      if (describe == Describe.ALWAYS) {
+        replies.empty('n');
+      }
+      beginCopy(command, last);
       return;
     }
     steps.next(
@@ -84,8 +92,11 @@ final class Runner {
       runSql(portal, sql, describe != Describe.NO, last);
     } else if (command instanceof Command.Show show) {
       portal.ran("SHOW", show(show), describe != Describe.NO);
+    } else if (command instanceof Command.Catalog catalog) {
+      steps.next(() -> runCatalog(portal, catalog.query(), describe != Describe.NO));
+      transaction.enter(Kind.QUERY, last);
     } else {
-      portal.ran(runOwn(command));
+      portal.ran(runOwn(command, last));
     }
   }
 
@@ -111,8 +122,20 @@ final class Runner {
     transaction.enter(sql.kind(), last && sql.statements().size() == 1 && !mayBeRefused);
   }
 
+  private void runCatalog(Portal portal, CatalogQuery query, boolean describing) {
+    var client =
+        new CatalogQuery.Client(
+            variables.user(),
+            variables.database(),
+            declared -> ColumnType.of(declared, List.of(), 0).oid);
+    transaction.execute(
+        query.sql(),
+        portal.arguments,
+        found -> portal.ran("SELECT", query.answer(found, client), describing));
+  }
+
   /** Returns the tag. */
-  private String runOwn(Command command) {
+  private String runOwn(Command command, boolean last) {
     if (command instanceof Command.Begin begin) {
       transaction.begin(begin);
       return "BEGIN";
@@ -125,7 +148,7 @@ final class Runner {
       variables.set(set);
       return set.tag();
     } else if (command instanceof Command.SetTransaction set) {
-      transaction.setReadOnly(set.readOnly());
+      transaction.set(set, last);
       return "SET";
     } else if (command instanceof Command.Deallocate one && one.name() != null) {
       var unused = prepared.statement(one.name());
@@ -143,16 +166,54 @@ final class Runner {
     return new SqlResult(List.of(new SqlColumn(show.name(), "TEXT")), List.of(row), 0, 0);
   }
 
-  private void beginCopy(Command.Copy wanted, Describe describe) {
+  private void beginCopy(Command command, boolean last) {
+    if (command instanceof Command.CopyQuery wanted) {
+      copyOut(wanted.query(), wanted.format(), last);
+    } else if (command instanceof Command.Copy wanted) {
+      Consumer<String> begin =
+          wanted.inward()
+              ? query -> copyIn(query, wanted)
+              : query -> copyOut(query, wanted.format(), last);
+      steps.next(() -> steps.await(queryOf(wanted), begin));
+      transaction.enter(wanted.inward() ? Kind.WRITE : Kind.QUERY, false);
+    }
+  }
+
+  /** Selects the columns that are copied. The pragma leaves out the generated ones. */
+  private CompletionStage<String> queryOf(Command.Copy wanted) {
+    CompletionStage<List<String>> columns =
+        wanted.columns().isEmpty()
+            ? session
+                .execute("SELECT name FROM pragma_table_info(?)", wanted.table())
+                .thenApply(found -> found.rows().stream().map(it -> (String) it.get(0)).toList())
+            : CompletableFuture.completedFuture(wanted.columns());
+    return columns
+        .thenApply(
+            names -> names.isEmpty() ? List.of("*") : names.stream().map(Quoting::name).toList())
+        // An index that has all the columns would give the rows in its own order.
+        .thenApply(
+            names ->
+                "SELECT %s FROM %s NOT INDEXED"
+                    .formatted(String.join(", ", names), Quoting.name(wanted.table())));
+  }
+
+  private void copyIn(String query, Command.Copy wanted) {
     steps.await(
-        session.describe("SELECT " + wanted.columns() + " FROM " + wanted.table()),
+        session.describe(query),
         table -> {
-          copy = new CopyIn(wanted, table.columns(), session, steps, maxLineBytes);
-          if (describe == Describe.ALWAYS) {
-            replies.empty('n');
-          }
+          copy =
+              new CopyIn(
+                  wanted, table.columns(), session, steps, maxLineBytes, variables.timeoutMillis());
           replies.copyIn(table.columns().size());
         });
+  }
+
+  private void copyOut(String query, CopyRows.Format format, boolean last) {
+    Portal.Statement statement = new Portal.Statement(query, Translation.of(query), new int[0]);
+    Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
+    prepared.add("", portal);
+    replies.copyOut(format);
+    run(portal, Describe.ROWS, 0, last);
   }
 
   boolean isCopying() {

@@ -24,7 +24,7 @@ final class Startup {
   private static final int SASL = 10;
   private static final int SASL_CONTINUE = 11;
   private static final int SASL_FINAL = 12;
-  private static final Pattern OPTION = Pattern.compile("(?:-c *|--)([A-Za-z_]+)=(\\S*)");
+  private static final Pattern OPTION = Pattern.compile("(?:-c *|--)([\\w.-]+)=((?:\\\\.|\\S)*+)");
 
   private final Connection connection;
   private final Shared shared;
@@ -77,7 +77,9 @@ final class Startup {
     }
     message.end();
     for (Matcher it = OPTION.matcher(wanted.getOrDefault("options", "")); it.find(); ) {
-      wanted.put(it.group(1).toLowerCase(Locale.ROOT), it.group(2));
+      wanted.put(
+          it.group(1).toLowerCase(Locale.ROOT).replace('-', '_'),
+          it.group(2).replaceAll("\\\\(.)", "$1"));
     }
     if (!admitted) {
       throw PgError.fatal(

@@ -61,6 +61,29 @@ final class Transaction {
     }
     if (state == State.IDLE && !alone && (kind == Kind.WRITE || kind == Kind.QUERY)) {
       call(kind == Kind.WRITE ? "BEGIN IMMEDIATE" : "BEGIN", () -> state = State.IMPLICIT);
+    } else if (state == State.IMPLICIT
+        && (kind == Kind.FOREIGN_KEYS_ON || kind == Kind.FOREIGN_KEYS_OFF)) {
+      commitUnlessForeignKeysAre(kind == Kind.FOREIGN_KEYS_ON ? 1 : 0, alone);
+    }
+  }
+
+  /** The client has opened no transaction, so ours must not keep its pragma from acting. */
+  private void commitUnlessForeignKeysAre(long wanted, boolean last) {
+    steps.await(
+        session.execute("PRAGMA foreign_keys", List.of()),
+        now -> {
+          if (!now.rows().equals(List.of(List.of(wanted)))) {
+            if (!last) {
+              warn("01000", "PRAGMA foreign_keys commits the statements before it");
+            }
+            commitImplicit();
+          }
+        });
+  }
+
+  private void warn(String code, String message) {
+    if (variables.wantsWarnings()) {
+      replies.warning(code, message);
     }
   }
 
@@ -84,7 +107,7 @@ final class Transaction {
 
   void begin(Command.Begin begin) {
     if (state == State.EXPLICIT) {
-      replies.warning("25001", "there is already a transaction in progress");
+      warn("25001", "there is already a transaction in progress");
     } else if (state == State.IMPLICIT) {
       state = State.EXPLICIT;
     } else {
@@ -98,7 +121,16 @@ final class Transaction {
     setReadOnly(begin.readOnly());
   }
 
-  void setReadOnly(Boolean wanted) {
+  /** Without BEGIN it holds for the rest of its query. */
+  void set(Command.SetTransaction set, boolean last) {
+    if (state == State.IDLE && last && Boolean.TRUE.equals(set.readOnly())) {
+      throw new PgError("25P01", "SET TRANSACTION can only be used in transaction blocks");
+    }
+    steps.next(() -> setReadOnly(set.readOnly()));
+    enter(Kind.QUERY, last || set.readOnly() == null);
+  }
+
+  private void setReadOnly(Boolean wanted) {
     if (wanted != null && state != State.IDLE) {
       readOnly = wanted;
     }
@@ -108,7 +140,7 @@ final class Transaction {
   String end(boolean commit) {
     String verb = commit && state != State.FAILED ? "COMMIT" : "ROLLBACK";
     if (state == State.IDLE) {
-      replies.warning("25P01", "there is no transaction in progress");
+      warn("25P01", "there is no transaction in progress");
     } else if (verb.equals("COMMIT")) {
       // If it fails, as on a deferred constraint, it is rolled back like an implicit one.
       state = State.IMPLICIT;

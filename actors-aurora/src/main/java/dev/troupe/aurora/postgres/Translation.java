@@ -2,6 +2,7 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.postgres.Command.Kind;
+import dev.troupe.aurora.postgres.catalog.CatalogQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,11 @@ final class Translation {
    * @param statement a single one without its semicolon; may be empty
    */
   static Command of(String statement) {
-    return statement.isEmpty() ? new Command.Empty() : new Translation(statement).command();
+    return statement.isEmpty()
+        ? new Command.Empty()
+        : CatalogQuery.of(statement)
+            .<Command>map(Command.Catalog::new)
+            .orElseGet(() -> new Translation(statement).command());
   }
 
   /** Whether it is a CREATE TRIGGER that the next semicolon would not end. */
@@ -59,7 +64,7 @@ final class Translation {
       case "TRUNCATE" -> truncate();
       case "VACUUM" -> vacuum();
       case "PRAGMA" -> pragma();
-      case "COPY" -> copy();
+      case "COPY" -> CopySyntax.of(sql);
       default -> asItIs(Kind.OTHER, verb);
     };
   }
@@ -138,7 +143,7 @@ final class Translation {
     if (in.take("SESSION", "CHARACTERISTICS", "AS", "TRANSACTION")) {
       Boolean readOnly = modes();
       return readOnly == null
-          ? new Command.SetTransaction(null)
+          ? new Command.SetVariable(Variables.ISOLATION, null, "SET")
           : new Command.SetVariable(Variables.READ_ONLY, readOnly ? "on" : "off", "SET");
     } else if (in.take("TRANSACTION")) {
       return new Command.SetTransaction(modes());
@@ -233,58 +238,14 @@ final class Translation {
   private Command pragma() {
     String name = word();
     name = (in.take(".") ? word() : name).toLowerCase(Locale.ROOT);
+    if (name.equals("foreign_keys") && in.takeAny("=", "(")) {
+      boolean on = word().matches("(?i)1|on|true|yes");
+      return asItIs(on ? Kind.FOREIGN_KEYS_ON : Kind.FOREIGN_KEYS_OFF, "PRAGMA");
+    }
     boolean writes =
         List.of("optimize", "incremental_vacuum").contains(name)
             || (List.of("user_version", "application_id").contains(name) && !in.atEnd());
     return asItIs(writes ? Kind.WRITE : Kind.OTHER, "PRAGMA");
-  }
-
-  private Command copy() {
-    String table = in.is("(") ? "" : table();
-    String columns = "*";
-    if (in.take("(")) {
-      columns = table.isEmpty() ? "" : String.join(", ", tables());
-    }
-    if (table.isEmpty() || !(columns.equals("*") || in.take(")")) || !in.take("FROM", "STDIN")) {
-      throw PgError.unsupported("COPY other than FROM STDIN");
-    }
-    return new Command.Copy(table, columns, copyFormat());
-  }
-
-  /** Both {@code (FORMAT csv, HEADER)} and the older {@code CSV HEADER}. */
-  private CopyRows.Format copyFormat() {
-    boolean csv = false;
-    boolean header = false;
-    String delimiter = null;
-    String nothing = null;
-    while (!in.atEnd()) {
-      if (in.takeAny("WITH", "(", ")", ",") || in.take("FORMAT", "text")) {
-        continue;
-      }
-      if (in.take("CSV") || in.take("FORMAT", "csv") || in.take("FORMAT", "'csv'")) {
-        csv = true;
-      } else if (in.take("HEADER")) {
-        header = truth();
-      } else if (in.take("FREEZE")) {
-        truth();
-      } else if (in.take("DELIMITER", "AS") || in.take("DELIMITER")) {
-        delimiter = in.take("E", "'\\t'") ? "\t" : word();
-      } else if (in.take("NULL", "AS") || in.take("NULL")) {
-        nothing = word();
-      } else {
-        throw PgError.unsupported("COPY with " + sql.substring(in.start()));
-      }
-    }
-    delimiter = delimiter != null ? delimiter : csv ? "," : "\t";
-    if (!delimiter.matches("[\\t -~&&[^\"\\\\]]")) {
-      throw PgError.unsupported("a delimiter other than a tab or one ASCII sign");
-    }
-    nothing = nothing != null ? nothing : csv ? "" : "\\N";
-    return new CopyRows.Format(csv, header, delimiter.charAt(0), nothing);
-  }
-
-  private boolean truth() {
-    return in.takeAny("true", "on", "1") || !in.takeAny("false", "off", "0");
   }
 
   private List<String> tables() {

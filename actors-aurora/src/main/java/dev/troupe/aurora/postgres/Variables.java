@@ -8,9 +8,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What SET changes and SHOW tells. Most are only kept, because drivers set them unasked. */
+/** What SET changes and SHOW tells. A value that would not take effect is refused. */
 final class Variables {
   static final String READ_ONLY = "default_transaction_read_only";
+  static final String ISOLATION = "default_transaction_isolation";
+
+  /** The entries of a client's first message that are no settings. */
+  private static final Pattern LOGIN = Pattern.compile("user|database|options|_pq_\\..*");
 
   private static final String TIMEOUT = "statement_timeout";
   private static final int MAX_LENGTH = 256;
@@ -36,14 +40,20 @@ final class Variables {
             new Variable("standard_conforming_strings", "on", true, "on"),
             new Variable("client_encoding", "UTF8", true, "'?(UTF-?8|UNICODE|SQL_ASCII)'?"),
             new Variable(READ_ONLY, "off", true, "on|off"),
+            new Variable(
+                ISOLATION,
+                "serializable",
+                false,
+                "serializable|repeatable read|read (un)?committed"),
+            new Variable("bytea_output", "hex", false, "hex"),
             new Variable(TIMEOUT, "0", false, DURATION.pattern()),
             new Variable("application_name", "", true, ".*"),
             new Variable("DateStyle", "ISO, MDY", true, "ISO.*"),
             new Variable("TimeZone", "UTC", true, ".*"),
             new Variable("IntervalStyle", "postgres", false, ".*"),
-            new Variable("extra_float_digits", "1", false, ".*"),
+            new Variable("extra_float_digits", "1", false, "[123]"),
             new Variable("client_min_messages", "notice", false, ".*"),
-            new Variable("search_path", "public", false, ".*"))
+            new Variable("search_path", "public", false, "(.*,)? *\"?(public|main)\"? *(,.*)?"))
         .forEach(it -> KNOWN.put(it.name().toLowerCase(Locale.ROOT), it));
   }
 
@@ -54,19 +64,23 @@ final class Variables {
   private Map<String, String> atStart;
 
   private long timeoutMillis;
+  private String user;
+  private String database;
 
   Variables(Replies replies) {
     this.replies = replies;
   }
 
-  /** Takes what it knows of a client's first message, and reports all. */
+  /** Takes the settings of a client's first message, and reports all. */
   void start(Map<String, String> wanted) {
     wanted.forEach(
         (name, value) -> {
-          if (KNOWN.containsKey(name)) {
-            values.put(name, checked(KNOWN.get(name), value));
+          if (!LOGIN.matcher(name).matches()) {
+            values.put(name, checked(known(name), value));
           }
         });
+    user = wanted.getOrDefault("user", "");
+    database = wanted.getOrDefault("database", user);
     atStart = Map.copyOf(values);
     KNOWN.keySet().forEach(this::changed);
   }
@@ -85,6 +99,18 @@ final class Variables {
               : checked(variable, set.value()));
       changed(name);
     }
+  }
+
+  String user() {
+    return user;
+  }
+
+  String database() {
+    return database;
+  }
+
+  boolean wantsWarnings() {
+    return !get("client_min_messages").equalsIgnoreCase("error");
   }
 
   boolean readOnly() {

@@ -5,8 +5,8 @@ import dev.troupe.aurora.engine.Flag;
 import dev.troupe.aurora.engine.Variables;
 
 /**
- * Decides when a session's pragmas take effect. SQLite silently ignores {@code foreign_keys} within a
- * transaction, and a table that is then rebuilt takes the rows that refer to it along.
+ * Decides when a session's pragmas take effect. SQLite silently ignores {@code foreign_keys} within
+ * a transaction, and a table that is then rebuilt takes the rows that refer to it along.
  */
 final class Pragmas {
   private volatile boolean foreignKeysAtEnd;

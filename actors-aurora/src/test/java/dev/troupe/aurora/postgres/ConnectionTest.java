@@ -85,7 +85,7 @@ class ConnectionTest {
 
   @Test
   void theRestOfAFailedCopyIsPassedOver() {
-    Frames frames = Frames.login().query("COPY t FROM STDIN");
+    Frames frames = Frames.login().query("COPY t (a) FROM STDIN");
     frames.add('d', (Object) "1\t2\n".getBytes(UTF_8)).add('d', "more").add('c').query("SELECT 1");
 
     assertThat(answers(frames)).isEqualTo("G E:22P04 Z:I T C:SELECT 0 Z:I");

@@ -82,7 +82,7 @@ class OutsideClientsTest {
         \\copy people from '%s' csv header
         INSERT INTO people VALUES (1, 'again');
         SELECT id, coalesce(name, 'none'), id / 2.0, x'00ff' FROM people;
-        \\dt
+        \\df
         """;
     Path file = Files.writeString(folder.resolve("a.sql"), script.formatted(csv));
 
