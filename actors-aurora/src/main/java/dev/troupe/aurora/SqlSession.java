@@ -42,6 +42,11 @@ public interface SqlSession extends AutoCloseable {
     return execute(sql, Arrays.asList(arguments));
   }
 
+  /** Runs one statement. If it only reads, its result may have any size. */
+  default CompletionStage<SqlCursor> stream(String sql, List<?> arguments) {
+    return execute(sql, arguments).thenApply(SqlCursor::of);
+  }
+
   /** Runs one statement for each list of arguments, in one call. If one fails, none has effect. */
   CompletionStage<List<SqlResult>> executeMany(String sql, List<? extends List<?>> arguments);
 
@@ -54,7 +59,7 @@ public interface SqlSession extends AutoCloseable {
   /** The state after the last call that has completed, also if it failed. */
   Transaction transaction();
 
-  /** Stops the call that is under way, if there is one and it has not begun to commit. */
+  /** Closes the open cursors, and stops the call under way unless it has begun to commit. */
   void cancel();
 
   /** Cancels all calls, and rolls an open transaction back. It does not wait. */

@@ -64,6 +64,7 @@ final class Connection {
   private long totalBefore;
   private long resultBytes;
   private boolean stoppable;
+  private RowSink sink;
 
   /** A running statement ends as soon as {@code stop} returns a reason instead of null. */
   Connection(DatabaseFile file, boolean writable, Limits limits, Supplier<SqlException> stop) {
@@ -102,7 +103,7 @@ final class Connection {
         replaceFunction(i);
       }
       // The volume makes commits atomic and durable, so the journal serves only ROLLBACK.
-      command("PRAGMA journal_mode = memory; PRAGMA synchronous = off; PRAGMA temp_store = memory");
+      command("PRAGMA synchronous = off");
     } catch (SqlException e) {
       close();
       throw e;
@@ -158,6 +159,16 @@ final class Connection {
   /** Runs statements of our own, which nothing stops. */
   void command(String sql) {
     check(sqlite.with(sql, text -> sqlite.call("sqlite3_exec", db, text, 0, 0, 0)));
+  }
+
+  /** Runs a query, and returns only the rows that have not gone to the sink. */
+  SqlResult stream(Query query, RowSink to) {
+    sink = to;
+    try {
+      return run(query).get(0);
+    } finally {
+      sink = null;
+    }
   }
 
   /** Runs a query for all its arguments, or for none. */
@@ -232,13 +243,20 @@ final class Connection {
     stoppable = true;
     int code = statement.step();
     List<SqlColumn> columns = code == ROW || code == DONE ? statement.columns() : List.of();
-    for (; code == ROW; code = statement.step()) {
-      List<Object> row = statement.row(columns.size(), limits, limits.resultBytes() - resultBytes);
-      rows.add(row);
-      resultBytes += Limits.bytes(row);
-      if (resultBytes > limits.resultBytes()) {
+    for (long most = limits.resultBytes(); code == ROW; code = statement.step()) {
+      long room = limits.resultBytes() - (sink == null ? resultBytes : 0);
+      List<Object> row = statement.row(columns.size(), limits, room);
+      long bytes = Limits.bytes(row);
+      if (bytes > room) {
         throw limits.tooLarge("the result");
+      } else if (resultBytes + bytes > most) {
+        sink.accept(columns, rows);
+        rows = new ArrayList<>();
+        resultBytes = 0;
+        most = Math.min(most, RowSink.BATCH_BYTES);
       }
+      rows.add(row);
+      resultBytes += bytes;
     }
     stoppable = false;
     check(code == DONE ? 0 : code);
@@ -327,6 +345,11 @@ final class Connection {
 
   boolean inTransaction() {
     return db != 0 && sqlite.call("sqlite3_get_autocommit", db) == 0;
+  }
+
+  /** Frees the temporary files of an instance that is dropped. */
+  void abandon() {
+    sqlite.closeFiles();
   }
 
   boolean stackOverflowed() {

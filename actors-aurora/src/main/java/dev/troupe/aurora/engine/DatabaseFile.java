@@ -1,8 +1,9 @@
 package dev.troupe.aurora.engine;
 
+import dev.troupe.aurora.scratch.Scratch;
 import org.apache.pekko.annotation.InternalApi;
 
-/** The one file that SQLite sees. Its methods may block, and fail with a RuntimeException. */
+/** A file that SQLite sees. Its methods may block, and fail with a RuntimeException. */
 @InternalApi
 public interface DatabaseFile {
   /** In bytes. */
@@ -14,6 +15,11 @@ public interface DatabaseFile {
   /** Writes bytes, and grows the file if they end beyond it. */
   default void write(long position, byte[] bytes) {
     throw new UnsupportedOperationException("the file is read only");
+  }
+
+  /** The room for the temporary files beside it. */
+  default Scratch scratch() {
+    return Scratch.onHeap();
   }
 
   /** Sets the size. */

@@ -5,6 +5,8 @@ import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.scratch.Scratch;
+import dev.troupe.aurora.scratch.ScratchDisk;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.Volume.Snapshot;
 import java.util.List;
@@ -44,10 +46,10 @@ public final class Engine {
   private int overdue;
 
   /** Takes its memory at the first statement. */
-  public Engine(boolean writable, Limits limits, long maxRedoBytes) {
+  public Engine(boolean writable, Limits limits, long maxRedoBytes, ScratchDisk disk) {
     this.writable = writable;
     this.limits = limits;
-    this.file = new VolumeFile(maxRedoBytes);
+    this.file = new VolumeFile(maxRedoBytes, new Scratch(Optional.of(disk), limits.memoryBytes()));
   }
 
   /**
@@ -123,6 +125,12 @@ public final class Engine {
     return guarded(stop, () -> entered(session).run(query));
   }
 
+  /** Runs a query of any size, and returns the rows that have not gone to the sink. */
+  public SqlResult stream(
+      Query query, Variables session, Supplier<SqlException> stop, RowSink sink) {
+    return guarded(stop, () -> entered(session).stream(query, sink));
+  }
+
   /** Compiles a statement without running it. */
   public SqlDescription describe(String sql, Variables session, Supplier<SqlException> stop) {
     return guarded(stop, () -> entered(session).describe(sql));
@@ -147,12 +155,16 @@ public final class Engine {
   }
 
   /** Appends what SQLite has committed, which may be nothing, to the log. */
-  public Volume.Commit commit(Volume.Transaction transaction) {
+  public Volume.Commit commit(Volume volume, Volume.Transaction transaction) {
     lsn = UNKNOWN;
+    Optional<ShadowCommit> shadow = guarded(Engine::never, file::shadowCommit);
+    if (shadow.isPresent()) {
+      boolean takesRoom = file.isLarge() || file.hasGrown();
+      return new ShadowWriter(volume, transaction, shadow.get(), takesRoom).run();
+    }
     Optional<String> noRoom = transaction.lackOfRoom();
     if (noRoom.isPresent() && file.hasGrown()) {
-      throw new SqlException(
-          Reason.SQL, Connection.FULL, "database or disk is full: " + noRoom.get());
+      throw full(noRoom.get());
     }
     Volume.Commit commit = transaction.commit(guarded(Engine::never, file::changes));
     if (file.holdsOnlySql()) {
@@ -162,20 +174,24 @@ public final class Engine {
     return commit;
   }
 
+  static SqlException full(String cause) {
+    return new SqlException(Reason.SQL, Connection.FULL, "database or disk is full: " + cause);
+  }
+
   /** Rolls back what is open, and frees memory that a large statement has taken. */
   public void leave() {
     if (file.isDirty()) {
       lsn = UNKNOWN; // SQLite may have committed what the log never gets
     }
     try {
-      if (connection != null && connection.hasGrown()) {
-        connection = null;
+      if (connection != null && (connection.hasGrown() || file.isLarge())) {
+        drop();
       } else if (inTransaction()) {
         connection.command("ROLLBACK");
       }
     } catch (RuntimeException e) {
       LOG.debug("Dropped an engine that could not roll back", e);
-      connection = null;
+      drop();
     }
     file.discard();
   }
@@ -211,13 +227,16 @@ public final class Engine {
   }
 
   private void drop() {
+    if (connection != null) {
+      connection.abandon();
+    }
     connection = null;
     file.discard();
   }
 
   private static SqlException explain(Throwable trap, boolean tooDeep, SqlException stopped) {
     if (trap instanceof VolumeFile.Failure) {
-      return (SqlException) trap.getCause();
+      return stopped != null ? stopped : (SqlException) trap.getCause();
     } else if (tooDeep
         || trap instanceof StackOverflowError
         || (trap instanceof ChicoryException && trap.getCause() instanceof StackOverflowError)) {

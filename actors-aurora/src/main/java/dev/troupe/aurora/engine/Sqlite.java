@@ -40,6 +40,7 @@ final class Sqlite {
   private static final int SCRATCH_BYTES = 16 << 10;
 
   private final Instance instance;
+  private final SystemCalls system;
   private final Map<String, ExportFunction> functions = new HashMap<>();
   private final int stack;
   private final int scratch;
@@ -55,7 +56,7 @@ final class Sqlite {
    * @param function runs the SQL functions that were registered with {@code xFuncPtr}
    */
   Sqlite(DatabaseFile file, long maxBytes, BooleanSupplier mustStop, IntConsumer function) {
-    SystemCalls system = new SystemCalls(file);
+    system = new SystemCalls(file);
     ImportValues.Builder imports = ImportValues.builder();
     for (int i = 0; i < MODULE.importSection().importCount(); i++) {
       FunctionImport wanted = (FunctionImport) MODULE.importSection().getImport(i);
@@ -148,6 +149,10 @@ final class Sqlite {
       throw new SqlException(SqlException.Reason.SQL, "a text has half of a surrogate pair");
     }
     return bytes;
+  }
+
+  void closeFiles() {
+    system.closeFiles();
   }
 
   boolean stackOverflowed() {

@@ -1,13 +1,15 @@
 package dev.troupe.aurora.engine;
 
 import com.dylibso.chicory.runtime.Memory;
+import dev.troupe.aurora.SqlException;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The system calls (WASI preview 1) that SQLite makes. They know the database's file and a source
- * of random bytes, and nothing of the host, so no statement can reach a file there.
+ * The system calls (WASI preview 1) that SQLite makes. They know the database's file, temporary
+ * files and a source of random bytes, and nothing of the host, so no statement can reach a file
+ * there.
  */
 final class SystemCalls {
   static final String DATABASE = "db";
@@ -15,9 +17,11 @@ final class SystemCalls {
   /** Without it SQLite seeds {@code random()} with the second of its start. */
   private static final String RANDOM_DEVICE = "dev/urandom";
 
+  private static final String JOURNAL = DATABASE + "-journal";
+  private static final String TEMPORARY_FOLDER = "tmp";
+
   private static final int ROOT_FD = 3;
-  private static final int DATABASE_FD = 4;
-  private static final int RANDOM_FD = 5;
+  private static final int RANDOM_FD = OpenFiles.FIRST - 1;
   private static final byte DIRECTORY = 3;
   private static final byte REGULAR_FILE = 4;
   private static final int OK = 0;
@@ -29,41 +33,55 @@ final class SystemCalls {
 
   private final DatabaseFile file;
   private final byte[] buffer = new byte[LARGEST_PAGE];
-  private long position;
+  private final OpenFiles files;
+
+  /**
+   * SQLite calls fchmod on a new temporary file unless fstat fails, and this build lacks fchmod.
+   */
+  private boolean refusesNextStat;
 
   SystemCalls(DatabaseFile file) {
     this.file = file;
+    this.files = new OpenFiles(file.scratch());
   }
 
   /** Returns WASI's error number. What the file throws ends the instance. */
   int call(String name, Memory memory, long[] args) {
+    try {
+      return answer(name, memory, args);
+    } catch (SqlException e) {
+      throw new VolumeFile.Failure(e);
+    }
+  }
+
+  void closeFiles() {
+    files.closeAll();
+  }
+
+  private int answer(String name, Memory memory, long[] args) {
     switch (name) {
       case "fd_seek" -> {
-        position = args[1];
-        memory.writeLong((int) args[3], position);
+        files.get(args[0]).position = args[1];
+        memory.writeLong((int) args[3], args[1]);
       }
       case "fd_read" -> memory.writeI32((int) args[3], read(memory, (int) args[0], (int) args[1]));
-      case "fd_write" -> {
-        int length = memory.readInt((int) args[1] + 4);
-        file.write(position, memory.readBytes(memory.readInt((int) args[1]), length));
-        position += length;
-        memory.writeI32((int) args[3], length);
-      }
-      case "fd_filestat_set_size" -> file.truncate(args[1]);
-      case "fd_filestat_get" -> describeFile(memory, (int) args[1]);
-      case "path_filestat_get" -> {
-        if (!path(memory, args).equals(DATABASE)) {
-          return NO_SUCH_FILE;
+      case "fd_write" ->
+          memory.writeI32((int) args[3], write(memory, files.get(args[0]), (int) args[1]));
+      case "fd_filestat_set_size" -> files.get(args[0]).file.truncate(args[1]);
+      case "fd_filestat_get" -> {
+        if (refusesNextStat) {
+          refusesNextStat = false;
+          return NOT_SUPPORTED;
         }
-        describeFile(memory, (int) args[4]);
+        describe(memory, (int) args[1], REGULAR_FILE, files.get(args[0]).file.size());
+      }
+      case "path_filestat_get" -> {
+        return describePath(memory, path(memory, args), (int) args[4]);
       }
       case "path_open" -> {
-        String path = path(memory, args);
-        if (!path.equals(DATABASE) && !path.equals(RANDOM_DEVICE)) {
-          return NO_SUCH_FILE;
-        }
-        memory.writeI32((int) args[8], path.equals(DATABASE) ? DATABASE_FD : RANDOM_FD);
+        return open(memory, path(memory, args), (int) args[8]);
       }
+      case "fd_close" -> files.close((int) args[0]);
       case "fd_fdstat_get" -> {
         int at = (int) args[1];
         memory.writeLong(at, args[0] == ROOT_FD ? DIRECTORY : REGULAR_FILE);
@@ -85,12 +103,44 @@ final class SystemCalls {
       case "clock_time_get" ->
           memory.writeLong(
               (int) args[2], TimeUnit.MILLISECONDS.toNanos(NodeClock.system().wallMillis()));
-      case "fd_sync", "fd_close" -> {}
+      case "fd_sync", "path_unlink_file" -> {}
       default -> {
         return NOT_SUPPORTED;
       }
     }
     return OK;
+  }
+
+  private int open(Memory memory, String path, int result) {
+    if (path.equals(DATABASE)) {
+      memory.writeI32(result, files.open(file));
+    } else if (path.equals(RANDOM_DEVICE)) {
+      memory.writeI32(result, RANDOM_FD);
+    } else if (path.equals(JOURNAL) || path.startsWith(TEMPORARY_FOLDER + "/")) {
+      memory.writeI32(result, files.openTemporary());
+      refusesNextStat = !path.equals(JOURNAL);
+    } else {
+      return NO_SUCH_FILE;
+    }
+    return OK;
+  }
+
+  private int describePath(Memory memory, String path, int result) {
+    switch (path) {
+      case DATABASE -> describe(memory, result, REGULAR_FILE, file.size());
+      case TEMPORARY_FOLDER -> describe(memory, result, DIRECTORY, 0);
+      default -> {
+        return NO_SUCH_FILE;
+      }
+    }
+    return OK;
+  }
+
+  private static int write(Memory memory, OpenFiles.Handle to, int vector) {
+    int length = memory.readInt(vector + 4);
+    to.file.write(to.position, memory.readBytes(memory.readInt(vector), length));
+    to.position += length;
+    return length;
   }
 
   private int read(Memory memory, int descriptor, int vector) {
@@ -101,10 +151,11 @@ final class SystemCalls {
       memory.write(memory.readInt(vector), seed);
       return length;
     }
-    length = (int) Math.max(0, Math.min(length, file.size() - position));
-    file.read(position, buffer, length);
+    OpenFiles.Handle from = files.get(descriptor);
+    length = (int) Math.max(0, Math.min(length, from.file.size() - from.position));
+    from.file.read(from.position, buffer, length);
     memory.write(memory.readInt(vector), buffer, 0, length);
-    position += length;
+    from.position += length;
     return length;
   }
 
@@ -112,11 +163,11 @@ final class SystemCalls {
     return memory.readString((int) args[2], (int) args[3]);
   }
 
-  private void describeFile(Memory memory, int at) {
+  private static void describe(Memory memory, int at, byte type, long size) {
     memory.fill((byte) 0, at, at + 64);
     memory.writeLong(at + 8, 1); // inode
-    memory.writeByte(at + 16, REGULAR_FILE);
+    memory.writeByte(at + 16, type);
     memory.writeLong(at + 24, 1); // links
-    memory.writeLong(at + 32, file.size());
+    memory.writeLong(at + 32, size);
   }
 }

@@ -4,15 +4,18 @@ import static dev.troupe.aurora.volume.Volume.PAGE_BYTES;
 
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
+import dev.troupe.aurora.scratch.Scratch;
 import dev.troupe.aurora.volume.Change;
 import dev.troupe.aurora.volume.Volume.Snapshot;
 import dev.troupe.aurora.volume.Volume.Transaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.annotation.InternalApi;
@@ -32,28 +35,57 @@ public final class VolumeFile implements DatabaseFile {
   /** What a block may count as redo, with its record's header. */
   private static final int LARGEST_CHANGE = PAGE_BYTES + 128;
 
+  private static final int ERASURE = Change.erase(0).bytes();
+  private static final int SHADOWED_AT_ONCE = 512;
+
   private final long maxRedoBytes;
-  private final NavigableMap<Long, byte[]> dirty = new TreeMap<>();
+  private final Scratch scratch;
+  private final DirtyBlocks dirty;
+  private final Map<Long, byte[]> maps = new HashMap<>();
   private final List<Change> spare = new ArrayList<>();
   private Snapshot snapshot;
   private Superblock stored;
-  private Superblock current;
+  private volatile Superblock current;
   private long lastBlock;
+  private long askedBelow;
 
-  VolumeFile(long maxRedoBytes) {
+  VolumeFile(long maxRedoBytes, Scratch scratch) {
     this.maxRedoBytes = maxRedoBytes;
+    this.scratch = scratch;
+    this.dirty = new DirtyBlocks(scratch, maxRedoBytes / LARGEST_CHANGE);
+  }
+
+  @Override
+  public Scratch scratch() {
+    return scratch;
   }
 
   /** Drops what was written, and shows this snapshot. */
   void moveTo(Snapshot next) {
     discard();
     snapshot = next;
+    maps.clear();
+    askedBelow = 0;
     stored = Superblock.of(fetch(Superblock.PAGE));
     current = stored;
   }
 
   boolean isDirty() {
-    return !dirty.isEmpty();
+    return dirty.count() > 0;
+  }
+
+  /** The size of the blocks that the transaction has written. */
+  public long changedBytes() {
+    return dirty.count() * PAGE_BYTES;
+  }
+
+  /** Whether what was written may be too much for one mini-transaction. */
+  boolean isLarge() {
+    if (!isDirty()) {
+      return false;
+    }
+    long cutOff = Math.max(0, Superblock.blocks(stored.size()) - Superblock.blocks(size()));
+    return (dirty.count() + 1) * LARGEST_CHANGE + cutOff * ERASURE > maxRedoBytes;
   }
 
   boolean hasGrown() {
@@ -101,16 +133,8 @@ public final class VolumeFile implements DatabaseFile {
     if (position + bytes.length > size()) {
       current = current.withSize(position + bytes.length);
     }
-    if (dirty.size() % REPORTED_EVERY == 0 && snapshot instanceof Transaction transaction) {
-      transaction.hasChanged((long) dirty.size() * PAGE_BYTES);
-    }
-    if ((dirty.size() + 1L) * LARGEST_CHANGE > maxRedoBytes) {
-      throw new Failure(
-          new SqlException(
-              Reason.TOO_LARGE,
-              "the transaction changes more than "
-                  + (maxRedoBytes >> 20)
-                  + " MiB of pages (troupe.aurora.volume.max-transaction-bytes)"));
+    if (dirty.count() % REPORTED_EVERY == 0 && snapshot instanceof Transaction transaction) {
+      transaction.hasChanged(changedBytes());
     }
   }
 
@@ -120,7 +144,7 @@ public final class VolumeFile implements DatabaseFile {
 
   @Override
   public void truncate(long size) {
-    dirty.tailMap(Superblock.blocks(size), true).clear();
+    dirty.removeFrom(Superblock.blocks(size));
     current = current.withSize(size);
   }
 
@@ -133,21 +157,31 @@ public final class VolumeFile implements DatabaseFile {
     if (number >= blocks) {
       return new byte[PAGE_BYTES];
     }
-    CompletableFuture<byte[]> read = snapshot.read(stored.page(number)).toCompletableFuture();
+    CompletableFuture<byte[]> read = snapshot.read(page(number)).toCompletableFuture();
     if (!read.isDone() && number == lastBlock + 1) { // a scan, which would wait for each page
-      for (long ahead = number + 1; ahead < Math.min(blocks, number + READ_AHEAD); ahead++) {
-        snapshot.read(stored.page(ahead));
-      }
+      readAhead(number + 1, Math.min(blocks, number + READ_AHEAD));
     }
     lastBlock = number;
     return await(read);
+  }
+
+  private void readAhead(long from, long below) {
+    long first = from < askedBelow && askedBelow <= below ? askedBelow : from;
+    for (long number = first; number < below; number++) {
+      snapshot.read(page(number));
+    }
+    askedBelow = below;
+  }
+
+  private long page(long block) {
+    return stored.locate(block, map -> maps.computeIfAbsent(map, this::fetch));
   }
 
   private byte[] fetch(long page) {
     return await(snapshot.read(page).toCompletableFuture());
   }
 
-  private static byte[] await(CompletableFuture<byte[]> read) {
+  private static <T> T await(CompletableFuture<T> read) {
     try {
       return read.get();
     } catch (ExecutionException e) {
@@ -160,23 +194,41 @@ public final class VolumeFile implements DatabaseFile {
     }
   }
 
-  /** The redo of what was written (§3.2). Each commit of SQLite raises the change counter. */
+  /** The commit of a large transaction, or of the first one after an interrupted large one. */
+  Optional<ShadowCommit> shadowCommit() {
+    if (!(isLarge() || stored.stale() > 0) || !hasCommitted()) {
+      return Optional.empty();
+    }
+    BitSet blocks = new BitSet();
+    dirty.numbers().forEach(number -> blocks.set(Math.toIntExact(number)));
+    ShadowCommit.Writes writes = new ShadowCommit.Writes(blocks, dirty::get, size());
+    int atOnce = (int) Math.min(SHADOWED_AT_ONCE, maxRedoBytes / LARGEST_CHANGE);
+    return Optional.of(
+        await(ShadowCommit.begin(snapshot, stored, writes, atOnce).toCompletableFuture()));
+  }
+
+  /** Each commit of SQLite raises the change counter. */
+  private boolean hasCommitted() {
+    byte[] header = dirty.get(0);
+    return header != null && size() > 0 && (stored.size() == 0 || counterDiffers(header));
+  }
+
+  /** The redo of what was written (§3.2). */
   List<Change> changes() {
     List<Change> changes = new ArrayList<>(spare);
-    byte[] header = dirty.get(0L);
-    if (header != null && size() > 0 && (stored.size() == 0 || counterDiffers(header))) {
+    if (hasCommitted()) {
       long blocks = Superblock.blocks(stored.size());
-      dirty.forEach(
-          (number, block) -> {
-            long page = stored.page(number);
-            changes.add(
-                number < blocks
-                    ? Change.between(page, fetch(page), block)
-                    : Change.replace(page, block));
-          });
+      for (long number : dirty.numbers().toArray()) {
+        long page = page(number);
+        byte[] block = dirty.get(number);
+        changes.add(
+            number < blocks
+                ? Change.between(page, fetch(page), block)
+                : Change.replace(page, block));
+      }
       changes.removeIf(Change::isEmpty);
       for (long number = Superblock.blocks(size()); number < blocks; number++) {
-        changes.add(Change.erase(stored.page(number)));
+        changes.add(Change.erase(page(number)));
       }
     }
     if (!current.equals(stored)) {
@@ -192,7 +244,7 @@ public final class VolumeFile implements DatabaseFile {
 
   private boolean counterDiffers(byte[] header) {
     return ByteBuffer.wrap(header).getInt(CHANGE_COUNTER)
-        != ByteBuffer.wrap(fetch(stored.page(0))).getInt(CHANGE_COUNTER);
+        != ByteBuffer.wrap(fetch(page(0))).getInt(CHANGE_COUNTER);
   }
 
   /** Takes the spare area for an import. An import that had it fails at its next step. */
@@ -203,13 +255,21 @@ public final class VolumeFile implements DatabaseFile {
   /** Frees a part of the spare area, and returns the bytes that are left. */
   public long eraseSpare(long importer) {
     checkOwner(importer);
-    long end = Superblock.blocks(current.spareSize());
+    Superblock area = current.swapped();
+    long end = Math.max(Superblock.blocks(area.size()), area.mapped());
     long first = Math.max(0, end - ERASED_AT_ONCE);
     for (long number = first; number < end; number++) {
-      spare.add(Change.erase(current.sparePage(number)));
+      spare.add(Change.erase(area.page(number, false)));
+      if (number < area.mapped()) {
+        spare.add(Change.erase(area.page(number, true)));
+      }
     }
-    current = current.withSpare(first * PAGE_BYTES, importer);
-    return current.spareSize();
+    for (long map = Superblock.maps(first); map < Superblock.maps(area.mapped()); map++) {
+      spare.add(Change.erase(area.sideMap(map)));
+      spare.add(Change.erase(area.staleMap(map)));
+    }
+    current = current.withSpareErasedFrom(first);
+    return first * PAGE_BYTES;
   }
 
   /** Puts the next piece of a file into the spare area. It begins at a block's start. */
@@ -217,7 +277,7 @@ public final class VolumeFile implements DatabaseFile {
     checkOwner(importer);
     checkFilled(position <= current.spareSize());
     for (int at = 0; at < piece.length; at += PAGE_BYTES) {
-      long page = current.sparePage((position + at) / PAGE_BYTES);
+      long page = current.swapped().page((position + at) / PAGE_BYTES, false);
       spare.add(Change.replace(page, Arrays.copyOfRange(piece, at, at + PAGE_BYTES)));
     }
     current = current.withSpare(position + piece.length, importer);

@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.port.Budget;
 import java.util.List;
@@ -60,6 +61,9 @@ final class Portal {
   private long changes;
   private int sent;
 
+  /** Null unless the result has further batches. */
+  private SqlCursor rest;
+
   /** Null until it has run. */
   private String tag;
 
@@ -107,8 +111,7 @@ final class Portal {
       formats.check(types.length);
     }
     this.tag = tag;
-    rows = result.rows();
-    rowBytes = Budget.weigh(rows);
+    keep(result.rows());
     changes = result.changes();
   }
 
@@ -121,29 +124,72 @@ final class Portal {
     }
   }
 
+  void continueWith(SqlCursor cursor) {
+    rest = cursor.hasMore() ? cursor : null;
+  }
+
+  boolean isStreaming() {
+    return rest != null;
+  }
+
+  /** Stops its query. A client that asks for the rest then gets an error. */
+  void close() {
+    if (rest != null) {
+      rest.close();
+    }
+  }
+
   /** Sends up to so many rows, or all for 0, in steps between which the socket may fill. */
   void send(int most, Replies replies, Steps steps) {
-    int end = most <= 0 ? rows.size() : (int) Math.min(rows.size(), (long) sent + most);
-    sendUpTo(end, end - sent, replies, steps);
+    sendUpTo(most <= 0 ? Long.MAX_VALUE : most, 0, replies, steps);
   }
 
-  private void sendUpTo(int end, int count, Replies replies, Steps steps) {
-    while (sent < end && !replies.isFull()) {
-      replies.row(rows.get(sent++), types, formats);
-    }
-    if (sent < end) {
-      steps.next(() -> sendUpTo(end, count, replies, steps));
-    } else if (sent < rows.size()) {
+  private void sendUpTo(long most, long before, Replies replies, Steps steps) {
+    long count = before + sendFromBatch(most - before, replies);
+    if (sent == rows.size() && rest == null) {
+      complete(count, replies);
+      keep(List.of());
+    } else if (count == most) {
       replies.empty('s');
     } else {
-      complete(count, replies);
-      rows = List.of();
-      rowBytes = 0;
-      sent = 0;
+      steps.next(() -> sendUpTo(most, count, replies, steps));
+      if (sent == rows.size()) {
+        keep(List.of());
+        steps.await(rest.next(), this::nextBatch);
+      }
     }
   }
 
-  private void complete(int count, Replies replies) {
+  private int sendFromBatch(long most, Replies replies) {
+    int first = sent;
+    while (sent < rows.size() && sent - first < most && !replies.isFull()) {
+      replies.row(rows.get(sent++), types, formats);
+    }
+    return sent - first;
+  }
+
+  /** The error is not the one on which drivers run a query again, as they have some of its rows. */
+  private void nextBatch(SqlResult batch) {
+    for (int i = 0; i < types.length; i++) {
+      if (!types[i].holdsAll(batch.rows(), i)) {
+        close();
+        throw new PgError(
+            "42804",
+            "\"%s\" is %s, and a later row has another value; CAST it to one type"
+                .formatted(columns.get(i).name(), types[i]));
+      }
+    }
+    keep(batch.rows());
+    continueWith(rest);
+  }
+
+  private void keep(List<List<Object>> batch) {
+    rows = batch;
+    rowBytes = Budget.weigh(batch);
+    sent = 0;
+  }
+
+  private void complete(long count, Replies replies) {
     switch (tag) {
       case "" -> replies.empty('I');
       case "SELECT" -> replies.complete("SELECT " + count);

@@ -5,6 +5,7 @@ import dev.troupe.aurora.postgres.Portal.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A connection's statements and portals by their names. Only the empty name may be given again. */
 final class Prepared {
@@ -37,6 +38,7 @@ final class Prepared {
     if (!name.isEmpty() && portals.size() >= MAX_PORTALS) {
       throw new PgError("54000", "a transaction has at most " + MAX_PORTALS + " open portals");
     }
+    closePortal(name);
     portals.put(name, portal);
   }
 
@@ -99,10 +101,15 @@ final class Prepared {
   }
 
   void closePortal(String name) {
-    portals.remove(name);
+    Optional.ofNullable(portals.remove(name)).ifPresent(Portal::close);
   }
 
   void closePortals() {
+    stopQueries();
     portals.clear();
+  }
+
+  void stopQueries() {
+    portals.values().forEach(Portal::close);
   }
 }

@@ -43,7 +43,7 @@ final class Queries {
     this.steps = steps;
     this.replies = replies;
     guard = new ScriptGuard(replies);
-    transaction = new Transaction(session, steps, replies, variables);
+    transaction = new Transaction(session, steps, replies, variables, prepared::stopQueries);
     runner = new Runner(session, steps, replies, variables, transaction, prepared, maxLineBytes);
   }
 

@@ -80,10 +80,11 @@ final class Runner {
           if (describe != Describe.NO) {
             portal.describe(replies, describe == Describe.ALWAYS);
           }
+          limitStreaming(portal);
           portal.send(rows, replies, steps);
         });
     if (last) {
-      steps.next(transaction::commitImplicit);
+      steps.next(() -> commitUnlessStreaming(portal));
     }
     if (portal.hasRun()) {
       return;
@@ -100,14 +101,29 @@ final class Runner {
     }
   }
 
+  /** A result that streams may still fail, so its transaction ends behind its rows. */
+  private void commitUnlessStreaming(Portal portal) {
+    if (!portal.isStreaming()) {
+      transaction.commitImplicit();
+    }
+  }
+
+  private void limitStreaming(Portal portal) {
+    if (portal.isStreaming() && variables.timeoutMillis() > 0) {
+      CompletableFuture<Void> sent = new CompletableFuture<>();
+      steps.unlessDone(sent, variables.timeoutMillis(), portal::close);
+      steps.next(() -> sent.complete(null));
+    }
+  }
+
   private void runSql(Portal portal, Command.Sql sql, boolean describing, boolean last) {
     for (int i = sql.statements().size() - 1; i >= 0; i--) {
       String statement = sql.statements().get(i);
       steps.next(
           () ->
-              transaction.execute(
+              transaction.stream(
                   statement,
-                  portal.arguments,
+                  portal,
                   result -> {
                     portal.ran(sql.tag(), result, describing);
                     if (describing && sql.parameters() > 0) {

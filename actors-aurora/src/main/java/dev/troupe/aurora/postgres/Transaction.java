@@ -23,12 +23,18 @@ final class Transaction {
   private final Steps steps;
   private final Replies replies;
   private final Variables variables;
+
+  /** The end of a transaction would wait for a query that still streams. */
+  private final Runnable stopQueries;
+
   private State state = State.IDLE;
 
   /** Null where the session's default counts. */
   private Boolean readOnly;
 
-  Transaction(SqlSession session, Steps steps, Replies replies, Variables variables) {
+  Transaction(
+      SqlSession session, Steps steps, Replies replies, Variables variables, Runnable stopQueries) {
+    this.stopQueries = stopQueries;
     this.session = session;
     this.steps = steps;
     this.replies = replies;
@@ -88,7 +94,21 @@ final class Transaction {
   }
 
   void execute(String sql, List<Object> arguments, Consumer<SqlResult> then) {
-    CompletionStage<SqlResult> call = session.execute(sql, arguments);
+    await(session.execute(sql, arguments), then);
+  }
+
+  /** Hands over the first batch, and leaves the others to the portal. */
+  void stream(String sql, Portal portal, Consumer<SqlResult> then) {
+    await(
+        session.stream(sql, portal.arguments),
+        cursor -> {
+          SqlResult first = cursor.next().toCompletableFuture().join();
+          portal.continueWith(cursor);
+          then.accept(first);
+        });
+  }
+
+  private <T> void await(CompletionStage<T> call, Consumer<T> then) {
     if (variables.timeoutMillis() > 0) {
       steps.unlessDone(call, variables.timeoutMillis(), session::cancel);
     }
@@ -161,6 +181,7 @@ final class Transaction {
 
   void commitImplicit() {
     if (state == State.IMPLICIT) {
+      stopQueries.run();
       call("COMMIT", this::ended);
     }
   }
@@ -175,6 +196,7 @@ final class Transaction {
   }
 
   private void rollBack() {
+    stopQueries.run();
     ended();
     if (isOpen()) {
       // A writer that is gone has rolled back too. But later statements must not join the old one.

@@ -9,9 +9,11 @@ import dev.troupe.kryo.Growing;
  * @param query for the steps of an import or export, only its arguments count
  * @param atWriter whether a replica must turn it away
  * @param earlier what its transaction has read on another node; else null
+ * @param streams whether a large result may go to a {@link Spool}
  */
 @Growing
-record Call(Op op, Query query, Context context, boolean atWriter, ReadSet earlier) {
+record Call(
+    Op op, Query query, Context context, boolean atWriter, ReadSet earlier, boolean streams) {
   enum Op {
     READ(false),
     WRITE(true),
@@ -27,7 +29,11 @@ record Call(Op op, Query query, Context context, boolean atWriter, ReadSet earli
     /** Takes the importer, a position and a piece. */
     IMPORT_PIECE(true),
     /** Takes the importer, whether it may replace tables, and the size. */
-    IMPORT_END(true);
+    IMPORT_END(true),
+    /** Takes the number of a {@link Spool}, which then ends with this session. */
+    ATTACH(false),
+    /** Returns the next batch of that spool, and no result at its end. */
+    FETCH(false);
 
     final boolean writes;
 

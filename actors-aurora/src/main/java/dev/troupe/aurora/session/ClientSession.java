@@ -2,6 +2,7 @@ package dev.troupe.aurora.session;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
@@ -69,6 +70,16 @@ final class ClientSession implements SqlSession {
     List<String> names = List.copyOf(arguments.keySet());
     List<List<Object>> values = List.of(values(names.stream().map(arguments::get).toList()));
     return enqueue(() -> run(sql, names, values).thenApply(results -> results.get(0)));
+  }
+
+  @Override
+  public CompletionStage<SqlCursor> stream(String sql, List<?> arguments) {
+    List<List<Object>> values = List.of(values(arguments));
+    return enqueue(
+        () ->
+            Statement.of(sql).kind() == Kind.READ
+                ? forwarder.stream(checked(new Query(sql, List.of(), values, false)))
+                : run(sql, List.of(), values).thenApply(results -> SqlCursor.of(results.get(0))));
   }
 
   @Override

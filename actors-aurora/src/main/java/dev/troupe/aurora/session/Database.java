@@ -1,6 +1,7 @@
 package dev.troupe.aurora.session;
 
 import dev.troupe.aurora.engine.Engine;
+import dev.troupe.aurora.scratch.ScratchDisk;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
@@ -17,6 +18,7 @@ final class Database {
   final SqlSettings settings;
   final NodeClock clock;
   final Pool readers;
+  final Spools spools;
 
   /** Has one engine, and to hold it is to have the turn to write. */
   final Pool writer;
@@ -31,16 +33,18 @@ final class Database {
   final LongAdder errors = new LongAdder();
   final LongAdder commits = new LongAdder();
 
-  Database(Volume volume, SqlSettings settings, NodeClock clock) {
+  Database(Volume volume, SqlSettings settings, NodeClock clock, ScratchDisk disk, Spools spools) {
+    this.spools = spools;
     this.volume = volume;
     this.settings = settings;
     this.clock = clock;
     readers =
         new Pool(
-            Stream.generate(() -> new Engine(false, settings.read(), 0))
+            Stream.generate(() -> new Engine(false, settings.read(), 0, disk))
                 .limit(settings.readEngines())
                 .toList());
-    writer = new Pool(List.of(new Engine(true, settings.write(), volume.maxTransactionBytes())));
+    writer =
+        new Pool(List.of(new Engine(true, settings.write(), volume.maxTransactionBytes(), disk)));
     groupCommit = new GroupCommit(volume::holdRedo, LONGEST_GATHERING);
     longQueries = new Semaphore(settings.readEngines() - 1);
     sessions = new Semaphore(settings.maxActiveSessions());

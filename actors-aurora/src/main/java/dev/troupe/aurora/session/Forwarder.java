@@ -1,5 +1,6 @@
 package dev.troupe.aurora.session;
 
+import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.engine.Flag;
@@ -12,8 +13,10 @@ import dev.troupe.aurora.session.Router.Target;
 import dev.troupe.net.ResendBackoff;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -27,6 +30,7 @@ final class Forwarder {
   private final boolean readsAtReplica;
   private final AtomicReference<Route> held = new AtomicReference<>();
   private final Pragmas pragmas = new Pragmas();
+  private final Set<ClientCursor> cursors = ConcurrentHashMap.newKeySet();
   private volatile Context context = Context.INITIAL;
   private final AtomicLong call = new AtomicLong();
   private volatile long cancelledCall = -1;
@@ -61,8 +65,37 @@ final class Forwarder {
   }
 
   CompletionStage<Done> send(Op op, Query query, boolean mayCommit) {
+    return deliver(new Delivery(op, query, mayCommit));
+  }
+
+  CompletionStage<SqlCursor> stream(Query query) {
+    Delivery delivery = new Delivery(Op.READ, query, false);
+    delivery.streams = true;
+    return deliver(delivery)
+        .thenCompose(
+            done ->
+                done.spool() == 0
+                    ? CompletableFuture.completedFuture(SqlCursor.of(done.results().get(0)))
+                    : openCursor(delivery.answeredBy, done));
+  }
+
+  private CompletionStage<SqlCursor> openCursor(Target target, Done done) {
+    Route route = router.open(target).orElseThrow(() -> ClientCursor.lost("its node is away"));
+    ClientCursor cursor = new ClientCursor(done.results().get(0), route.link(), cursors::remove);
+    return cursor
+        .attach(done.spool())
+        .thenApply(
+            attached -> {
+              cursors.add(cursor);
+              if (isCancelled()) {
+                cursor.close();
+              }
+              return attached;
+            });
+  }
+
+  private CompletionStage<Done> deliver(Delivery delivery) {
     checkNotFailed();
-    Delivery delivery = new Delivery(op, query, mayCommit);
     current = delivery;
     delivery.attempt();
     return delivery.done;
@@ -83,6 +116,7 @@ final class Forwarder {
         delivery.cancel.run();
       }
     }
+    cursors.forEach(ClientCursor::close);
   }
 
   private boolean isCancelled() {
@@ -90,6 +124,7 @@ final class Forwarder {
   }
 
   void close() {
+    cursors.forEach(ClientCursor::close);
     Route route = held.getAndSet(null);
     if (route != null) {
       route.link().close();
@@ -106,6 +141,8 @@ final class Forwarder {
     private final ResendBackoff backoff = new ResendBackoff();
     private int attempts;
     private ReadSet earlier;
+    boolean streams;
+    Target answeredBy;
     volatile Runnable cancel = () -> {};
 
     Delivery(Op op, Query query, boolean mayCommit) {
@@ -151,7 +188,8 @@ final class Forwarder {
       boolean needsWriter = phase.isHeld() ? phase == Phase.WRITING : atWriter;
       // A mere suspicion of the writer must not cost a transaction, or put a commit in doubt.
       boolean hasStake = needsWriter && (op.writes || phase.isHeld());
-      Call next = new Call(op, query, context.having(router.seen.get()), atWriter, earlier);
+      Call next =
+          new Call(op, query, context.having(router.seen.get()), atWriter, earlier, streams);
       AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
       cancel = () -> stop.get().run(); // set first, because the outcome may begin another attempt
       stop.set(
@@ -183,8 +221,13 @@ final class Forwarder {
     }
 
     private void onAnswer(Route route, Outcome.Answer answer) {
+      answeredBy = route.target();
       if (answer.context().phase().isHeld()) {
         held.set(route);
+      } else if (answer instanceof Done first && first.spool() != 0) {
+        route
+            .link()
+            .close(); // Its session ends after the query, and would keep a borrower waiting.
       } else {
         router.giveBack(route);
       }

@@ -45,7 +45,7 @@ final class Holdings {
     reads = reads == null ? ReadSet.at(snapshot.lsn()) : reads;
     if (call.op() == Call.Op.READ) {
       reads =
-          answer instanceof Done done
+          answer instanceof Done done && done.spool() == 0
               ? reads.plus(call.query(), done.results())
               : reads.forgotten();
     }
@@ -68,7 +68,8 @@ final class Holdings {
 
   /** Appends what its writing transaction has changed to the log. */
   Volume.Commit commit() {
-    return database.groupCommit.commit(database.writer.waiters(), () -> writer.commit(transaction));
+    return database.groupCommit.commit(
+        database.writer.waiters(), () -> writer.commit(database.volume, transaction));
   }
 
   void release() {

@@ -15,17 +15,25 @@ sealed interface Outcome {
     Answer with(Context next);
   }
 
-  /** It has a description only if that was asked for, and then no results. */
+  /**
+   * It has a description only if that was asked for, and then no results.
+   *
+   * @param spool the number of the {@link Spool} with the rest of the result, or 0
+   */
   @Growing
-  record Done(Context context, List<SqlResult> results, SqlDescription description)
+  record Done(Context context, List<SqlResult> results, SqlDescription description, long spool)
       implements Answer {
+    Done(Context context, List<SqlResult> results, SqlDescription description) {
+      this(context, results, description, 0);
+    }
+
     Done(Context context, List<SqlResult> results) {
       this(context, results, null);
     }
 
     @Override
     public Done with(Context next) {
-      return new Done(next, results, description);
+      return new Done(next, results, description, spool);
     }
   }
 

@@ -106,9 +106,12 @@ final class Router {
       return Optional.empty();
     }
     Route known = takeIdle(target);
-    if (known != null) {
-      return Optional.of(known);
-    } else if (isSelf(target.node())) {
+    return known != null ? Optional.of(known) : open(target);
+  }
+
+  /** A new link; empty if the node is away. */
+  Optional<Route> open(Target target) {
+    if (isSelf(target.node())) {
       CompletableFuture<ActorRef<Session.Command>> session = new CompletableFuture<>();
       host.accept(new SqlHost.Spawn(session));
       return Optional.of(new Route(target, new LocalLink(session), 0));

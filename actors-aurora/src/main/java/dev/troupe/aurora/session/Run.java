@@ -8,6 +8,7 @@ import dev.troupe.aurora.engine.Query;
 import dev.troupe.aurora.session.Outcome.Done;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** One call on an engine, and the reasons to stop it. */
 final class Run implements AutoCloseable {
@@ -15,6 +16,9 @@ final class Run implements AutoCloseable {
 
   /** After this time a query counts as long. */
   private static final long SHORT_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** A statement earns time by no more growth than this, so that an endless INSERT ends. */
+  private static final long MOST_COUNTED_GROWTH = 512 << 20;
 
   private static final Query COMMIT = Query.of("COMMIT");
   private static final Query ANY_TABLE =
@@ -28,6 +32,8 @@ final class Run implements AutoCloseable {
   private boolean isLong;
   private boolean displaced;
   private SqlException verdict;
+  private long firstSize = -1;
+  private Context earlyContext;
 
   /** A query that may be displaced stops for a short one, unless it is among the longest. */
   Run(Database database, Engine engine, Job job, boolean mayBeDisplaced) {
@@ -47,9 +53,26 @@ final class Run implements AutoCloseable {
     return new SqlException(Reason.TIME_LIMIT, "other sessions kept it waiting for " + limit);
   }
 
+  /** Lets a large result begin before its query ends. The session will then have this context. */
+  void mayAnswerEarly(Context context) {
+    earlyContext = context;
+  }
+
+  /** A query that has answered cannot begin again, so it must be one of the long ones. */
+  private synchronized Optional<Context> earlyContext() {
+    if (earlyContext != null && !isLong && verdict == null) {
+      isLong = database.longQueries.tryAcquire();
+    }
+    return Optional.ofNullable(isLong ? earlyContext : null);
+  }
+
   Done perform() {
     Call call = job.call;
     Context context = call.context();
+    if (call.streams()) {
+      return new StreamedQuery(database, job, this::earlyContext)
+          .run(sink -> engine.stream(call.query(), context.variables(), this::stop, sink));
+    }
     switch (call.op()) {
       case READ, WRITE -> {
         List<SqlResult> results = query(call.query());
@@ -61,6 +84,7 @@ final class Run implements AutoCloseable {
       }
       case COMMIT -> query(COMMIT);
       case ROLLBACK -> {} // by leaving the engine
+      case ATTACH, FETCH -> throw new IllegalStateException(call.op() + " needs no engine");
       case EXPORT -> {
         return row(engine.file().size(), engine.read(call.number(0), PIECE_BYTES));
       }
@@ -103,7 +127,7 @@ final class Run implements AutoCloseable {
       return verdict;
     }
     long elapsed = database.clock.monotonicNanos() - began;
-    Duration limit = database.settings.statementTimeout();
+    Duration limit = timeLimit();
     if (job.cancelled) {
       verdict = cancelled();
     } else if (elapsed > limit.toNanos()) {
@@ -117,6 +141,13 @@ final class Run implements AutoCloseable {
       verdict = displaced ? cancelled() : null;
     }
     return verdict;
+  }
+
+  private Duration timeLimit() {
+    long size = engine.file().size();
+    firstSize = firstSize < 0 ? size : firstSize;
+    long growth = Math.max(0, Math.min(size - firstSize, MOST_COUNTED_GROWTH));
+    return database.settings.statementTimeout().forBytes(firstSize + growth);
   }
 
   /** Whether it was stopped only to make room, and should begin again. */

@@ -13,6 +13,7 @@ import dev.troupe.aurora.volume.Volume.Snapshot;
 import dev.troupe.aurora.volume.VolumeException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Waiting      -- a write --> Committing, or Writing within a transaction
  * Writing       -- COMMIT --> Committing -- durable --> Idle
  * Reading, Writing -- idle too long --> Failed -- a call --> Idle
+ * Idle          -- ATTACH --> Fetching   the rest of another session's result
  * </pre>
  */
 final class Session extends AbstractBehavior<Session.Command> {
@@ -58,6 +60,7 @@ final class Session extends AbstractBehavior<Session.Command> {
   private final Holdings held;
   private State state;
   private Job job;
+  private Spool lastSpool;
   private long jobArrivedAt;
   private long uncontestedAt;
 
@@ -103,6 +106,8 @@ final class Session extends AbstractBehavior<Session.Command> {
   private Behavior<Command> onStop() {
     if (state instanceof Waiting<?> waiting) {
       waiting.giveUp();
+    } else if (state instanceof Fetching fetching) {
+      fetching.spool.cancel(Run.cancelled());
     }
     held.release();
     if (job != null) {
@@ -143,6 +148,9 @@ final class Session extends AbstractBehavior<Session.Command> {
   private final class Idle extends State {
     @Override
     State serve() {
+      if (job.call.op() == Op.ATTACH) {
+        return attach();
+      }
       held.reads = job.call.earlier();
       return job.call.op().writes ? takeTurn() : takeSnapshot();
     }
@@ -154,12 +162,38 @@ final class Session extends AbstractBehavior<Session.Command> {
     }
   }
 
+  /** It hands calls to a spool, which answers them. */
+  private final class Fetching extends State {
+    private final Spool spool;
+
+    Fetching(Spool spool) {
+      this.spool = spool;
+    }
+
+    @Override
+    State serve() {
+      spool.fetch(job);
+      job = null;
+      return this;
+    }
+
+    @Override
+    State check() {
+      Duration limit = database.settings.idleCursor();
+      if (spool.isIdleFor(limit)) {
+        String time = SqlSettings.named(limit, "idle-cursor");
+        spool.cancel(new SqlException(Reason.TIME_LIMIT, "the result lay unread for " + time));
+      }
+      return this;
+    }
+  }
+
   /** In a transaction, between two of its calls. */
   private abstract class InTransaction extends State {
     @Override
     State check() {
       Duration limit = database.settings.idleTransaction();
-      return lasts(limit)
+      return lasts(limit) && (lastSpool == null || lastSpool.isIdleFor(limit))
           ? new Failed("it was idle for " + SqlSettings.named(limit, "idle-transaction"))
           : this;
     }
@@ -195,7 +229,7 @@ final class Session extends AbstractBehavior<Session.Command> {
     @Override
     State check() {
       Duration limit = database.settings.idleWriter();
-      Duration turn = database.settings.maxTurn();
+      Duration turn = database.settings.maxTurn().forBytes(held.writer.file().changedBytes());
       if (database.writer.waiters() == 0) {
         uncontestedAt = database.clock.monotonicNanos();
         return super.check();
@@ -286,6 +320,15 @@ final class Session extends AbstractBehavior<Session.Command> {
     }
   }
 
+  private State attach() {
+    Optional<Spool> spool = database.spools.claim(job.call.number(0));
+    send(
+        spool.isPresent()
+            ? new Done(job.call.context(), List.of())
+            : job.failure(ClientCursor.lost("its node no longer has it")));
+    return spool.<State>map(Fetching::new).orElse(state);
+  }
+
   private State takeSnapshot() {
     Volume.State role = database.volume.role().state();
     boolean isWriter = role == Volume.State.OPEN || role == Volume.State.READ_ONLY;
@@ -307,6 +350,10 @@ final class Session extends AbstractBehavior<Session.Command> {
   private State read(Engine engine) {
     Call call = job.call;
     Run run = new Run(database, engine, job, true);
+    run.mayAnswerEarly(
+        call.context()
+            .having(held.snapshot.lsn())
+            .in(job.isInTransaction() ? Phase.READING : Phase.NONE));
     Answer answer;
     try (run) {
       engine.moveTo(held.snapshot);
@@ -423,6 +470,7 @@ final class Session extends AbstractBehavior<Session.Command> {
   }
 
   private State end(Answer answer, Phase phase) {
+    lastSpool = null;
     held.release();
     return answer(answer, phase, new Idle());
   }
@@ -444,6 +492,7 @@ final class Session extends AbstractBehavior<Session.Command> {
   private void send(Outcome outcome) {
     Job answered = job;
     job = null;
-    answered.replyTo.accept(outcome);
+    lastSpool = answered.spool == null ? lastSpool : answered.spool;
+    answered.reply(outcome);
   }
 }

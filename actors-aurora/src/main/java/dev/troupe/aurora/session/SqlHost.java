@@ -121,6 +121,7 @@ final class SqlHost extends AbstractBehavior<SqlHost.Command> {
   private Behavior<Command> onTick() {
     database.readers.tick();
     database.writer.tick();
+    database.spools.tick();
     long patience = database.settings.silentAfter().dividedBy(TICK);
     ends.values().removeIf(end -> end.tick(patience));
     peers.links().values().forEach(link -> link.tick().run());
@@ -130,6 +131,7 @@ final class SqlHost extends AbstractBehavior<SqlHost.Command> {
 
   private Behavior<Command> onStop() {
     router.stop();
+    database.spools.cancelOlderThan(Duration.ZERO);
     peers.links().values().forEach(link -> link.lose("this node has stopped").run());
     return this;
   }

@@ -1,14 +1,17 @@
 package dev.troupe.aurora.session;
 
 import dev.troupe.aurora.engine.Engine;
+import dev.troupe.aurora.scratch.ScratchDisk;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.VolumeNode;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
+import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,11 +32,16 @@ public final class SqlNode {
   SqlNode(
       ActorSystem<?> system,
       Volume volume,
+      Path scratch,
       Network network,
       Address self,
       Supplier<List<Address>> reachable) {
     SecureRandom random = new SecureRandom();
-    database = new Database(volume, SqlSettings.of(system.settings().config()), NodeClock.system());
+    NodeClock clock = NodeClock.system();
+    ScratchDisk disk = new ScratchDisk(DiskBudget.of(system), scratch);
+    Spools spools = new Spools(disk, KryoCodec.of(system), clock, random);
+    database =
+        new Database(volume, SqlSettings.of(system.settings().config()), clock, disk, spools);
     Peers peers = new Peers(network, self, KryoCodec.of(system), new ConcurrentHashMap<>());
     Router router = new Router(database, peers, reachable, random);
     router.start(
@@ -50,6 +58,7 @@ public final class SqlNode {
     return new SqlNode(
         system,
         volume,
+        node.folder(ScratchDisk.NAME),
         node.network(),
         node.address(SqlHost.NAME),
         () ->

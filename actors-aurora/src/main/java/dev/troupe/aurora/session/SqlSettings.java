@@ -12,11 +12,12 @@ public record SqlSettings(
     int readEngines,
     Limits read,
     Limits write,
-    Duration statementTimeout,
+    TimeLimit statementTimeout,
     Duration waitTimeout,
     Duration idleTransaction,
     Duration idleWriter,
-    Duration maxTurn,
+    Duration idleCursor,
+    TimeLimit maxTurn,
     Duration silentAfter,
     Duration unavailableAfter,
     Duration replicaReadsAfter,
@@ -26,6 +27,20 @@ public record SqlSettings(
   static final String SECTION = "troupe.aurora.sql";
   static final String DISPATCHER = SECTION + ".dispatcher";
   private static final long MIB = 1 << 20;
+
+  /** A time that may grow with the size of the work. */
+  @InternalApi
+  public record TimeLimit(Duration least, long secondsPerMebibyte) {
+    private static final TimeLimit AUTO = new TimeLimit(Duration.ofSeconds(30), 1);
+
+    static TimeLimit of(CheckedConfig config, String key) {
+      return config.text(key).equals("auto") ? AUTO : new TimeLimit(config.duration(key), 0);
+    }
+
+    Duration forBytes(long bytes) {
+      return least.plusSeconds(secondsPerMebibyte * (bytes / MIB));
+    }
+  }
 
   /**
    * Reads the section from a whole configuration.
@@ -38,11 +53,12 @@ public record SqlSettings(
         config.count("read-engines", 2, 32),
         limits(config, "read-memory"),
         limits(config, "write-memory"),
-        config.duration("statement-timeout"),
+        TimeLimit.of(config, "statement-timeout"),
         config.duration("wait-timeout"),
         config.duration("idle-transaction"),
         config.duration("idle-writer"),
-        config.duration("max-turn"),
+        config.duration("idle-cursor"),
+        TimeLimit.of(config, "max-turn"),
         config.duration("silent-after"),
         config.duration("unavailable-after"),
         config.duration("replica-reads-after"),

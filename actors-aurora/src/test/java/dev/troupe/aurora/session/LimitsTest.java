@@ -97,9 +97,10 @@ class LimitsTest {
         result);
     fails(a.execute("SELECT 1" + ", 1".repeat(2000)), Reason.SQL, "too many columns");
     fails(a.execute("SELECT ?", new byte[65_536]), Reason.TOO_LARGE, "max-statement-bytes");
-    fails(a.execute(large + " ORDER BY -i"), Reason.TOO_LARGE, "32 MiB (troupe.aurora.sql.read-");
+    String wide = "SELECT length(max(''" + ", randomblob(1000000)".repeat(40) + "))";
+    fails(a.execute(wide), Reason.TOO_LARGE, "32 MiB (troupe.aurora.sql.read-");
     run(a, "BEGIN");
-    fails(a.execute("INSERT INTO t " + large), Reason.TOO_LARGE, "16 MiB of pages");
+    fails(a.execute("INSERT INTO t VALUES (randomblob(2000000))"), Reason.TOO_LARGE, result);
     assertThat(a.transaction()).isEqualTo(Transaction.FAILED);
     assertThat(run(b, "INSERT INTO t VALUES (4); SELECT * FROM t")).isEqualTo("[[4]]");
   }

@@ -7,6 +7,7 @@ import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Real sessions and engines on nodes n1, n2 and so on, above a volume and a network in memory. */
 public final class MemoryAurora implements AutoCloseable {
-  final MemoryVolume volume = new MemoryVolume(16 << 20);
+  final MemoryVolume volume;
 
   /** How many copies of a message arrive at a node. */
   volatile BiFunction<String, KryoMessage, Integer> copies = (node, message) -> 1;
@@ -35,6 +36,7 @@ public final class MemoryAurora implements AutoCloseable {
     Config config =
         ConfigFactory.parseString(hocon + "\npekko.actor.provider = local")
             .withFallback(ConfigFactory.load());
+    volume = new MemoryVolume(config.getBytes("troupe.aurora.volume.max-transaction-bytes"));
     List<Address> all =
         IntStream.rangeClosed(1, count)
             .mapToObj(i -> new Address("n" + i, "", 0, SqlHost.NAME))
@@ -48,6 +50,7 @@ public final class MemoryAurora implements AutoCloseable {
           new SqlNode(
               system,
               volume.on(self.node()),
+              Path.of(System.getProperty("java.io.tmpdir")),
               network,
               self,
               () -> all.stream().filter(it -> !it.node().equals(away)).toList()));

@@ -36,6 +36,11 @@ final class MemoryVolume {
   private long redoBytes;
   private boolean holding;
 
+  /** Runs before each mini-transaction that has changes. */
+  volatile Runnable beforeAppend = () -> {};
+
+  volatile Optional<String> noRoom = Optional.empty();
+
   MemoryVolume(long maxTransactionBytes) {
     this.maxTransactionBytes = maxTransactionBytes;
   }
@@ -91,10 +96,15 @@ final class MemoryVolume {
 
   private synchronized Volume.Commit append(View view, List<Change> changes) {
     view.close();
+    if (!changes.isEmpty()) {
+      beforeAppend.run();
+    }
     if (view.began != epoch) {
       throw new VolumeException(Reason.NOT_WRITER, "the writer was fenced");
     } else if (view.lsn != head) {
       throw new VolumeException(Reason.CONFLICT, "two transactions wrote at once");
+    } else if (changes.stream().mapToLong(Change::bytes).sum() > maxTransactionBytes) {
+      throw new VolumeException(Reason.TOO_LARGE, "the mini-transaction is too large");
     }
     head = changes.isEmpty() ? head : ++issued;
     long oldest = pins.isEmpty() ? durable : Math.min(durable, pins.firstKey());
@@ -134,6 +144,11 @@ final class MemoryVolume {
       return closed.get()
           ? failedFuture(new IllegalStateException("the snapshot is closed"))
           : completedFuture(image(page, lsn));
+    }
+
+    @Override
+    public Optional<String> lackOfRoom() {
+      return noRoom;
     }
 
     @Override

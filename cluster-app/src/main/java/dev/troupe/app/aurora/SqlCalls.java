@@ -11,6 +11,7 @@ import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextFiles;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
+import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
@@ -93,7 +94,7 @@ final class SqlCalls implements AutoCloseable {
       for (Tokens tokens = new Tokens(script); tokens.hasStatement(); done++) {
         int start = tokens.start();
         try {
-          call.send(json(call.await(session.execute(tokens.takeStatement()))));
+          run(tokens.takeStatement(), session, call);
         } catch (SqlException e) {
           long line = 1 + script.chars().limit(start).filter(c -> c == '\n').count();
           String where = "statement %s, at line %s: ".formatted(done + 1, line);
@@ -107,6 +108,19 @@ final class SqlCalls implements AutoCloseable {
             "the last transaction has no COMMIT, and was rolled back");
       }
       call.answer(Map.of("statements", done));
+    }
+  }
+
+  /** A client that asks for batches gets a large result in parts, all but the last with "more". */
+  private static void run(String sql, SqlSession session, Call call) throws IOException {
+    if (call.query().get("batches").isEmpty()) {
+      call.send(json(call.await(session.execute(sql))));
+      return;
+    }
+    try (SqlCursor cursor = call.await(session.stream(sql, List.of()))) {
+      while (cursor.hasMore()) {
+        call.send(json(call.await(cursor.next())).put("more", cursor.hasMore()));
+      }
     }
   }
 

@@ -59,6 +59,13 @@ public final class SqlClient {
     service.call(atReplica ? "/sql?replica" : "/sql", script.getBytes(UTF_8), results);
   }
 
+  /** The same for results of any size. A part with {@code more} goes on in the next. */
+  public void stream(String script, boolean atReplica, Consumer<JsonNode> parts)
+      throws IOException {
+    service.call(
+        atReplica ? "/sql?batches&replica" : "/sql?batches", script.getBytes(UTF_8), parts);
+  }
+
   /** The result of a query for the name and type of each table and view. */
   public JsonNode tables() throws IOException {
     List<JsonNode> results = new ArrayList<>();

@@ -19,6 +19,7 @@ public final class SqlText {
   private long statements;
   private long changes;
   private boolean hasPrinted;
+  private long streamedRows;
 
   /** For the results of one script. */
   public SqlText(PrintWriter out, Screen screen) {
@@ -28,6 +29,10 @@ public final class SqlText {
 
   /** Prints a statement's rows, if it has columns. */
   public void print(JsonNode result) {
+    if (streamedRows > 0 || result.path("more").asBoolean()) {
+      printBatch(result);
+      return;
+    }
     changes += result.path("changes").asLong();
     statements++;
     if (!result.path("columns").isEmpty()) {
@@ -35,6 +40,23 @@ public final class SqlText {
     } else if (statements > 1) {
       screen.progress(statements + " statements", statements + " statements");
     }
+  }
+
+  /** Each batch of a large result has its own widths, and only the first one the names. */
+  private void printBatch(JsonNode batch) {
+    String text = lines(batch);
+    if (streamedRows == 0) {
+      paragraph(text);
+    } else {
+      out.print(text.substring(text.indexOf('\n') + 1));
+    }
+    streamedRows += batch.path("rows").size();
+    if (!batch.path("more").asBoolean()) {
+      out.print("(" + rows(streamedRows) + ")\n");
+      streamedRows = 0;
+      statements++;
+    }
+    out.flush();
   }
 
   /** Prints the sum of the changes. */
@@ -53,9 +75,13 @@ public final class SqlText {
 
   /** A statement's rows below the names of their columns. */
   public static String table(JsonNode result) {
+    return lines(result) + "(" + rows(result.path("rows").size()) + ")\n";
+  }
+
+  private static String lines(JsonNode result) {
     List<List<String>> rows = new ArrayList<>(List.of(cells(result.path("columns"))));
     result.path("rows").forEach(row -> rows.add(cells(row)));
-    return TextTable.of(rows) + "(" + rows(rows.size() - 1) + ")\n";
+    return TextTable.of(rows);
   }
 
   private static String rows(long count) {

@@ -76,7 +76,7 @@ final class SqlCommand implements Callable<Integer> {
     Screen screen = screen();
     SqlText results = new SqlText(spec.commandLine().getOut(), screen);
     try {
-      client().execute(text, replica, results::print);
+      client().stream(text, replica, results::print);
     } finally {
       screen.clear();
     }

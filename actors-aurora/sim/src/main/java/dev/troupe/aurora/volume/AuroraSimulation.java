@@ -29,6 +29,7 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
   public static final Duration FAULTS = Duration.ofSeconds(6);
 
   private static final Duration CALLS_EVERY = Duration.ofMillis(20);
+  private static final Duration LARGE_EVERY = Duration.ofMillis(250);
   private static final List<Integer> NODES = List.of(3, 4, 3, 6);
 
   public AuroraSimulation(String replay) {
@@ -49,6 +50,14 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
       ListAppends load = new ListAppends(world);
       world.awaitSettled();
       Cancellable clients = sim.events("load", CALLS_EVERY, load::step);
+      ShadowCommits large = new ShadowCommits(world);
+      Cancellable largeClient =
+          sim.events(
+              "load",
+              LARGE_EVERY,
+              () -> {
+                var unused = large.commit(world.writer(), true);
+              });
       UsualFaults faults = UsualFaults.begin(sim);
       TwoPaths paths = TwoPaths.begin(sim);
       JournalStalls stalls =
@@ -61,12 +70,15 @@ public record AuroraSimulation(String replay, Optional<Consumer<String>> trace)
       Cancellable mishaps = sim.events("mishap", Duration.ofMillis(700), new Mishaps(world));
       sim.runFor(FAULTS);
       clients.cancel();
+      largeClient.cancel();
       mishaps.cancel();
       faults.stop();
       paths.stop();
       stalls.stop();
       withoutFaults(world, load);
       load.judge();
+      expect(world, large.commit(world.writer(), false));
+      large.judge();
       return CountedReport.of(sim, load.calls, load.answered, "load"::equals, world.counts());
     }
   }

@@ -31,6 +31,7 @@ class AuroraSimulationTest {
                 "gossiped records",
                 "repaired pages",
                 "damaged pages",
+                "large commits that were interrupted",
                 "calls that ended with NO_QUORUM",
                 "calls that ended with UNKNOWN_OUTCOME"))
         .allMatch(part -> all.of(part) > 0);
