@@ -137,9 +137,10 @@
     <google-java-format.version>1.28.0</google-java-format.version> <!-- the last that formats on Java 17 -->
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <error-prone.version>2.42.0</error-prone.version> <!-- mistakes that javac lets pass; the last that runs on Java 17 -->
+    <plexus-errorprone.version>2.15.0</plexus-errorprone.version> <!-- runs it inside the compiler plugin; the last that Maven 3.8 loads -->
     <properties-plugin.version>1.3.1</properties-plugin.version> <!-- reads the lists of old files that are not linted -->
     <!-- The execution lint passes these two to the compiler. -Dlint.skip leaves that execution out. -->
-    <checked.errors>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF</checked.errors>
+    <checked.errors>-Xep:ArrayRecordComponent:OFF</checked.errors>
     <checked.warnings>-Werror</checked.warnings>
     <!-- A module's tests have two minutes on two cores, those of the whole company four. What hangs
          is stopped after so many seconds, on slower machines too; 0: never. -->
@@ -811,6 +812,7 @@
               </goals>
               <configuration>
                 <skip>${lint.skip}</skip>
+                <compilerId>javac-with-errorprone</compilerId>
                 <compileSourceRoots>
                   <root>${project.build.sourceDirectory}</root>
                   <root>${project.build.testSourceDirectory}</root>
@@ -825,13 +827,6 @@
                   <arg>${checked.errors}</arg>
                   <arg>${checked.warnings}</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${error-prone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
               </configuration>
             </execution>
           </executions>
@@ -977,6 +972,37 @@
   </build>
 
   <profiles>
+    <!-- As a part of the compiler plugin, Error Prone is loaded and warmed up once for all modules.
+         On a processor path it would be for each of them. -->
+    <profile>
+      <id>error-prone</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <dependencies>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                  <version>${plexus-errorprone.version}</version>
+                </dependency>
+              </dependencies>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- -Dquick makes the jars alone: no tests, linters, Javadoc, archive or Debian package. -->
     <profile>
       <id>quick</id>
