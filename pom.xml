@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Troupe</name>
-  <description>The classics of distributed systems, played by typed actors</description>
+  <description>The classics of distributed systems, built on typed actors</description>
 
   <licenses>
     <license>
@@ -138,11 +138,12 @@
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <error-prone.version>2.42.0</error-prone.version> <!-- mistakes that javac lets pass; the last that runs on Java 17 -->
     <plexus-errorprone.version>2.15.0</plexus-errorprone.version> <!-- runs it inside the compiler plugin; the last that Maven 3.8 loads -->
+    <git-commit-id-plugin.version>9.0.2</git-commit-id-plugin.version> <!-- records the commit of a build -->
     <properties-plugin.version>1.3.1</properties-plugin.version> <!-- reads the lists of old files that are not linted -->
     <!-- The execution lint passes these two to the compiler. -Dlint.skip leaves that execution out. -->
     <checked.errors>-Xep:ArrayRecordComponent:OFF</checked.errors>
     <checked.warnings>-Werror</checked.warnings>
-    <!-- A module's tests have two minutes on two cores, those of the whole company four. What hangs
+    <!-- A module's tests have two minutes on two cores, those of real processes four. What hangs
          is stopped after so many seconds, on slower machines too; 0: never. -->
     <test.limit-seconds>1200</test.limit-seconds>
     <!-- Tests that do not fit into these budgets run in the profile soak. They say @Tag("soak"), or

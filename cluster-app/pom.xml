@@ -261,4 +261,48 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The commit for BuildInfo. Only in a clone: in a linked worktree, or in sources that were
+         unpacked inside another repository, the plugin would take a wrong commit. -->
+    <profile>
+      <id>commit</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../.git/logs/HEAD</exists> <!-- absent before the first commit -->
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.github.git-commit-id</groupId>
+            <artifactId>git-commit-id-maven-plugin</artifactId>
+            <version>${git-commit-id-plugin.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>revision</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <dotGitDirectory>${project.basedir}/../.git</dotGitDirectory>
+              <failOnNoGitDirectory>false</failOnNoGitDirectory>
+              <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+              <generateGitPropertiesFile>true</generateGitPropertiesFile>
+              <generateGitPropertiesFilename>${project.build.outputDirectory}/dev/troupe/app/ops/git.properties</generateGitPropertiesFilename>
+              <!-- Nothing of the machine or the time of the build, which stays reproducible. -->
+              <includeOnlyProperties>
+                <property>git.commit.id.abbrev</property>
+                <property>git.commit.time</property>
+              </includeOnlyProperties>
+              <abbrevLength>8</abbrevLength>
+              <dateFormat>yyyy-MM-dd</dateFormat>
+              <dateFormatTimeZone>UTC</dateFormatTimeZone>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

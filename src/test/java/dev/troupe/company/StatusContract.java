@@ -26,6 +26,7 @@ final class StatusContract {
     assertNode(node);
     assertThat(node.path("pid").isIntegralNumber()).as("pid of %s", node).isTrue();
     assertThat(node.path("reachable").booleanValue()).as("reachable of %s", node).isTrue();
+    assertThat(node.at("/build/format").isInt()).as("format of %s", node).isTrue();
     assertThat(node.path("groups")).isNotEmpty().allSatisfy(StatusContract::assertMember);
     assertThat(node.path("services")).isNotEmpty().allSatisfy(StatusContract::assertService);
   }
@@ -40,7 +41,8 @@ final class StatusContract {
   }
 
   private static void assertNode(JsonNode node) {
-    assertKeys(node, "name", "pid", "data", "ports", "reachable", "groups", "services", "disks");
+    assertKeys(node, "name", "pid", "data", "ports", "reachable", "groups", "services", "disks", "build");
+    assertKeys(node.path("build"), "commit", "date", "format");
     assertThat(node.path("name").isTextual()).as("name of %s", node).isTrue();
     assertThat(node.path("data").isTextual()).as("data of %s", node).isTrue();
     assertThat(node.path("reachable").isBoolean()).as("reachable of %s", node).isTrue();

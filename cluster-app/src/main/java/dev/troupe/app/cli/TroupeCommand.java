@@ -98,6 +98,7 @@ public final class TroupeCommand extends RootCommand implements Runnable {
     return root.setCaseInsensitiveEnumValuesAllowed(true)
         // A key or value such as @home is what it says, not the name of a file with arguments.
         .setExpandAtFiles(false)
+        .setExecutionStrategy(Version::executeAndAddBuild)
         .setExecutionExceptionHandler(TroupeCommand::onFailure);
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
+import dev.troupe.app.ops.BuildInfo;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.VoterFolder;
@@ -35,6 +36,7 @@ final class StatusJson {
     Config config = node.system().settings().config();
     json.put("config", config.hasPath(FILE) ? config.getString(FILE) : null);
     json.set("ports", Place.portsJson(settings.ports()));
+    json.set("build", BuildInfo.current().json());
     json.put("ready", status.ready());
     json.put("generation", node.generation());
     json.put("votes", settings.votes());

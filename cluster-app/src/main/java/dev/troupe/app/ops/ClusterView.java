@@ -216,6 +216,7 @@ public final class ClusterView {
     node.groups().forEach(member -> list.add(memberJson(member)));
     json.set("services", node.services());
     json.set("disks", node.disks());
+    json.set("build", node.build().json());
     return json;
   }
 

@@ -109,6 +109,11 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     return groups;
   }
 
+  /** Its build; unknown if it does not answer, or is of an earlier release. */
+  BuildInfo build() {
+    return BuildInfo.ofJson(status.orElse(MissingNode.getInstance()).path("build"));
+  }
+
   /** Its file systems; none if it does not answer, or is of an earlier release. */
   JsonNode disks() {
     return status.map(json -> json.get("disks")).orElseGet(JsonNodeFactory.instance::arrayNode);

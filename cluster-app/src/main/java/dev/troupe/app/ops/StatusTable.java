@@ -25,7 +25,7 @@ public final class StatusTable {
 
   /**
    * A heading, and one line for each member of a group; one for a node that has none. Below it how
-   * each node's services stand and who uses its disks, where nodes tell of any.
+   * each node's services stand and who uses its disks, where nodes tell of any, and its build.
    */
   public static String of(ClusterView view) {
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
@@ -37,10 +37,19 @@ public final class StatusTable {
       }
       members.forEach(member -> rows.add(row(node, memberCells(view, member))));
     }
-    return Stream.of(rows, services(view), disks(view))
+    return Stream.of(rows, services(view), disks(view), builds(view))
         .filter(table -> !table.isEmpty())
         .map(TextTable::of)
         .collect(Collectors.joining("\n"));
+  }
+
+  private static List<List<String>> builds(ClusterView view) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of("NODE", "BUILD", "DATE", "FORMAT"));
+    for (NodeView node : view.nodes()) {
+      rows.add(Stream.concat(Stream.of(node.place().name()), node.build().cells().stream()).toList());
+    }
+    return rows;
   }
 
   private static List<List<String>> disks(ClusterView view) {

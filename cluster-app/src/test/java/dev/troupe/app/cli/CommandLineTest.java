@@ -214,6 +214,7 @@ class CommandLineTest {
     assertThat(run("--version")).isEqualTo(ExitCode.OK);
     // Tests run from a folder of classes; the jar's manifest has the version.
     assertThat(out.toString().trim()).isEqualTo("troupe (not from a jar)");
+    assertThat(err.toString().trim()).matches("commit \\w+, date [-\\w]+, format \\d+");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.BuildInfo;
 import dev.troupe.app.ops.Place;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.Key;
@@ -101,6 +102,8 @@ class PageInBrowserTest {
   private void clusterAndEmptyViews() throws IOException {
     open(0, "");
     browser.awaitText("served by n1", "all is well", "2 of 2", "no vote", "free", "Leaders");
+    BuildInfo build = BuildInfo.current();
+    browser.awaitText(build.commit().orElse("unknown"), "format " + build.format().orElseThrow());
     check("cluster");
     browser.follow("w1");
     browser.awaitText("served by w1", "all is well");

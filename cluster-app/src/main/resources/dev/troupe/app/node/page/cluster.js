@@ -70,6 +70,11 @@ function disk(node, { folder, totalBytes, freeBytes, systems }) {
   ];
 }
 
+function build({ commit, date, format } = {}) {
+  return [commit ?? 'unknown',
+    [date, format && `format ${format}`].filter(Boolean).map(it => h('small', { class: 'detail' }, it))].flat();
+}
+
 function row(node, here) {
   // An HTTP port is on its machine's loopback, so a link reaches only this machine's nodes.
   const near = answers(node) && node.host === here?.host && node !== here
@@ -84,6 +89,7 @@ function row(node, here) {
     separated(services(node).map(([service, it]) => badge(service, tone(it))), ' '),
     room(node.services?.gfs),
     room(node.services?.frangipani),
+    build(node.build),
   ];
 }
 
@@ -104,7 +110,7 @@ export default async function (query, read) {
         wrong.length > MOST_PROBLEMS && '\n…'),
       summary(nodes),
       section('Nodes',
-        table(['Node', 'State', 'Services', 'Room for GFS', 'Room for Frangipani'],
+        table(['Node', 'State', 'Services', 'Room for GFS', 'Room for Frangipani', 'Build'],
           nodes.filter(node => shown.has(node)).map(node => row(node, here))),
         nodes.length > shown.size && note(`${shown.size} of ${number(nodes.length)} nodes are shown: `
           + 'first those with a problem, then the voters.')),

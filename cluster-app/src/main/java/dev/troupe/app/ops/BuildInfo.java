@@ -1,0 +1,82 @@
+package dev.troupe.app.ops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Identifies a build of Troupe, since all releases have the same Maven version.
+ *
+ * @param commit abbreviated; empty if it was not built in a Git clone
+ * @param date the commit's day in UTC, so that builds are reproducible
+ * @param format the version of stored data and messages; empty if a node does not report it
+ */
+@InternalApi
+public record BuildInfo(Optional<String> commit, Optional<String> date, Optional<Integer> format) {
+
+  /** Rises with each release that writes what the last cannot read; see the upgrade page. */
+  static final int FORMAT = 4;
+
+  private static final String UNKNOWN = "unknown";
+  private static final BuildInfo CURRENT = load();
+
+  /** The running program's build. */
+  public static BuildInfo current() {
+    return CURRENT;
+  }
+
+  private static BuildInfo load() {
+    Properties git = new Properties();
+    try (InputStream in = BuildInfo.class.getResourceAsStream("git.properties")) {
+      if (in != null) {
+        git.load(in);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return ofGit(git);
+  }
+
+  static BuildInfo ofGit(Properties git) {
+    return new BuildInfo(
+        matching(git.getProperty("git.commit.id.abbrev"), "[0-9a-f]+"),
+        matching(git.getProperty("git.commit.time"), "\\d{4}-\\d\\d-\\d\\d"),
+        Optional.of(FORMAT));
+  }
+
+  private static Optional<String> matching(String value, String pattern) {
+    return Optional.ofNullable(value).filter(it -> it.matches(pattern));
+  }
+
+  static BuildInfo ofJson(JsonNode build) {
+    return new BuildInfo(
+        Optional.ofNullable(build.path("commit").textValue()),
+        Optional.ofNullable(build.path("date").textValue()),
+        Optional.of(build.path("format")).filter(JsonNode::isInt).map(JsonNode::intValue));
+  }
+
+  /** The field {@code build} of a node's status, with null for each unknown value. */
+  public JsonNode json() {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("commit", commit.orElse(null))
+        .put("date", date.orElse(null))
+        .put("format", format.orElse(null));
+  }
+
+  /** One line for people. */
+  public String text() {
+    return "commit %s, date %s, format %s".formatted(cells().toArray());
+  }
+
+  List<String> cells() {
+    return List.of(
+        commit.orElse(UNKNOWN), date.orElse(UNKNOWN), format.map(String::valueOf).orElse(UNKNOWN));
+  }
+}

@@ -1,0 +1,40 @@
+package dev.troupe.app.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+
+class BuildInfoTest {
+
+  private static BuildInfo built(String commit, String date) {
+    Properties git = new Properties();
+    git.setProperty("git.commit.id.abbrev", commit);
+    git.setProperty("git.commit.time", date);
+    return BuildInfo.ofGit(git);
+  }
+
+  @Test
+  void namesTheCommitAndItsDate() {
+    BuildInfo build = built("0123abcd", "2026-03-04");
+    assertThat(build.text())
+        .isEqualTo("commit 0123abcd, date 2026-03-04, format " + BuildInfo.FORMAT);
+    assertThat(BuildInfo.ofJson(build.json())).isEqualTo(build);
+  }
+
+  @Test
+  void withoutGitOnlyTheFormatIsKnown() {
+    BuildInfo build = BuildInfo.ofGit(new Properties());
+    assertThat(build.text()).isEqualTo("commit unknown, date unknown, format " + BuildInfo.FORMAT);
+    assertThat(BuildInfo.ofJson(build.json())).isEqualTo(build);
+    assertThat(built("${git.commit.id.abbrev}", "")).isEqualTo(build);
+  }
+
+  @Test
+  void theUpgradePageNamesTheFormat() {
+    assertThat(Path.of("../docs/operate/upgrade.md"))
+        .content()
+        .contains("This version has format " + BuildInfo.FORMAT + ".");
+  }
+}
