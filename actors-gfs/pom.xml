@@ -10,7 +10,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>actors-gfs</artifactId>
-  <description>The Google File System, played by typed actors</description>
+  <description>The Google File System, built on typed actors</description>
 
   <dependencies>
     <dependency>

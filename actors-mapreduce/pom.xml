@@ -10,7 +10,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>actors-mapreduce</artifactId>
-  <description>MapReduce over GFS, played by typed actors</description>
+  <description>MapReduce over GFS, built on typed actors</description>
 
   <dependencies>
     <dependency>

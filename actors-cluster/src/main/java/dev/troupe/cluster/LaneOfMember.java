@@ -41,7 +41,7 @@ final class LaneOfMember {
     Optional<LaneSettings.Tls> tls = ownTls(config).or(() -> tlsOfRemoting(config));
     if (tls.isEmpty() && config.getStringList(ALLOWED).isEmpty() && !isLoopback(bindHost)) {
       throw new ConfigException.Generic(
-          ("the data lane listens at %s, so it needs PEM files in %stls, or the members' networks,"
+          ("the data port listens at %s, so it needs PEM files in %stls, or the members' networks,"
                   + " such as %s = [\"10.0.0.0/8\"]")
               .formatted(bindHost, LANE, ALLOWED));
     }

@@ -33,7 +33,7 @@ final class FourMachines implements Callable<Integer> {
 
   @Parameters(
       arity = "0..*",
-      paramLabel = "PLAY",
+      paramLabel = "SCENARIO",
       description = "Any of ${COMPLETION-CANDIDATES}; by default all.")
   private Set<Play> plays = EnumSet.allOf(Play.class);
 

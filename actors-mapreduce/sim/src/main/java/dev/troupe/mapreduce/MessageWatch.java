@@ -161,7 +161,7 @@ final class MessageWatch {
         .with("coordinators recovered", recovered)
         .with("fetches repeated", readAgain)
         .with("outputs missed", missing)
-        .with("attempts in the format of fd3f04f6", oldFormat)
+        .with("attempts in the old format", oldFormat)
         .with("fetches while map tasks run", early)
         .with("outputs read in place", inPlace)
         .with("outputs offered for links", linked)

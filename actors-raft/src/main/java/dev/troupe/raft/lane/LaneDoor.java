@@ -93,7 +93,7 @@ final class LaneDoor {
 
   private void welcome(Channel channel) {
     if (open.size() >= MOST_CONNECTIONS) {
-      LOG.warn("{} takes no more lanes than {}", self, MOST_CONNECTIONS);
+      LOG.warn("{} takes no more direct connections than {}", self, MOST_CONNECTIONS);
       channel.close();
       return;
     }
@@ -183,7 +183,7 @@ final class LaneDoor {
 
     private void refuse(ChannelHandlerContext context, String why) {
       if (!refused) {
-        LOG.warn("{} closes a lane from {}: {}", self, context.channel().remoteAddress(), why);
+        LOG.warn("{} closes a direct connection from {}: {}", self, context.channel().remoteAddress(), why);
       }
       refused = true;
       context.close();

@@ -93,7 +93,7 @@ final class LanePeer {
     InetSocketAddress found = new InetSocketAddress(host, port);
     resolving.set(false);
     if (found.isUnresolved()) {
-      LOG.debug("no lane from {} to {}: unknown host {}", self, peer, host);
+      LOG.debug("no direct connection from {} to {}: unknown host {}", self, peer, host);
     } else {
       node.loop().execute(() -> connect(found));
     }
@@ -138,7 +138,7 @@ final class LanePeer {
             done -> {
               if (!done.isSuccess()) {
                 connecting = false;
-                LOG.debug("no lane from {} to {}: {}", self, peer, done.cause().toString());
+                LOG.debug("no direct connection from {} to {}: {}", self, peer, done.cause().toString());
               }
             });
   }
@@ -172,7 +172,7 @@ final class LanePeer {
       Optional<Throwable> objection =
           settings.tls().flatMap(tls -> tls.objection(context.channel(), host));
       if (objection.isPresent()) {
-        LOG.warn("{} refuses the lane to {}: {}", self, peer, objection.get().toString());
+        LOG.warn("{} refuses the direct connection to {}: {}", self, peer, objection.get().toString());
         context.close();
         return;
       }
@@ -188,7 +188,7 @@ final class LanePeer {
       connecting = false;
       up = context.channel();
       context.pipeline().addFirst(signs);
-      LOG.info("lane from {} to {} at {}", self, peer, context.channel().remoteAddress());
+      LOG.info("direct connection from {} to {} at {}", self, peer, context.channel().remoteAddress());
     }
 
     @Override
@@ -197,13 +197,13 @@ final class LanePeer {
       connecting = false;
       if (up == context.channel()) {
         up = null;
-        LOG.info("the lane from {} to {} has ended", self, peer);
+        LOG.info("the direct connection from {} to {} has ended", self, peer);
       }
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.debug("the lane from {} to {} fails", self, peer, cause);
+      LOG.debug("the direct connection from {} to {} fails", self, peer, cause);
       context.close();
     }
   }

@@ -29,7 +29,7 @@ final class ClusterOptions {
       scope = ScopeType.INHERIT,
       paramLabel = "N",
       description =
-          "Node i listens at N + 10 i for Redis; HTTP, cluster and data lane follow "
+          "Node i listens at N + 10 i for Redis; the HTTP, cluster and data ports follow "
               + "(default: the folder's last value, at first 7400). If the folder has no cluster, "
               + "the command looks for nodes at these ports.")
   private Integer basePort;

@@ -24,13 +24,13 @@ final class SimOptions {
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      description = "How many runs to play (default: " + USUAL_SEEDS + ").")
+      description = "How many seeds to run (default: " + USUAL_SEEDS + ").")
   private Long count;
 
   @Option(names = "--from-seed", paramLabel = "S", description = "The first seed (default: 1).")
   private Long from;
 
-  @Option(names = "--seed", paramLabel = "S", description = "Play the run of this seed alone.")
+  @Option(names = "--seed", paramLabel = "S", description = "Run only this seed.")
   private Long only;
 
   @Option(

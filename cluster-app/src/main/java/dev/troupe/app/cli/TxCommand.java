@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
       "Lists and resolves transactions that are in doubt.",
       "It also lists and dismisses heuristic outcomes.",
       "A SITE is a group of the store, such as kv2. An application's coordinator or "
-          + "participant is NAME@HOST:PORT of its data lane. For a replicated site, add each "
+          + "participant is NAME@HOST:PORT of its data port. For a replicated site, add each "
           + "further HOST:PORT after a comma."
     },
     synopsisSubcommandLabel = "COMMAND")
@@ -86,7 +86,7 @@ final class TxCommand implements Runnable {
       scope = ScopeType.INHERIT,
       arity = "3",
       paramLabel = "PEM",
-      description = "Certificate, key and authority, if the application's lane has TLS.")
+      description = "Certificate, key and authority, if the application's data port has TLS.")
   private List<Path> tls;
 
   @Override

@@ -71,7 +71,7 @@ final class MemberAddition {
   private CompletionStage<Outcome> withoutTheStore(String name) {
     String remark =
         name
-            + " does not play the store, and serves without a vote in its group. It gets the votes"
+            + " does not have the role store, and serves without a vote in its group. It gets the votes"
             + " of its other roles once the other nodes have started with it in their `members`";
     return raft.status(ASK_LIMIT)
         .thenApply(

@@ -19,6 +19,7 @@ public final class InputNotes {
   private static final String PREFIX = "job.noted.";
   private static final String EMPTY = "input without files: ";
 
+  /** Journals and older nodes have this name, so it cannot change. */
   private static final String FORMER = "run by the rules of fd3f04f6";
 
   /** Any further inputs without files are counted together. */
