@@ -41,7 +41,8 @@ final class StatusContract {
   }
 
   private static void assertNode(JsonNode node) {
-    assertKeys(node, "name", "pid", "data", "ports", "reachable", "groups", "services", "disks", "build");
+    assertKeys(
+        node, "name", "pid", "data", "ports", "reachable", "groups", "services", "disks", "build");
     assertKeys(node.path("build"), "commit", "date", "format");
     assertThat(node.path("name").isTextual()).as("name of %s", node).isTrue();
     assertThat(node.path("data").isTextual()).as("data of %s", node).isTrue();

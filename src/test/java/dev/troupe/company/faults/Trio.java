@@ -120,7 +120,8 @@ public final class Trio implements AutoCloseable {
   private boolean hasLane(int i) {
     try (Stream<String> lines = Files.lines(logFile(i))) {
       // Older releases log the second.
-      return lines.anyMatch(line -> line.contains("direct connection from ") || line.contains("lane from "));
+      return lines.anyMatch(
+          line -> line.contains("direct connection from ") || line.contains("lane from "));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

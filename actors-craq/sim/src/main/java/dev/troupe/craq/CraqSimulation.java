@@ -19,6 +19,9 @@ import org.apache.pekko.annotation.InternalApi;
  * its disk. Multiples of 3 flush all keys once, multiples of 4 read only at the tails, and
  * multiples of 5 have chains of two.
  *
+ * <p>The history must be linearizable, and no actor may fail unless its disk does. After the faults
+ * the chains become whole, all copies are equal, and only members keep items.
+ *
  * @param replay as {@link SimSettings#withReplayHint} takes it
  */
 @InternalApi

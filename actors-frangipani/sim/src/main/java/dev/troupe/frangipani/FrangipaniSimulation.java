@@ -21,6 +21,10 @@ import org.apache.pekko.actor.Cancellable;
  * Plays whole runs, each decided by a seed. All have the {@link AimedFaults}; odd seeds have the
  * nemesis too, under which the users get less done.
  *
+ * <p>No dirty block may outlive its lock, a log has one writer, and no block's version goes back. A
+ * lease ends only by time or by an unmount. No size runs ahead of its bytes, and no damaged block
+ * replaces a good one. A dead workstation's unsynced change happens wholly or not at all.
+ *
  * @param replay as {@link SimSettings#withReplayHint} takes it
  */
 public record FrangipaniSimulation(String replay, Optional<Consumer<String>> trace)

@@ -49,6 +49,9 @@ import org.objectweb.asm.tree.TypeInsnNode;
  *
  * <p>Only code that is sure to run refuses a job. Code behind a condition gives a warning, because
  * the job may never reach it.
+ *
+ * <p>A class counts as the author's if its package begins with the same two names as that of a
+ * mapper, reducer or partitioner.
  */
 final class LibraryCheck {
 

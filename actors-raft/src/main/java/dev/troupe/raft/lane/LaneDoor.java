@@ -183,7 +183,11 @@ final class LaneDoor {
 
     private void refuse(ChannelHandlerContext context, String why) {
       if (!refused) {
-        LOG.warn("{} closes a direct connection from {}: {}", self, context.channel().remoteAddress(), why);
+        LOG.warn(
+            "{} closes a direct connection from {}: {}",
+            self,
+            context.channel().remoteAddress(),
+            why);
       }
       refused = true;
       context.close();

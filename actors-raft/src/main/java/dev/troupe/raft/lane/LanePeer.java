@@ -138,7 +138,8 @@ final class LanePeer {
             done -> {
               if (!done.isSuccess()) {
                 connecting = false;
-                LOG.debug("no direct connection from {} to {}: {}", self, peer, done.cause().toString());
+                LOG.debug(
+                    "no direct connection from {} to {}: {}", self, peer, done.cause().toString());
               }
             });
   }
@@ -172,7 +173,8 @@ final class LanePeer {
       Optional<Throwable> objection =
           settings.tls().flatMap(tls -> tls.objection(context.channel(), host));
       if (objection.isPresent()) {
-        LOG.warn("{} refuses the direct connection to {}: {}", self, peer, objection.get().toString());
+        LOG.warn(
+            "{} refuses the direct connection to {}: {}", self, peer, objection.get().toString());
         context.close();
         return;
       }
@@ -188,7 +190,8 @@ final class LanePeer {
       connecting = false;
       up = context.channel();
       context.pipeline().addFirst(signs);
-      LOG.info("direct connection from {} to {} at {}", self, peer, context.channel().remoteAddress());
+      LOG.info(
+          "direct connection from {} to {} at {}", self, peer, context.channel().remoteAddress());
     }
 
     @Override

@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  * Plays whole runs, each decided by a seed: the real servers and state machines over real Raft, and
  * clients that act as ZooKeeper's own, while things go wrong. Then it is quiet: each client must be
  * served, and when all have gone, nothing of them may be left.
+ *
+ * <p>Each member must have the model's tree at each zxid, an independent search must find three
+ * znodes linearizable, and the lock has one holder at a time, with rising tokens.
  */
 public final class ZooKeeperSimulation implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. */

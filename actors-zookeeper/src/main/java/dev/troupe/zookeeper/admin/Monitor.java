@@ -12,7 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The values of {@code mntr}, by ZooKeeper's keys without {@code zk_}. */
+/**
+ * The values of {@code mntr}, by ZooKeeper's keys without {@code zk_}.
+ *
+ * <p>Troupe adds the tree's heap and its limit ({@code tree_bytes}, {@code max_tree_bytes}), and
+ * the writes beyond a soft quota ({@code soft_quota_exceeded_count}).
+ */
 final class Monitor {
   /** Twice Raft's longest election timeout by default. */
   private static final Duration SILENT = Duration.ofSeconds(2);

@@ -293,7 +293,12 @@ public record NodeSettings(
       throw new ConfigException.BadValue(
           config.getValue(key).origin(),
           key,
-          "must be auto or one of " + nodes + ", which have the role " + role + ", but is " + chosen);
+          "must be auto or one of "
+              + nodes
+              + ", which have the role "
+              + role
+              + ", but is "
+              + chosen);
     }
     return chosen;
   }

@@ -9,6 +9,9 @@ import org.apache.pekko.annotation.InternalApi;
  * A tab of the node's page. The browser runs {@code page/NAME.js}, a resource beside the class
  * {@code owner}. That script shows what {@link Data} answers at {@code /page/NAME/KEY}.
  *
+ * <p>The script's default export is an async function of {@code (query, read)} that returns a
+ * {@code title} and a {@code body}. The frame calls it every two seconds, and shows its errors.
+ *
  * @param name lower-case letters
  * @param title the tab's text
  * @param owner null for a {@link #link}

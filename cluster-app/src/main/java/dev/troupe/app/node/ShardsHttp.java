@@ -19,7 +19,8 @@ record ShardsHttp(ActorSystem<?> system) {
   CompletionStage<HttpResponse> carryOut(JsonNode wish) {
     StoreNode store =
         StoreNode.ifStarted(system)
-            .orElseThrow(() -> new IllegalArgumentException("this node does not have the role store"));
+            .orElseThrow(
+                () -> new IllegalArgumentException("this node does not have the role store"));
     return answer(store, wish)
         .thenApply(answer -> MembersHttp.json(StatusCodes.OK, Json.MAPPER.valueToTree(answer)))
         .exceptionally(ShardsHttp::failed);

@@ -47,7 +47,8 @@ public final class StatusTable {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NODE", "BUILD", "DATE", "FORMAT"));
     for (NodeView node : view.nodes()) {
-      rows.add(Stream.concat(Stream.of(node.place().name()), node.build().cells().stream()).toList());
+      rows.add(
+          Stream.concat(Stream.of(node.place().name()), node.build().cells().stream()).toList());
     }
     return rows;
   }

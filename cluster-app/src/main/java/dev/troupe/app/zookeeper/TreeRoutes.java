@@ -33,6 +33,10 @@ import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 /**
  * One znode at the node's HTTP port, as JSON or as a {@link TreePage}. docs/operate/zookeeper.md
  * has the fields.
+ *
+ * <p>The status is 400 for a bad path or offset, 401 for a bad password, 404 for a missing znode or
+ * role, and 414 for an address over 2,048 characters. 403 means that the ACL hides the znode, or
+ * that another site's page sent the request.
  */
 public final class TreeRoutes implements NodeService.Route {
   static final String PAGE = "/tree";

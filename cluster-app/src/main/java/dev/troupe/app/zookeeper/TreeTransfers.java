@@ -22,7 +22,12 @@ import org.apache.pekko.stream.javadsl.StreamConverters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Backups and restores over HTTP. They block, so they have a thread, and take turns. */
+/**
+ * Backups and restores over HTTP. They block, so they have a thread, and take turns.
+ *
+ * <p>A transfer has no size limit, and ends when its client is silent for a minute. Status 401
+ * means that the caller is no super-user, and 429 that another transfer is running.
+ */
 final class TreeTransfers implements AutoCloseable {
   static final String SNAPSHOT = "snapshot";
   static final String RESTORE = "restore";

@@ -190,7 +190,11 @@ class ClusterViewTest {
   @Test
   void eachNodeShowsItsOwnBuildAndAnOlderOneUnknown() throws Exception {
     String build = "{\"commit\":\"0123abcd\",\"date\":\"2026-03-04\",\"format\":7}";
-    NodeView newer = with(node(1, "leader", 3, "\"n1\"", 17, 17), "\"ready\"", "\"build\":" + build + ",\"ready\"");
+    NodeView newer =
+        with(
+            node(1, "leader", 3, "\"n1\"", 17, 17),
+            "\"ready\"",
+            "\"build\":" + build + ",\"ready\"");
     ClusterView view = new ClusterView(List.of(newer, node(2, "follower", 3, "\"n1\"", 17, 17)));
     assertThat(view.json().at("/nodes/0/build")).hasToString(build);
     assertThat(StatusTable.of(view))

@@ -18,6 +18,10 @@ import org.apache.pekko.persistence.PersistentRepr;
  *
  * <p>Pekko 1.7 has no back-pressure for a replay. But every actor answers {@link Identify} in the
  * order of its mailbox, so the answer shows that it has handled the events that were sent before.
+ *
+ * <p>Pekko sends the rest of a replay to an actor that has restarted meanwhile. Without Troupe's
+ * snapshot store the journal fails the new recovery instead, but it can miss a replay that is just
+ * ending.
  */
 final class Replay {
   /** An actor that stops with the question in its mailbox answers only the next one. */

@@ -19,6 +19,10 @@ import org.apache.pekko.annotation.InternalApi;
  * and a multiple of six also moves its groups among six nodes. An odd one plays coordinator and
  * participants, on plain journals or on a group.
  *
+ * <p>A commit must have every Yes, never meet an abort, and be remembered until the last
+ * acknowledgement. One group serves a shard; a group is founded once, and has no voter erased. A
+ * connection has one branch at a time, and an application ends only its own branches.
+ *
  * @param replay as {@link dev.troupe.testkit.sim.SimSettings#withReplayHint} takes it
  */
 public record TxSimulation(String replay, Optional<Consumer<String>> trace)

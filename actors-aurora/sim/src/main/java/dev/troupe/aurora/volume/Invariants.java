@@ -28,6 +28,10 @@ import java.util.function.Consumer;
 /**
  * Sees each message as it leaves, and builds the one durable log from them. It shares no rule with
  * the volume.
+ *
+ * <p>No LSN is given twice, and the log has no holes. What anybody takes for durable is on four
+ * segments, and a recovery keeps it. Each read point ends a transaction, and each served page is
+ * what the log makes it. A segment stays fenced, and keeps what it has acknowledged.
  */
 final class Invariants {
   private final Sim sim;

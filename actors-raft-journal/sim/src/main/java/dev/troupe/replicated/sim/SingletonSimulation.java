@@ -15,6 +15,11 @@ import org.apache.pekko.actor.Cancellable;
 /**
  * Plays whole runs, each decided by a seed: the real Raft members, journal plugins, hosts, proxies
  * and leases while all goes wrong that can; then quiet, in which every node must be served.
+ *
+ * <p>Rival incarnations must see prefixes of one history, with every acknowledged write and no
+ * refused one. Queries give each event once, in order, and at the same offset on all nodes. A
+ * singleton is linearizable, and stores nothing once it is replaced. A lease has one holder at a
+ * time, with rising tokens.
  */
 public final class SingletonSimulation implements Simulation<CountedReport> {
   /** Virtual time in which things go wrong. */
