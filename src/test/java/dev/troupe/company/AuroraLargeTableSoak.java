@@ -47,10 +47,10 @@ class AuroraLargeTableSoak {
     Path data = Files.createDirectory(folder.resolve("data"));
     try (TestCluster started = new TestCluster(data, NODES)) {
       cluster = started;
-      cluster.run("up", "--detach", "--nodes", "" + NODES, "--with", "aurora").expect(0);
+      cluster.execute("up", "--detach", "--nodes", "" + NODES, "--with", "aurora").expect(0);
       timed(
           "import of " + Files.size(file) / 1_000_000 + " MB",
-          () -> assertThat(cluster.start("sql", "import", "" + file).process().waitFor()).isZero());
+          () -> cluster.execute("sql", "import", "" + file).expect(0));
       Files.delete(file);
       String writer =
           TestCluster.json(cluster.execute("sql", "status", "--json")).path("writer").asText();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
+import java.io.OutputStream;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -64,6 +65,28 @@ class PgjdbcTest {
   @AfterEach
   void close() throws SQLException {
     db.close();
+  }
+
+  @Test
+  void aResultBeyondOneAnswerStreams() throws Exception {
+    String endless =
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i, ?1 FROM n";
+    String rows = endless.replace("?1", "'" + "x".repeat(100_000) + "' AS text");
+    CopyManager copy = db.unwrap(PGConnection.class).getCopyAPI();
+    assertThat(
+            copy.copyOut(
+                "COPY (" + rows + " LIMIT 200) TO STDOUT", OutputStream.nullOutputStream()))
+        .isEqualTo(200);
+
+    db.setAutoCommit(false);
+    sql.setFetchSize(7);
+    ResultSet cursor = sql.executeQuery(rows + " LIMIT 400");
+    for (int i = 1; i <= 200; i++) {
+      assertThat(cursor.next()).isTrue();
+      assertThat(cursor.getInt(1)).isEqualTo(i);
+    }
+    db.commit();
+    assertThat(values(sql.executeQuery("SELECT 1"))).containsExactly(1L);
   }
 
   private static List<Object> values(ResultSet rows) throws SQLException {

@@ -49,6 +49,7 @@ class AuroraServiceTest {
       """
       troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 10s, call-timeout = 60s }
       troupe.aurora.sql { unavailable-after = 60s, replica-reads-after = 60s, silent-after = 10s }
+      troupe.aurora.sql.max-result-bytes = 2 MiB
       pekko.http.server.linger-timeout = 1ms
       """;
 
@@ -77,6 +78,7 @@ class AuroraServiceTest {
         "troupe.node { roles = [store, gfs], with = [aurora] }\ntroupe.aurora.clients.password-file = \"%s\""
             .formatted(password));
     statements();
+    largeResult();
     assertThat(troupe.run(FAILED, "sql", "accept-loss", "--lost", "n1"))
         .contains("no loss to accept");
     files();
@@ -113,6 +115,15 @@ class AuroraServiceTest {
     URI uri = URI.create("http://127.0.0.1:" + nodes.places().get(0).http() + path);
     return HttpClient.newHttpClient()
         .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  private void largeResult() {
+    String rows =
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 50000) SELECT i FROM n";
+    assertThat(troupe.run(OK, "sql", rows + "; SELECT 7 AS next"))
+        .startsWith("i\n1\n2\n")
+        .endsWith("\n50000\n(50000 rows)\n\nnext\n7\n(1 row)\n")
+        .hasLineCount(50006);
   }
 
   private void statements() throws IOException {
