@@ -839,7 +839,8 @@
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${test.limit-seconds}</forkedProcessTimeoutInSeconds>
-            <argLine>-Xmx2g -XX:+UseSerialGC ${test.compiler} -Djava.awt.headless=true --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+            <!-- Huge pages save a short JVM many page faults. Only Linux knows the option. -->
+            <argLine>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.compiler} -Djava.awt.headless=true --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
           </configuration>
         </plugin>
       </plugins>

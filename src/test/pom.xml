@@ -82,6 +82,26 @@
         <directory>${project.basedir}/resources</directory>
       </testResource>
     </testResources>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- scripts/on-machines reads it, and then needs no build of its own. -->
+          <execution>
+            <id>class-path</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <skip>${test.compile.skip}</skip>
+              <outputFile>${project.build.directory}/class-path</outputFile>
+              <regenerateFile>true</regenerateFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

@@ -88,6 +88,11 @@ public final class QuickStart {
     return "-Djava.library.path=" + instance().nativeFolder;
   }
 
+  /** Options that save a JVM many page faults on Linux. Users' nodes get them, too. */
+  public static String[] hugePages() {
+    return new String[] {"-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"};
+  }
+
   /** {@code java} with the options and the class path for a quick start, up to the main class. */
   public static List<String> java(String... options) {
     List<String> command = new ArrayList<>(List.of(JAVA));

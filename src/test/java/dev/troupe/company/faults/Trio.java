@@ -148,6 +148,7 @@ public final class Trio implements AutoCloseable {
         JavaProcess.of("dev.troupe.app.Main")
             .classPath(classPath)
             .jvmArgs(javaOptions)
+            .jvmArgs(QuickStart.hugePages())
             .jvmArgs(heapAndCollector)
             .jvmArgs("-XX:+ExitOnOutOfMemoryError", "-XX:-UsePerfData")
             .jvmArgs(
