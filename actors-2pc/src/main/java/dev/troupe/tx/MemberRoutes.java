@@ -79,7 +79,7 @@ final class MemberRoutes {
     if (leader.filter(Directory.Node::reachable).isPresent()) {
       return Set.of(leader.get().name());
     }
-    Set<String> all = new TreeSet<>(node.settings().voters().keySet());
+    Set<String> all = new TreeSet<>(node.groups().voters().keySet());
     all.removeIf(voter -> !members.containsKey(voter));
     leader.ifPresent(known -> all.add(known.name()));
     return all;

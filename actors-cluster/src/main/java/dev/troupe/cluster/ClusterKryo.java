@@ -1,5 +1,6 @@
 package dev.troupe.cluster;
 
+import dev.troupe.cluster.voters.VoterProtocol;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
@@ -23,5 +24,6 @@ final class ClusterKryo implements KryoModule {
     table.add(986, Envelope.Piece.class);
     table.add(987, Envelope.Ask.class);
     table.add(988, Envelope.Receipt.class);
+    VoterProtocol.register(table);
   }
 }

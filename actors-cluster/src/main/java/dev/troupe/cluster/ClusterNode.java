@@ -1,5 +1,6 @@
 package dev.troupe.cluster;
 
+import dev.troupe.cluster.voters.VoterGroups;
 import dev.troupe.journal.DiskJobs;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
@@ -27,14 +28,16 @@ public final class ClusterNode implements Extension {
       new NodeExtensionId<>(
           system ->
               new ClusterNode(
-                  system,
-                  ClusterSettings.of(system),
-                  node -> LaneOfMember.settings(system, node.name()),
-                  ClusterNode::mastersOnVoters));
+                      system,
+                      ClusterSettings.of(system),
+                      node -> LaneOfMember.settings(system, node.name()),
+                      ClusterNode::mastersOnVoters)
+                  .serveVoters());
 
   private final ActorSystem<?> system;
   private final ClusterSettings settings;
   private final OrderlyStop stop;
+  private final VoterGroups groups;
   private final Supplier<DataLane> lane;
   private final Supplier<Remoting> remoting;
   private final Supplier<MemberDirectory> directory;
@@ -50,6 +53,7 @@ public final class ClusterNode implements Extension {
     this.system = system;
     this.settings = settings;
     this.stop = new OrderlyStop(system);
+    this.groups = new VoterGroups(system, settings, settings::note);
     this.lane = new Once<>(() -> openLane(lane.apply(this)));
     this.remoting = new Once<>(() -> new Remoting(system, lane()));
     this.directory = new Once<>(this::startDirectory);
@@ -93,6 +97,12 @@ public final class ClusterNode implements Extension {
   @InternalApi
   public ClusterSettings settings() {
     return settings;
+  }
+
+  /** Starts Raft groups on the voters. */
+  @InternalApi
+  public VoterGroups groups() {
+    return groups;
   }
 
   /** By which the other nodes know it, for as long as its folder lasts. */
@@ -180,6 +190,17 @@ public final class ClusterNode implements Extension {
     return new MemberDirectory(system, address(""));
   }
 
+  private ClusterNode serveVoters() {
+    atStop(groups.serve());
+    ReplicatedGroup.whenStarted(system, this::keepOnVoters);
+    return this;
+  }
+
+  private void keepOnVoters(ReplicatedGroup journal) {
+    journal.settings().self().ifPresent(member -> groups.register(journal.settings().group()));
+    groups.subscribe(journal::follow);
+  }
+
   private Masters mastersOnVoters() {
     return Masters.replicated(
         this, settings.isVoter() ? Optional.of(group.get()) : Optional.empty());
@@ -187,12 +208,12 @@ public final class ClusterNode implements Extension {
 
   /** An application with a replicated journal of its own shares that group with the masters. */
   private ReplicatedGroup startGroup() {
+    Optional<String> self = settings.isVoter() ? Optional.of(name()) : Optional.empty();
     ReplicatedSettings configured = ReplicatedSettings.of(system);
-    if (!configured.members().isEmpty()) {
+    if (settings.voters().isEmpty()) { // the program manages them itself
       return ReplicatedGroup.get(system);
     }
-    Optional<String> self = settings.isVoter() ? Optional.of(name()) : Optional.empty();
     ReplicatedSettings onVoters = configured.withMembers(self, settings.voters(), settings.joins());
-    return ReplicatedGroup.start(system, GroupSetup.of(system, onVoters));
+    return ReplicatedGroup.getOrStart(system, () -> GroupSetup.of(system, onVoters, groups::start));
   }
 }

@@ -2,6 +2,7 @@ package dev.troupe.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.cluster.voters.KnownVoters;
 import dev.troupe.journal.FolderLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.Address;
@@ -21,17 +23,21 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * The section {@code troupe.cluster}; {@code reference.conf} explains each key.
  *
- * @param voters the first members of the systems' Raft groups: by name, their ActorSystems
+ * @param voters by name, the ActorSystems that the settings propose, and this one if it may come to
+ *     vote
  * @param joins this node is among them, but waits to be added to groups that exist
+ * @param known the voters as this node knew them at its start
  */
 @InternalApi
 public record ClusterSettings(
-    String name, Path data, SortedMap<String, String> voters, boolean joins) {
+    String name, Path data, SortedMap<String, String> voters, boolean joins, KnownVoters known) {
   static final String SECTION = "troupe.cluster.";
 
   private static final String VOTERS = SECTION + "voters";
   private static final String MEMBERS = "troupe.replicated.members";
   private static final String SEEDS = "pekko.cluster.seed-nodes";
+  private static final String JOINS = "troupe.replicated.joins";
+  private static final String FOLDER = "node";
   private static final int MOST_SEEDS = 5;
 
   /** Keeps the voters as they are now. */
@@ -39,7 +45,16 @@ public record ClusterSettings(
     voters = Collections.unmodifiableSortedMap(new TreeMap<>(voters));
   }
 
-  /** Whether this node has a member in the groups. */
+  /** For a program that manages the voters itself. */
+  public ClusterSettings(String name, Path data, SortedMap<String, String> voters, boolean joins) {
+    this(name, data, voters, joins, new KnownVoters(0, voters, Set.of()));
+  }
+
+  void note(KnownVoters now) {
+    NodeIdentity.note(data.resolve(FOLDER), now);
+  }
+
+  /** Whether this node has a member in the groups, as a voter or a learner. */
   public boolean isVoter() {
     return voters.containsKey(name);
   }
@@ -58,14 +73,16 @@ public record ClusterSettings(
       throw new ConfigException.BadValue(SECTION + "data", "must name this node's folder");
     }
     Path data = Path.of(config.getString(SECTION + "data")).toAbsolutePath();
-    Path own = data.resolve("node");
+    Path own = data.resolve(FOLDER);
     lockUntilEnd(system, own);
     Optional<NodeIdentity> kept = NodeIdentity.read(own);
     SortedMap<String, String> voters = named(system);
     if (voters.isEmpty()) {
       voters = kept.map(NodeIdentity::voters).orElseGet(() -> seeds(system));
     }
-    NodeIdentity identity = new NodeIdentity(name(system, voters, kept), voters);
+    String name = name(system, voters, kept);
+    KnownVoters known = known(kept, voters, config.getBoolean(JOINS));
+    NodeIdentity identity = new NodeIdentity(name, voters, Optional.of(known));
     if (kept.isPresent() && !kept.get().name().equals(identity.name())) {
       throw new ConfigException.BadValue(
           SECTION + "data",
@@ -75,8 +92,43 @@ public record ClusterSettings(
     if (!kept.equals(Optional.of(identity))) {
       identity.write(own);
     }
-    return new ClusterSettings(
-        identity.name(), data, voters, config.getBoolean("troupe.replicated.joins"));
+    return new ClusterSettings(name, data, voters, config.getBoolean(JOINS), known)
+        .withLateMember(system);
+  }
+
+  /** A founder's folder of 08f2418d has its groups already, so its voters are no mere proposal. */
+  private static KnownVoters known(
+      Optional<NodeIdentity> kept, SortedMap<String, String> voters, boolean joins) {
+    Optional<KnownVoters> ofRelease =
+        kept.filter(it -> !joins && it.voters().containsKey(it.name()))
+            .map(it -> new KnownVoters(1, it.voters(), Set.of()));
+    return kept.flatMap(NodeIdentity::known)
+        .or(() -> ofRelease)
+        .filter(it -> it.epoch() > 0)
+        .map(it -> it.at(voters))
+        .orElseGet(() -> new KnownVoters(0, voters, Set.of()));
+  }
+
+  /**
+   * A node that is no first voter has members too once it asks for them, is a seed, or has got a
+   * vote.
+   */
+  private ClusterSettings withLateMember(ActorSystem<?> system) {
+    String self = system.address().toString();
+    String asVoter = known.voters().getOrDefault(name, self);
+    if (!asVoter.equals(self)) {
+      throw new ConfigException.BadValue(
+          VOTERS,
+          "the cluster has the voter %s at %s, but it runs at %s".formatted(name, asVoter, self));
+    }
+    List<String> seeds = system.settings().config().getStringList(SEEDS);
+    boolean isSeed = named(system).isEmpty() && seeds.size() <= MOST_SEEDS && seeds.contains(self);
+    if (isVoter() || !(joins || isSeed || known.voters().containsKey(name))) {
+      return this;
+    }
+    SortedMap<String, String> all = new TreeMap<>(known.voters());
+    all.put(name, self);
+    return new ClusterSettings(name, data, all, true, known);
   }
 
   private static void lockUntilEnd(ActorSystem<?> system, Path folder) throws IOException {

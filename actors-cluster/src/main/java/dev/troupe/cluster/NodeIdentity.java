@@ -4,19 +4,26 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.cluster.voters.KnownVoters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a node notes in its folder. The systems know its data by its name, so the name outlasts a
  * change of its address; and the voters outlast a change of the seed nodes.
+ *
+ * @param voters by the settings
+ * @param known by the cluster; empty in a folder of 08f2418d
  */
-record NodeIdentity(String name, SortedMap<String, String> voters) {
+record NodeIdentity(String name, SortedMap<String, String> voters, Optional<KnownVoters> known) {
   private static final String FILE = "identity.json";
 
   static Optional<NodeIdentity> read(Path folder) {
@@ -25,15 +32,41 @@ record NodeIdentity(String name, SortedMap<String, String> voters) {
       return Optional.empty();
     }
     Config noted = ConfigFactory.parseFile(file.toFile());
-    SortedMap<String, String> voters = new TreeMap<>();
-    noted.getObject("voters").unwrapped().forEach((name, at) -> voters.put(name, at.toString()));
-    return Optional.of(new NodeIdentity(noted.getString("name"), voters));
+    Optional<KnownVoters> known =
+        noted.hasPath("epoch")
+            ? Optional.of(
+                new KnownVoters(
+                    noted.getLong("epoch"),
+                    addresses(noted, "current"),
+                    Set.copyOf(noted.getStringList("groups"))))
+            : Optional.empty();
+    return Optional.of(
+        new NodeIdentity(noted.getString("name"), addresses(noted, "voters"), known));
+  }
+
+  private static SortedMap<String, String> addresses(Config noted, String key) {
+    SortedMap<String, String> all = new TreeMap<>();
+    noted.getObject(key).unwrapped().forEach((name, at) -> all.put(name, at.toString()));
+    return all;
+  }
+
+  /** A full disk ends no node: after a restart it asks the others again. */
+  static void note(Path folder, KnownVoters now) {
+    try {
+      NodeIdentity kept = read(folder).orElseThrow(() -> new IOException(FILE + " is missing"));
+      new NodeIdentity(kept.name, kept.voters, Optional.of(now)).write(folder);
+    } catch (IOException e) {
+      LoggerFactory.getLogger(NodeIdentity.class)
+          .warn("cannot note the voters in {}: {}", folder, e.toString());
+    }
   }
 
   void write(Path folder) throws IOException {
-    String json =
-        ConfigValueFactory.fromMap(Map.of("name", name, "voters", voters))
-            .render(ConfigRenderOptions.concise());
+    Map<String, Object> all = new HashMap<>(Map.of("name", name, "voters", voters));
+    known.ifPresent(
+        it ->
+            all.putAll(Map.of("epoch", it.epoch(), "current", it.voters(), "groups", it.groups())));
+    String json = ConfigValueFactory.fromMap(all).render(ConfigRenderOptions.concise());
     TextFile.replace(folder.resolve(FILE), json + "\n");
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -38,24 +39,28 @@ final class ForwardingClient extends AbstractBehavior<ForwardingClient.Command> 
 
   private final TimerScheduler<Command> timers;
   private final GroupSetup setup;
-  private final List<String> members;
+  private final Supplier<Map<String, String>> members;
   private final Map<Long, Open> open = new HashMap<>();
   private int member;
   private long lastId;
 
   private ForwardingClient(
-      ActorContext<Command> context, TimerScheduler<Command> timers, GroupSetup setup) {
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      GroupSetup setup,
+      Supplier<Map<String, String>> members) {
     super(context);
     this.timers = timers;
     this.setup = setup;
-    this.members = List.copyOf(setup.settings().members().values());
-    this.member = setup.random().nextInt(members.size());
+    this.members = members;
+    this.member = setup.random().nextInt(members.get().size());
     this.lastId = setup.firstId();
   }
 
-  static Behavior<Command> create(GroupSetup setup) {
+  static Behavior<Command> create(GroupSetup setup, Supplier<Map<String, String>> members) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new ForwardingClient(context, timers, setup)));
+        context ->
+            Behaviors.withTimers(timers -> new ForwardingClient(context, timers, setup, members)));
   }
 
   @Override
@@ -78,9 +83,10 @@ final class ForwardingClient extends AbstractBehavior<ForwardingClient.Command> 
     open.put(id, new Open(ask, member, new TreeMap<>()));
     long nanos = Math.min(ask.nanos(), setup.settings().memberTimeout().toNanos());
     timers.startSingleTimer(new Overdue(id), Duration.ofNanos(nanos));
+    List<String> addresses = List.copyOf(members.get().values());
     Transport transport = setup.transport();
     transport.send(
-        members.get(member),
+        addresses.get(member % addresses.size()),
         Gateway.NAME,
         new Forward(transport.address(), id, ask.query(), ask.request()));
     return this;
@@ -101,7 +107,7 @@ final class ForwardingClient extends AbstractBehavior<ForwardingClient.Command> 
     Open asked = open.get(id);
     if (asked != null) {
       if (asked.member() == member) {
-        member = (member + 1) % members.size();
+        member = (member + 1) % members.get().size();
       }
       end(id, new GroupAccess.Outcome(null, why));
     }

@@ -7,9 +7,11 @@ import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftClock;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * All that enters a {@link ReplicatedGroup} from outside, so that a simulation can play it.
@@ -26,21 +28,27 @@ public record GroupSetup(
 
   /** The machine's clocks, Pekko's remoting, and the state on disk. */
   public static GroupSetup of(ActorSystem<?> system, ReplicatedSettings settings) {
+    return of(system, settings, spec -> Raft.get(system).start(spec));
+  }
+
+  /** The same with another way to start the member. */
+  @InternalApi
+  public static GroupSetup of(
+      ActorSystem<?> system, ReplicatedSettings settings, Function<GroupSpec, GroupClient> start) {
     return new GroupSetup(
         settings,
         RaftClock.system(),
         new SecureRandom(),
         Transport.of(system),
-        settings.self().map(self -> () -> startMember(system, settings, self)));
+        settings.self().map(self -> () -> start.apply(spec(system, settings, self))));
   }
 
-  private static GroupClient startMember(
-      ActorSystem<?> system, ReplicatedSettings settings, String self) {
+  private static GroupSpec spec(ActorSystem<?> system, ReplicatedSettings settings, String self) {
     TroupeJournal.get(system); // a damaged or locked folder ends the start with its message
     GroupSpec spec =
         new GroupSpec(
             settings.group(), self, settings.members(), settings.joins(), RocksMachine::new, false);
-    return Raft.get(system).start(spec.withDiskMachine());
+    return spec.withDiskMachine();
   }
 
   /** From where to count requests, so that an answer to an earlier process fits none. */

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ public final class ReplicatedGroup {
   private final List<Consumer<Leadership>> listeners = new ArrayList<>();
   private Leadership leadership = Leadership.UNKNOWN;
   private Set<String> members = Set.of();
+  private volatile SortedMap<String, String> voters;
 
   private ReplicatedGroup(ActorSystem<?> system, GroupSetup setup) {
     if (setup.settings().members().isEmpty()) {
@@ -47,6 +50,7 @@ public final class ReplicatedGroup {
     }
     this.system = system;
     this.setup = setup;
+    this.voters = setup.settings().members();
     this.calls =
         new GroupCalls(system, setup, setup.member().map(this::asMember).orElseGet(this::asClient));
   }
@@ -70,6 +74,28 @@ public final class ReplicatedGroup {
       throw new IllegalStateException("the group was started on this node before");
     }
     return group;
+  }
+
+  /** As {@link #get}, but a first call starts it with these parts. */
+  @InternalApi
+  public static ReplicatedGroup getOrStart(ActorSystem<?> system, Supplier<GroupSetup> setup) {
+    return Slot.ID.get(system).start(system, setup);
+  }
+
+  /** Calls back once anything has started it on this system. */
+  @InternalApi
+  public static void whenStarted(ActorSystem<?> system, Consumer<ReplicatedGroup> then) {
+    var unused = Slot.ID.get(system).started.thenAccept(then);
+  }
+
+  /** Replaces the settings' members as the nodes that this one asks. */
+  @InternalApi
+  public void follow(SortedMap<String, String> now) {
+    voters = now;
+  }
+
+  SortedMap<String, String> voters() {
+    return voters;
   }
 
   /** The settings in force. */
@@ -130,7 +156,7 @@ public final class ReplicatedGroup {
             setup.transport().address(),
             settings().members());
     ActorRef<ForwardingClient.Command> client =
-        spawn(ForwardingClient.create(setup), ForwardingClient.NAME);
+        spawn(ForwardingClient.create(setup, this::voters), ForwardingClient.NAME);
     return (query, request, nanos, then) ->
         client.tell(new ForwardingClient.Ask(query, request, nanos, then));
   }
@@ -150,6 +176,7 @@ public final class ReplicatedGroup {
           }
         };
 
+    private final CompletableFuture<ReplicatedGroup> started = new CompletableFuture<>();
     private ReplicatedGroup group;
     private RuntimeException failure;
 
@@ -164,6 +191,7 @@ public final class ReplicatedGroup {
                 group.spawn(RevisionAnnouncer.create(group), "replicated-revision-announcer");
             group.subscribe(leader -> announcer.tell(new RevisionAnnouncer.Look()));
           }
+          started.complete(group);
         } catch (RuntimeException e) {
           failure = e;
         }

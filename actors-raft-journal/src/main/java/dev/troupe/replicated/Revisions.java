@@ -88,7 +88,7 @@ final class Revisions {
   }
 
   private CompletionStage<Done> refuse(String feature) {
-    return lagging(group.settings().members().keySet(), group.settings().operationTimeout())
+    return lagging(group.voters().keySet(), group.settings().operationTimeout())
         .thenApply(
             lagging -> {
               throw new JournalException(

@@ -170,6 +170,14 @@ final class Member {
     }
   }
 
+  /** Takes the first voters after its start, unless it has met an older group meanwhile. */
+  void found(Configuration first) {
+    if (state.storage() == StorageIds.ORIGINAL) {
+      state.begin(first);
+      useConfiguration();
+    }
+  }
+
   private void useConfiguration() {
     configuration = state.configuration();
     voter = configuration.isVoter(self());

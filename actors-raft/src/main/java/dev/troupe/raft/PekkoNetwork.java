@@ -99,6 +99,13 @@ final class PekkoNetwork implements RaftNetwork {
         });
   }
 
+  /** See {@link MemberControl#introduce}. */
+  void introduce(String node, String address) {
+    if (!node.equals(self)) {
+      known.computeIfAbsent(node, unknown -> refer(node, address));
+    }
+  }
+
   private String refer(String node, String address) {
     String path = address + "/system/";
     members.put(node, resolver.resolveActorRef(path + memberName()));

@@ -171,6 +171,13 @@ public final class Raft implements Extension {
     return remote.computeIfAbsent(group, this::startRemote);
   }
 
+  /** The controls of this node's member of a started group. */
+  @InternalApi
+  public MemberControl control(String group) {
+    Started started = started(group);
+    return new MemberControl(started.member(), started.network());
+  }
+
   private RemoteGroup startRemote(String group) {
     requireRefCompressionOff();
     requireFrames();

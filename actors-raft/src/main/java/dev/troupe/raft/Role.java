@@ -84,6 +84,7 @@ abstract class Role extends AbstractBehavior<Command> {
         .onMessage(AdminMessage.Answer.class, this::onAdminAnswer)
         .onMessage(AdminDesk.MadeWay.class, this::onMadeWay)
         .onMessage(MovableMember.Request.class, request -> request.at(this))
+        .onMessage(MemberControl.Request.class, request -> request.at(this))
         .onSignal(Terminated.class, gone -> onChildStopped(gone))
         .onSignal(PreRestart.class, signal -> onEnd())
         .onSignal(PostStop.class, signal -> onEnd())

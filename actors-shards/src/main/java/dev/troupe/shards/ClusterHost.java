@@ -1,7 +1,11 @@
 package dev.troupe.shards;
 
 import dev.troupe.cluster.ClusterNode;
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.Raft;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -24,6 +28,16 @@ record ClusterHost(ClusterNode node) implements StoreHost {
   @Override
   public boolean joins() {
     return node.settings().joins();
+  }
+
+  @Override
+  public GroupClient startFirst(Raft raft, GroupSpec spec) {
+    return node.groups().start(spec);
+  }
+
+  @Override
+  public void onFurtherGroups(List<String> groups) {
+    node.groups().setDependents(groups);
   }
 
   @Override

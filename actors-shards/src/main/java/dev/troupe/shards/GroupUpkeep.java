@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,15 +78,18 @@ final class GroupUpkeep {
         Stream.of(wanted, now)
             .noneMatch(one -> one.isEmpty() || one.isJoint() || addresses.hasMoved(one.members()));
     if (decides && settled && own.leader().isPresent() && !now.voters().equals(wanted.voters())) {
+      Map<String, String> learners = new TreeMap<>(wanted.learners());
+      learners.keySet().retainAll(now.members().keySet());
       change(
           own.group(),
           "voters " + wanted.voters(),
-          () -> unlessSpread(own.group(), wanted.voters()));
+          () -> unlessSpread(own.group(), wanted.voters(), learners));
     }
   }
 
   /** A node that has just started may not have heard yet that the store is spread. */
-  private CompletionStage<GroupAdmin.Reply> unlessSpread(String group, Map<String, String> voters) {
+  private CompletionStage<GroupAdmin.Reply> unlessSpread(
+      String group, Map<String, String> voters, Map<String, String> learners) {
     CompletionStage<Boolean> follows =
         group.equals(Shards.CONTROLLER)
             ? CompletableFuture.completedFuture(true)
@@ -93,7 +97,7 @@ final class GroupUpkeep {
     return follows.thenCompose(
         yes ->
             yes
-                ? raft.changeMembers(group, voters, Map.of(), LIMIT)
+                ? raft.changeMembers(group, voters, learners, LIMIT)
                 : CompletableFuture.completedFuture(new GroupAdmin.Refused("the store is spread")));
   }
 

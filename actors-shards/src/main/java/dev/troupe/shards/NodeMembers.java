@@ -63,7 +63,8 @@ final class NodeMembers implements ShardSetup.Members {
     if (!votes && Shards.staysOnVoters(group)) {
       return raft.connect(group);
     } else if (group.equals(Shards.FIRST_GROUP)) {
-      return raft.start(
+      return host.startFirst(
+          raft,
           new GroupSpec(group, node.name(), host.firstVoters(), host.joins(), machine, quick));
     }
     SortedMap<String, String> voters = founders.members(group, first);

@@ -1,6 +1,10 @@
 package dev.troupe.shards;
 
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +26,14 @@ public interface StoreHost {
 
   /** Asks the node at an address; empty if it does not answer within seconds, or has no store. */
   CompletionStage<Optional<StoreVersion>> askVersion(String address);
+
+  /** Starts this node's member of the first group. */
+  default GroupClient startFirst(Raft raft, GroupSpec spec) {
+    return raft.start(spec);
+  }
+
+  /** Is told which further groups have the voters of the first, twice a second. */
+  default void onFurtherGroups(List<String> groups) {}
 
   /** Is told how each of this node's members of the store stands, twice a second. */
   default void onStatus(RaftStatus member) {}

@@ -95,6 +95,9 @@ final class StoreMembers implements StorePart {
     if (!first.configuration().isEmpty()) {
       members = first.configuration();
     }
+    if (!host.joins() && first.role() == RoleName.LEARNER && first.configuration().isEmpty()) {
+      revision.awaitVoters();
+    }
     revision.update(first.configuration(), first.lastIndex());
     last = here;
     boolean spread = own.isSpread(store.hosting());
@@ -104,6 +107,7 @@ final class StoreMembers implements StorePart {
     if (store.isSharded()) {
       List<RaftStatus> others = onVoters.stream().filter(it -> !isFirst(it)).toList();
       others.forEach(own.founders()::see);
+      host.onFurtherGroups(others.stream().map(RaftStatus::group).toList());
       Raft.get(node.system()).saveRounds(Shards.FIRST_GROUP);
       upkeep.step(first, others);
     }

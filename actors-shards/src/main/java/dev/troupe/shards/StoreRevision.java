@@ -42,6 +42,7 @@ final class StoreRevision {
   private Configuration members = Configuration.NONE;
   private boolean started;
   private boolean founding;
+  private boolean awaitedVoters;
   private volatile int used = 1;
 
   StoreRevision(String self, Path data) {
@@ -68,8 +69,14 @@ final class StoreRevision {
   }
 
   /** A new node is not ready before it can serve all commands. */
-  Optional<String> problem() {
-    return isFounding() ? Optional.of(FOUNDING) : Optional.empty();
+  synchronized Optional<String> problem() {
+    boolean uninformed = awaitedVoters && used == 1 && told.isEmpty();
+    return isFounding() || uninformed ? Optional.of(FOUNDING) : Optional.empty();
+  }
+
+  /** The member began empty, and learns only later whether it is among the first voters. */
+  synchronized void awaitVoters() {
+    awaitedVoters = true;
   }
 
   /** Takes the status of this node's member. */
@@ -79,7 +86,7 @@ final class StoreRevision {
     }
     if (!started) {
       started = true;
-      founding = lastIndex == 0 && configuration.isVoter(self);
+      founding = (lastIndex == 0 || awaitedVoters) && configuration.isVoter(self);
     }
     members = configuration;
     decide();

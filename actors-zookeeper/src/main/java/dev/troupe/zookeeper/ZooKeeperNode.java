@@ -12,8 +12,6 @@ import dev.troupe.journal.SyncTimes;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.raft.GroupClient;
-import dev.troupe.raft.GroupSpec;
-import dev.troupe.raft.Raft;
 import dev.troupe.raft.StateMachine;
 import dev.troupe.zookeeper.admin.ZooKeeperAdmin;
 import dev.troupe.zookeeper.client.ClientSettings;
@@ -127,6 +125,7 @@ public final class ZooKeeperNode implements Extension {
     if (!cluster.isVoter()) {
       ZooKeeperNode other = new ZooKeeperNode(node, Optional.empty());
       node.directory().subscribe(nodes -> other.findPorts(nodes.values()));
+      node.groups().subscribe(voters -> other.findPorts(node.directory().nodes().values()));
       return other;
     }
     Config config = node.system().settings().config();
@@ -134,16 +133,8 @@ public final class ZooKeeperNode implements Extension {
     if (number < 0 || number > 65535) {
       throw new ConfigException.BadValue(SECTION + "port", "must be 0 to 65535");
     }
-    Function<Supplier<StateMachine>, GroupSpec> spec =
-        machine ->
-            new GroupSpec(
-                ZooKeeperMember.GROUP,
-                node.name(),
-                cluster.voters(),
-                cluster.joins(),
-                machine,
-                false);
-    ZooKeeperNode voter = voter(node, spec.andThen(Raft.get(node.system())::start), () -> true);
+    ZooKeeperNode voter =
+        voter(node, machine -> node.groups().start(ZooKeeperMember.GROUP, machine), () -> true);
     if (config.getBoolean(SECTION + "listen")) {
       voter.listen(config.getString(SECTION + "host"), number, connection -> {});
     }
@@ -153,7 +144,7 @@ public final class ZooKeeperNode implements Extension {
   /** While the service works, one of any majority is up. */
   private void findPorts(Collection<Directory.Node> nodes) {
     List<String> ports = nodes.stream().flatMap(this::reachablePorts).toList();
-    if (ports.size() > node.settings().voters().size() / 2) {
+    if (ports.size() > node.groups().voters().size() / 2) {
       connectString.complete(String.join(",", ports));
     }
   }

@@ -129,7 +129,7 @@ final class MasterHost implements MasterPeers {
    */
   private List<String> votersStillJoining() {
     boolean announcing = directory.awaitsAnnouncements();
-    Set<String> voters = node.settings().voters().keySet();
+    Set<String> voters = node.groups().voters().keySet();
     Map<String, Directory.Node> known = directory.nodes();
     return known.size() > voters.size() / 2 && !announcing
         ? List.of()

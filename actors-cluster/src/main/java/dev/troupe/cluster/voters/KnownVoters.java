@@ -1,0 +1,49 @@
+package dev.troupe.cluster.voters;
+
+import dev.troupe.kryo.Growing;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A node's view of the cluster's voters, which its folder keeps. The groups' logs have the last
+ * word; the view says whom to ask, and who founds a further group.
+ *
+ * @param epoch 0 for a proposal from the settings; grows with each change of the voters
+ * @param voters the addresses of their ActorSystems, by name
+ * @param groups those that are known to have had a leader
+ */
+@InternalApi
+@Growing
+public record KnownVoters(long epoch, SortedMap<String, String> voters, Set<String> groups) {
+  /** Among equals the smallest set wins, as the others have probably come to enlarge it. */
+  static final Comparator<KnownVoters> BEST_FIRST =
+      Comparator.comparingLong((KnownVoters it) -> -it.epoch)
+          .thenComparingInt(it -> it.voters.size())
+          .thenComparing(it -> it.voters.keySet().toString());
+
+  public KnownVoters {
+    voters = Collections.unmodifiableSortedMap(new TreeMap<>(voters));
+    groups = Collections.unmodifiableSet(new TreeSet<>(groups));
+  }
+
+  /** The same voters, at these addresses where they are among them. */
+  public KnownVoters at(Map<String, String> addresses) {
+    SortedMap<String, String> moved = new TreeMap<>(voters);
+    moved.replaceAll(addresses::getOrDefault);
+    return new KnownVoters(epoch, moved, groups);
+  }
+
+  boolean isProposal() {
+    return epoch == 0;
+  }
+
+  KnownVoters decided() {
+    return new KnownVoters(Math.max(1, epoch), voters, groups);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.troupe.cluster.voters;
+
+import dev.troupe.cluster.voters.VoterProtocol.Ask;
+import dev.troupe.cluster.voters.VoterProtocol.Report;
+import dev.troupe.cluster.voters.VoterProtocol.Request;
+import dev.troupe.raft.Raft;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.pattern.Patterns;
+
+/** Asks other nodes for their reports. */
+final class Surveyor {
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(3);
+  private static final Set<MemberStatus> GONE = Set.of(MemberStatus.down(), MemberStatus.removed());
+
+  private record Answer(String address, Optional<Report> report, boolean bystander) {}
+
+  private final ActorSystem<?> system;
+  private final Cluster cluster;
+  private final boolean hasMembers;
+
+  Surveyor(ActorSystem<?> system, boolean hasMembers) {
+    this.system = system;
+    this.cluster = Cluster.get(system);
+    this.hasMembers = hasMembers;
+  }
+
+  /** The members of Pekko's cluster. A view without one that is up may still lack others. */
+  Set<String> members() {
+    List<Member> all =
+        StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+            .filter(it -> !GONE.contains(it.status()))
+            .toList();
+    return all.stream().anyMatch(it -> it.status().equals(MemberStatus.up()))
+        ? addresses(all)
+        : Set.of();
+  }
+
+  private static Set<String> addresses(Collection<Member> members) {
+    return members.stream().map(it -> it.address().toString()).collect(Collectors.toSet());
+  }
+
+  /** Asks all at once, except those that the cluster takes for unreachable. */
+  CompletionStage<Survey> ask(Report own, Set<String> addresses) {
+    Set<String> unreachable = addresses(cluster.state().getUnreachable());
+    List<CompletableFuture<Answer>> asked =
+        addresses.stream()
+            .filter(it -> !it.equals(own.address()) && !unreachable.contains(it))
+            .map(it -> askOne(own, it).toCompletableFuture())
+            .toList();
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+        .thenApply(done -> survey(own, asked.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private static Survey survey(Report own, List<Answer> answers) {
+    return new Survey(
+        own,
+        Stream.concat(Stream.of(own), answers.stream().flatMap(it -> it.report().stream()))
+            .toList(),
+        answers.stream()
+            .filter(Answer::bystander)
+            .map(Answer::address)
+            .collect(Collectors.toSet()));
+  }
+
+  /** Begins with Pekko's Identify, which a member without Troupe can read too. */
+  private CompletionStage<Answer> askOne(Report own, String address) {
+    return runs(address, VoterProtocol.ACTOR)
+        .thenCompose(reports -> reports ? report(own, address) : withoutReport(own, address))
+        .exceptionally(silent -> new Answer(address, Optional.empty(), false));
+  }
+
+  private CompletionStage<Answer> report(Report own, String address) {
+    return this.<Report>request(
+            address, replyTo -> new Ask(own.address(), hasMembers, replyTo), ANSWER_LIMIT)
+        .thenApply(report -> new Answer(address, Optional.of(report), false));
+  }
+
+  /** A node of 08f2418d makes no reports, but may have the groups. */
+  private CompletionStage<Answer> withoutReport(Report own, String address) {
+    return own.groups().keySet().stream()
+        .map(group -> runs(address, Raft.get(system).actorNames(group).get(0)))
+        .reduce(
+            CompletableFuture.completedFuture(false),
+            (some, one) -> some.thenCombine(one, Boolean::logicalOr))
+        .thenApply(hasAny -> new Answer(address, Optional.empty(), !hasAny));
+  }
+
+  private CompletionStage<Boolean> runs(String address, String actor) {
+    var there = system.classicSystem().actorSelection(address + "/system/" + actor);
+    return plain(Patterns.ask(there, new Identify(actor), ANSWER_LIMIT))
+        .thenApply(answer -> ((ActorIdentity) answer).getActorRef().isPresent());
+  }
+
+  <T> CompletionStage<T> request(
+      String address, Function<ActorRef<T>, Request> request, Duration limit) {
+    ActorRef<Request> there =
+        ActorRefResolver.get(system).resolveActorRef(address + "/system/" + VoterProtocol.ACTOR);
+    return plain(AskPattern.<Request, T>ask(there, request::apply, limit, system.scheduler()));
+  }
+
+  /** Pekko's stages continue on the default executor: with two processors, on a new thread. */
+  private <T> CompletionStage<T> plain(CompletionStage<T> ofPekko) {
+    return ofPekko.thenApplyAsync(answer -> answer, system.executionContext());
+  }
+}

@@ -1,0 +1,219 @@
+package dev.troupe.cluster.voters;
+
+import dev.troupe.cluster.ClusterSettings;
+import dev.troupe.cluster.voters.VoterProtocol.Ask;
+import dev.troupe.cluster.voters.VoterProtocol.Report;
+import dev.troupe.cluster.voters.VoterProtocol.Stage;
+import dev.troupe.journal.DiskJobs;
+import dev.troupe.raft.Raft;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Surveys the other nodes in rounds, keeps this node's view of the voters, and founds groups. */
+final class VoterWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(VoterWatch.class);
+  private static final Duration TICK = Duration.ofMillis(250);
+  private static final int TICKS_WHEN_CALM = 4;
+  private static final Duration STATUS_LIMIT = Duration.ofSeconds(1);
+  private static final Duration ASKER_COUNTS = Duration.ofSeconds(10);
+  private static final Duration WARN_AFTER = Duration.ofSeconds(15);
+
+  private final ActorSystem<?> system;
+  private final ClusterSettings settings;
+  private final VoterGroups groups;
+  private final Surveyor surveyor;
+  private final Set<String> seeds;
+  private final Consumer<KnownVoters> keep;
+  private final AtomicLong ticks = new AtomicLong();
+  private final AtomicLong rounds = new AtomicLong();
+
+  /** By address, when each node with members has asked. Its lock orders answers and foundings. */
+  private final Map<String, Long> askers = new HashMap<>();
+
+  /** By group, since when its founding waits without a warning. */
+  private final Map<String, Long> waiting = new ConcurrentHashMap<>();
+
+  private volatile KnownVoters known;
+
+  /** The members that others have named, while this node must ask all of them. */
+  private volatile Optional<Set<String>> searching = Optional.of(Set.of());
+
+  private volatile long concluded;
+
+  VoterWatch(
+      ActorSystem<?> system,
+      ClusterSettings settings,
+      VoterGroups groups,
+      Consumer<KnownVoters> keep) {
+    this.system = system;
+    this.settings = settings;
+    this.groups = groups;
+    this.keep = keep;
+    this.surveyor = new Surveyor(system, settings.isVoter());
+    this.seeds = Set.copyOf(system.settings().config().getStringList("pekko.cluster.seed-nodes"));
+    this.known = settings.known();
+  }
+
+  Cancellable start() {
+    return system
+        .scheduler()
+        .scheduleWithFixedDelay(TICK, TICK, this::tick, system.executionContext());
+  }
+
+  KnownVoters known() {
+    return known;
+  }
+
+  Surveyor surveyor() {
+    return surveyor;
+  }
+
+  private void tick() {
+    boolean hurries = !waiting.isEmpty() && concluded == rounds.get();
+    if (ticks.incrementAndGet() % TICKS_WHEN_CALM == 0 || hurries) {
+      look();
+    }
+  }
+
+  /** Rounds overlap, so that a node which did not listen yet delays no start. */
+  void look() {
+    round(this::whomToAsk);
+  }
+
+  CompletionStage<Survey> surveyAll() {
+    return round(Report::cluster);
+  }
+
+  private CompletionStage<Survey> round(Function<Report, Set<String>> whom) {
+    long round = rounds.incrementAndGet();
+    return report()
+        .thenCompose(own -> surveyor.ask(own, whom.apply(own)))
+        .thenApplyAsync(survey -> conclude(round, survey), DiskJobs.of(system));
+  }
+
+  /** Usually only the nodes with members, so that traffic grows linearly with the cluster. */
+  private Set<String> whomToAsk(Report own) {
+    Set<String> all = new HashSet<>(known.voters().values());
+    all.addAll(askers());
+    List<String> empty = emptyGroups(own);
+    empty.forEach(group -> waiting.putIfAbsent(group, System.nanoTime()));
+    if (empty.isEmpty()) {
+      all.retainAll(own.cluster());
+      return searching.isPresent() ? own.cluster() : all;
+    }
+    all.addAll(own.cluster().isEmpty() ? seeds : own.cluster());
+    searching.ifPresent(all::addAll);
+    return all;
+  }
+
+  private static List<String> emptyGroups(Report own) {
+    return own.groups().keySet().stream()
+        .filter(it -> own.has(it, Stage.EMPTY) && !own.groups().get(it).dependent())
+        .toList();
+  }
+
+  private Set<String> askers() {
+    synchronized (askers) {
+      askers.values().removeIf(at -> System.nanoTime() - at > ASKER_COUNTS.toNanos());
+      return Set.copyOf(askers.keySet());
+    }
+  }
+
+  void answer(Ask ask) {
+    if (ask.hasMembers()) {
+      synchronized (askers) {
+        askers.put(ask.from(), System.nanoTime());
+      }
+    }
+    report().thenAccept(ask.replyTo()::tell);
+  }
+
+  private CompletionStage<Report> report() {
+    return groups
+        .report(STATUS_LIMIT)
+        .thenApply(
+            own ->
+                new Report(
+                    settings.name(),
+                    system.address().toString(),
+                    settings.isVoter() && !settings.joins(),
+                    known,
+                    surveyor.members(),
+                    own));
+  }
+
+  private synchronized Survey conclude(long round, Survey survey) {
+    if (round < concluded) {
+      return survey;
+    }
+    concluded = round;
+    KnownVoters before = known;
+    KnownVoters view = VoterRules.view(before, survey);
+    if (!view.isProposal()) {
+      known = view;
+    }
+    List<String> empty = emptyGroups(survey.own());
+    waiting.keySet().retainAll(empty);
+    List<String> toFound =
+        empty.stream().filter(group -> decideToFound(group, view, survey)).toList();
+    if (!known.equals(before)) {
+      onChange(before);
+    }
+    toFound.forEach(
+        group ->
+            Raft.get(system).control(group).found(FoundingRules.founders(group, view, survey)));
+    groups.connect(survey);
+    searching =
+        empty.isEmpty() && isInTouch(survey) ? Optional.empty() : Optional.of(survey.cluster());
+    return survey;
+  }
+
+  /** Only nodes with members search for a leader: the others hear of it from them. */
+  private boolean isInTouch(Survey survey) {
+    return settings.isVoter()
+        ? survey.groups().isEmpty() || !survey.led().isEmpty()
+        : known.voters().values().stream().anyMatch(survey::hasReport);
+  }
+
+  /** A rival has either asked before, and is then in the survey, or will hear this decision. */
+  private boolean decideToFound(String group, KnownVoters view, Survey survey) {
+    synchronized (askers) {
+      Optional<String> obstacle = FoundingRules.obstacle(group, view, survey, seeds, askers());
+      obstacle.ifPresentOrElse(why -> warnIfLong(group, why), () -> known = view.decided());
+      return obstacle.isEmpty();
+    }
+  }
+
+  private void warnIfLong(String group, String why) {
+    long now = System.nanoTime();
+    if (now - waiting.getOrDefault(group, now) > WARN_AFTER.toNanos()) {
+      waiting.put(group, now);
+      LOG.warn("{} cannot serve the group {} yet: {}", settings.name(), group, why);
+    }
+  }
+
+  private void onChange(KnownVoters before) {
+    keep.accept(known);
+    if (!known.voters().equals(before.voters())) {
+      LOG.info("the cluster's voters are {}", known.voters());
+      groups.onVoters();
+      if (!settings.isVoter() && known.voters().containsKey(settings.name())) {
+        LOG.warn("{} is a voter, but has started as none: restart it", settings.name());
+      }
+    }
+  }
+}

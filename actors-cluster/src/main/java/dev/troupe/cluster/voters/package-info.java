@@ -1,0 +1,6 @@
+/**
+ * The voters of an application's cluster. Each member takes a {@code Survey} of the others again
+ * and again. {@code FoundingRules} and {@code VoterRules} conclude from it, and {@code VoterGroups}
+ * carries that out.
+ */
+package dev.troupe.cluster.voters;

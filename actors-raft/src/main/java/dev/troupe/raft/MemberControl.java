@@ -1,0 +1,64 @@
+package dev.troupe.raft;
+
+import dev.troupe.raft.RaftNode.Command;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Controls a node's member for a host that learns the voters only after the member's start. */
+@InternalApi
+public final class MemberControl {
+  /** Runs on the member's thread, in whichever role it has. */
+  sealed interface Request extends Command {
+    Behavior<Command> at(Role role);
+  }
+
+  private final ActorRef<Command> member;
+  private final PekkoNetwork network;
+
+  MemberControl(ActorRef<Command> member, PekkoNetwork network) {
+    this.member = member;
+    this.network = network;
+  }
+
+  /** Gives a joining member the group's first voters. One that knows any ignores it. */
+  public void found(Map<String, String> voters) {
+    member.tell(new Found(Configuration.of(voters)));
+  }
+
+  /** Lets the member answer a node that neither its settings nor its log name. */
+  public void introduce(String name, String address) {
+    network.introduce(name, address);
+  }
+
+  /**
+   * Changes the members if this one leads. The edit sees the latest configuration, so it undoes no
+   * other change.
+   */
+  public void edit(UnaryOperator<Configuration> edit, ActorRef<GroupAdmin.Reply> replyTo) {
+    member.tell(new Edit(edit, replyTo));
+  }
+
+  private record Found(Configuration first) implements Request {
+    @Override
+    public Behavior<Command> at(Role role) {
+      role.me.found(first);
+      return role.settle();
+    }
+  }
+
+  private record Edit(UnaryOperator<Configuration> edit, ActorRef<GroupAdmin.Reply> replyTo)
+      implements Request {
+    @Override
+    public Behavior<Command> at(Role role) {
+      if (role.name() != RaftStatus.RoleName.LEADER) {
+        replyTo.tell(new GroupAdmin.NotLeader(role.leader()));
+        return role;
+      }
+      return role.onChangeMembers(
+          new GroupAdmin.ChangeMembers(edit.apply(role.me.configuration()), replyTo));
+    }
+  }
+}
