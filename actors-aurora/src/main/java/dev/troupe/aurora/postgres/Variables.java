@@ -17,6 +17,7 @@ final class Variables {
   private static final Pattern LOGIN = Pattern.compile("user|database|options|_pq_\\..*");
 
   private static final String TIMEOUT = "statement_timeout";
+  private static final Pattern UTC = Pattern.compile("(?i)(Etc/)?(UTC|GMT)|LOCAL|[+-]?0+(:00)?");
   private static final int MAX_LENGTH = 256;
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}) ?(ms|s|min|)");
 
@@ -90,6 +91,10 @@ final class Variables {
   }
 
   void set(Command.SetVariable set) {
+    // A login may name any zone, because pgjdbc sends its JVM's unasked.
+    if ("timezone".equals(set.name()) && set.value() != null && !UTC.matcher(set.value()).matches()) {
+      throw new PgError("22023", "the engine's time zone is UTC, and cannot be changed");
+    }
     for (String name : set.name() == null ? List.copyOf(values.keySet()) : List.of(set.name())) {
       Variable variable = known(name);
       values.put(

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.hrana;
 
+import dev.troupe.aurora.session.MemoryAurora;
 import static dev.troupe.aurora.port.Ports.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -253,6 +254,42 @@ class HranaPortTest {
       assertThat(big.json().at("/results/0/response/result/rows")).hasSize(16);
       assertThat(big.at("/results/1/error/code")).isEqualTo("RESPONSE_TOO_LARGE");
       await(() -> port.bufferedBytes() == 0);
+    }
+  }
+
+  @Test
+  void aPragmaTakesEffectOrEndsItsSequence() throws IOException {
+    String tables = "CREATE TABLE p (i PRIMARY KEY); CREATE TABLE c (i REFERENCES p);";
+    String orphan = "PRAGMA foreign_keys = OFF; INSERT INTO c VALUES (1); PRAGMA foreign_keys = ON;";
+    String sequence = "{'type':'sequence','sql':'" + tables + orphan + "BEGIN IMMEDIATE;" + orphan + "'}";
+    try (MemoryAurora real = MemoryAurora.start("");
+        HranaPort port = new HranaPort(real.client(), Ports.settings(""), 0)) {
+      Answer answer = pipeline(port, null, sequence, execute("SELECT i FROM c"), CLOSE);
+
+      assertThat(answer.at("/results/0/error/message")).contains("send it before BEGIN");
+      assertThat(answer.json().at("/results/1/response/result/rows")).hasSize(1);
+    }
+  }
+
+  @Test
+  void theBodyOfARefusedRequestStaysData() throws IOException {
+    byte[] json = bytes("{'requests':[" + execute("DROP TABLE t") + "]}");
+    byte[] body = concat(head("/v2/pipeline", LOCAL, json.length), json);
+    try (HranaPort port = open("max-request-bytes = 1 MiB")) {
+      for (byte[] head :
+          List.of(
+              head("/absent", LOCAL, body.length),
+              head("/v2", LOCAL + "Expect: 100-continue\r\n", body.length),
+              head("/v2/pipeline", LOCAL, body.length),
+              head("/v2/pipeline", LOCAL, 2 << 20),
+              head("/v2/pipeline", LOCAL, -1),
+              head("/v2/pipeline", LOCAL + "Origin: null\r\n", body.length))) {
+        try (Socket socket = send(port, concat(head, body))) {
+          assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).startsWith("HTTP/1.1 4").doesNotContain("200 OK");
+        }
+      }
+      await(() -> port.connections() == 0);
+      assertThat(aurora.calls).isEmpty();
     }
   }
 

@@ -1,0 +1,113 @@
+package dev.troupe.aurora.postgres;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
+import static dev.troupe.aurora.postgres.PostgresPortTest.connect;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.aurora.port.Ports;
+import dev.troupe.aurora.session.MemoryAurora;
+import java.io.StringReader;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
+
+/** A setting takes effect, or is an error. */
+@Timeout(120)
+class SettingsTest {
+  private static final String REBUILD =
+      """
+      CREATE TABLE fresh (id INTEGER PRIMARY KEY); PRAGMA foreign_keys=OFF;
+      INSERT INTO fresh SELECT id FROM parent; DROP TABLE parent; ALTER TABLE fresh RENAME TO parent;
+      PRAGMA foreign_keys=ON
+      """;
+
+  private static MemoryAurora aurora;
+  private static PostgresPort port;
+
+  @BeforeAll
+  static void start() throws Exception {
+    aurora = MemoryAurora.start("");
+    port = new PostgresPort(aurora.client(), Ports.settings(""), 0);
+    try (Connection db = connect(port, "db")) {
+      db.createStatement().execute(
+          """
+          CREATE TABLE parent (id INTEGER PRIMARY KEY); INSERT INTO parent VALUES (1);
+          CREATE TABLE child (p REFERENCES parent ON DELETE CASCADE); INSERT INTO child VALUES (1)
+          """);
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    port.close();
+    aurora.close();
+  }
+
+  private static String value(Statement sql, String query) throws SQLException {
+    ResultSet rows = sql.executeQuery(query);
+    assertThat(rows.next()).isTrue();
+    return rows.getString(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simple", "extended"})
+  void aRebuildInOneQueryKeepsTheChildRows(String mode) throws SQLException {
+    try (Connection db = connect(port, "db?preferQueryMode=" + mode);
+        Statement sql = db.createStatement()) {
+      sql.execute(REBUILD);
+      assertThat((Throwable) sql.getWarnings()).hasMessageContaining("commits the statements before");
+      assertState("0A000", () -> sql.execute("BEGIN;" + REBUILD));
+      sql.execute("ROLLBACK");
+      // A pragma that changes nothing commits nothing.
+      assertState("23503", () -> sql.execute("DELETE FROM child; PRAGMA foreign_keys=ON; INSERT INTO child VALUES (2)"));
+
+      assertThat(value(sql, "SELECT count(*) FROM child")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void setActsOrFails() throws SQLException {
+    try (Connection db = connect(port, "db");
+        Statement sql = db.createStatement()) {
+      assertState("25006", () -> sql.execute("SET TRANSACTION READ ONLY; DELETE FROM child"));
+      assertState("25P01", () -> sql.execute("SET TRANSACTION READ ONLY"));
+      assertState("22023", () -> sql.execute("SET search_path = tenant"));
+      assertState("22023", () -> sql.execute("SET extra_float_digits = -3"));
+      assertState("22023", () -> sql.execute("SET TIME ZONE 'Asia/Tokyo'"));
+      sql.execute("SET TIME ZONE 'UTC'");
+      sql.execute("SET search_path = \"$user\", public; SET client_min_messages = error; COMMIT");
+
+      assertThat((Throwable) sql.getWarnings()).isNull();
+    }
+  }
+
+  @Test
+  void soDoTheSettingsOfALogin() throws SQLException {
+    assertState("42704", () -> connect(port, "db?options=-c%20role=reader"));
+    assertState("22023", () -> connect(port, "db?currentSchema=tenant"));
+    try (Connection db = connect(port, "db?options=--default-transaction-read-only=on")) {
+      assertState("25006", () -> db.createStatement().execute("DELETE FROM child"));
+    }
+  }
+
+  @Test
+  void statementTimeoutEndsACopy() throws SQLException {
+    try (Connection db = connect(port, "db");
+        Statement sql = db.createStatement()) {
+      sql.execute("CREATE TABLE slow (a); CREATE TRIGGER r AFTER INSERT ON slow BEGIN SELECT (" + Ports.ENDLESS + "); END");
+      sql.execute("SET statement_timeout = 50");
+
+      assertThatThrownBy(() -> db.unwrap(PGConnection.class).getCopyAPI().copyIn("COPY slow FROM STDIN", new StringReader("1\n")))
+          .hasMessageFindingMatch("cancelled|statement_timeout");
+    }
+  }
+}
