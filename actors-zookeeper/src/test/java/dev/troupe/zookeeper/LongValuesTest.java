@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Random;
 import org.apache.zookeeper.KeeperException.Code;
@@ -100,6 +101,22 @@ class LongValuesTest {
         assertThat(body.slice(body.position() + 4, data.length).mismatch(ByteBuffer.wrap(data)))
             .isEqualTo(-1);
       }
+    }
+  }
+
+  @Test
+  void theBodyOfARefusedRequestStaysData() throws Exception {
+    byte[] delete = request(9, OpCode.delete, jute(new DeleteRequest("/kept", -1)));
+    try (RawClient client = RawClient.connected(ensemble.port(0))) {
+      byte[] data = make(client, "/kept", 1);
+      client.send(request(1, OpCode.setData, Arrays.copyOf(delete, 17 << 20)));
+      client.send(request(2, OpCode.setData, delete)).send(request(3, 999, delete));
+      for (int xid = 1; xid <= 3; xid++) {
+        RawClient.Answer answer = client.next();
+        assertThat(answer.xid()).isEqualTo(xid);
+        assertThat(answer.error()).isNegative();
+      }
+      assertHas(0, "/kept", data);
     }
   }
 

@@ -92,7 +92,9 @@ final class Variables {
 
   void set(Command.SetVariable set) {
     // A login may name any zone, because pgjdbc sends its JVM's unasked.
-    if ("timezone".equals(set.name()) && set.value() != null && !UTC.matcher(set.value()).matches()) {
+    if ("timezone".equals(set.name())
+        && set.value() != null
+        && !UTC.matcher(set.value()).matches()) {
       throw new PgError("22023", "the engine's time zone is UTC, and cannot be changed");
     }
     for (String name : set.name() == null ? List.copyOf(values.keySet()) : List.of(set.name())) {

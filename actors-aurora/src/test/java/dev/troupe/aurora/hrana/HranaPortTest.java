@@ -1,6 +1,5 @@
 package dev.troupe.aurora.hrana;
 
-import dev.troupe.aurora.session.MemoryAurora;
 import static dev.troupe.aurora.port.Ports.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.aurora.port.Budget;
 import dev.troupe.aurora.port.EchoAurora;
 import dev.troupe.aurora.port.Ports;
+import dev.troupe.aurora.session.MemoryAurora;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -260,8 +260,10 @@ class HranaPortTest {
   @Test
   void aPragmaTakesEffectOrEndsItsSequence() throws IOException {
     String tables = "CREATE TABLE p (i PRIMARY KEY); CREATE TABLE c (i REFERENCES p);";
-    String orphan = "PRAGMA foreign_keys = OFF; INSERT INTO c VALUES (1); PRAGMA foreign_keys = ON;";
-    String sequence = "{'type':'sequence','sql':'" + tables + orphan + "BEGIN IMMEDIATE;" + orphan + "'}";
+    String orphan =
+        "PRAGMA foreign_keys = OFF; INSERT INTO c VALUES (1); PRAGMA foreign_keys = ON;";
+    String sequence =
+        "{'type':'sequence','sql':'" + tables + orphan + "BEGIN IMMEDIATE;" + orphan + "'}";
     try (MemoryAurora real = MemoryAurora.start("");
         HranaPort port = new HranaPort(real.client(), Ports.settings(""), 0)) {
       Answer answer = pipeline(port, null, sequence, execute("SELECT i FROM c"), CLOSE);
@@ -285,7 +287,9 @@ class HranaPortTest {
               head("/v2/pipeline", LOCAL, -1),
               head("/v2/pipeline", LOCAL + "Origin: null\r\n", body.length))) {
         try (Socket socket = send(port, concat(head, body))) {
-          assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).startsWith("HTTP/1.1 4").doesNotContain("200 OK");
+          assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+              .startsWith("HTTP/1.1 4")
+              .doesNotContain("200 OK");
         }
       }
       await(() -> port.connections() == 0);

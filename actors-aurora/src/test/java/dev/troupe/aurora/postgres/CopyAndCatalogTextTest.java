@@ -33,7 +33,8 @@ class CopyAndCatalogTextTest {
     for (int i = 0; i < 5_000; i++) {
       String[] fields = new String[1 + random.nextInt(2)];
       for (int at = random.nextInt(2); at < fields.length; at++) {
-        int[] chosen = random.ints(random.nextInt(4), 0, signs.length()).map(signs::charAt).toArray();
+        int[] chosen =
+            random.ints(random.nextInt(4), 0, signs.length()).map(signs::charAt).toArray();
         fields[at] = new String(chosen, 0, chosen.length);
       }
       List<String> row = Arrays.asList(fields);

@@ -78,15 +78,21 @@ class SchemaAndCopyTest {
   }
 
   private static void fill(String url, String key) throws SQLException {
-    List<String> signs = List.of(",", ";", "\"", "\\", "\n", "\r", "\t", "\b", "N", "é", "𝄞", " ", "7");
+    List<String> signs =
+        List.of(",", ";", "\"", "\\", "\n", "\r", "\t", "\b", "N", "é", "𝄞", " ", "7");
     Random random = new Random(1);
     try (Connection db = DriverManager.getConnection("jdbc:" + url)) {
       db.createStatement().execute(SCHEMA.formatted(key));
-      PreparedStatement insert = db.prepareStatement("INSERT INTO mixed (i, t, b, r, ok) VALUES (?, ?, ?, ?, ?)");
+      PreparedStatement insert =
+          db.prepareStatement("INSERT INTO mixed (i, t, b, r, ok) VALUES (?, ?, ?, ?, ?)");
       for (int i = 0; i < ROWS; i++) {
         byte[] bytes = new byte[random.nextInt(4)];
         random.nextBytes(bytes);
-        String text = random.ints(random.nextInt(4), 0, signs.size()).mapToObj(signs::get).collect(Collectors.joining());
+        String text =
+            random
+                .ints(random.nextInt(4), 0, signs.size())
+                .mapToObj(signs::get)
+                .collect(Collectors.joining());
         insert.setLong(1, random.nextLong());
         insert.setString(2, i % 9 == 0 ? null : i == 1 ? "\\." : text);
         insert.setBytes(3, i % 7 == 0 ? null : bytes);
@@ -116,10 +122,19 @@ class SchemaAndCopyTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "\\dt", "\\dv", "\\dt public.p?t*", "\\dt other.*", "\\dt p_ts", "\\d owners", "\\d public.PETS",
-        "\\d names", "\\d \"It's a.b%\"", "\\d absent",
+        "\\dt",
+        "\\dv",
+        "\\dt public.p?t*",
+        "\\dt other.*",
+        "\\dt p_ts",
+        "\\d owners",
+        "\\d public.PETS",
+        "\\d names",
+        "\\d \"It's a.b%\"",
+        "\\d absent",
         "\\copy (SELECT t FROM mixed WHERE t <> ')' ORDER BY i) to stdout csv",
-        "\\copy public.mixed (ok, i) to stdout", "\\copy pets to stdout csv header"
+        "\\copy public.mixed (ok, i) to stdout",
+        "\\copy pets to stdout csv header"
       })
   void psqlPrintsTheSame(String command) throws Exception {
     // The type is shown as it was declared, and SQLite's rowid must be declared so.
@@ -129,7 +144,13 @@ class SchemaAndCopyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "csv header", "(FORMAT csv, DELIMITER E'\\t', NULL 'N')", "delimiter ';' null 'none'"})
+  @ValueSource(
+      strings = {
+        "",
+        "csv header",
+        "(FORMAT csv, DELIMITER E'\\t', NULL 'N')",
+        "delimiter ';' null 'none'"
+      })
   void copyWritesAndReadsTheSameFiles(String options) throws Exception {
     psql(postgres.url(), "\\copy mixed to theirs " + options);
     String script =
@@ -150,7 +171,9 @@ class SchemaAndCopyTest {
 
   @Test
   void pgjdbcFindsTheSameTablesAndColumns() throws Exception {
-    assertThat(seenByPgjdbc(ours)).containsExactlyElementsOf(seenByPgjdbc(postgres.url())).hasSizeGreaterThan(100);
+    assertThat(seenByPgjdbc(ours))
+        .containsExactlyElementsOf(seenByPgjdbc(postgres.url()))
+        .hasSizeGreaterThan(100);
   }
 
   /** From its sixth run on, pgjdbc keeps a statement, and asks for binary values. */
@@ -163,12 +186,18 @@ class SchemaAndCopyTest {
         add(seen, schema.getTables(null, null, "%", new String[] {"TABLE", "VIEW"}));
         add(seen, schema.getTables(db.getCatalog(), "public", "%\\%", null));
         add(seen, schema.getTables(null, "other", null, null));
-        add(seen, schema.getTables(null, null, "heavy", new String[] {"INDEX", "SYSTEM TABLE", "TEMPORARY TABLE"}));
+        add(
+            seen,
+            schema.getTables(
+                null, null, "heavy", new String[] {"INDEX", "SYSTEM TABLE", "TEMPORARY TABLE"}));
         add(seen, schema.getColumns(null, "public", null, null));
         add(seen, schema.getColumns(null, null, "pets", "%e_"));
       }
       StringWriter copied = new StringWriter();
-      seen.add(db.unwrap(PGConnection.class).getCopyAPI().copyOut("COPY mixed TO STDOUT", copied) + " " + copied);
+      seen.add(
+          db.unwrap(PGConnection.class).getCopyAPI().copyOut("COPY mixed TO STDOUT", copied)
+              + " "
+              + copied);
     }
     return seen;
   }
@@ -200,14 +229,22 @@ class SchemaAndCopyTest {
     assertThat(psql(ours, script))
         .doesNotContain("ERROR", "rank")
         .containsSubsequence(
-            "k|text|nocase|not null|\n", "v||||generated always as (k || ',')\n", "PRIMARY KEY, btree (k)",
-            "REFERENCES gone", "r AFTER INSERT ON odd BEGIN SELECT 1; END", "body||||\n");
+            "k|text|nocase|not null|\n",
+            "v||||generated always as (k || ',')\n",
+            "PRIMARY KEY, btree (k)",
+            "REFERENCES gone",
+            "r AFTER INSERT ON odd BEGIN SELECT 1; END",
+            "body||||\n");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "\\dt+", "\\d+ pets", "\\dt (pets|owners)", "\\copy mixed to stdout binary", "\\copy mixed (\"absent\") to stdout",
+        "\\dt+",
+        "\\d+ pets",
+        "\\dt (pets|owners)",
+        "\\copy mixed to stdout binary",
+        "\\copy mixed (\"absent\") to stdout",
         "\\copy (DELETE FROM mixed RETURNING i) to stdout",
         "COPY mixed (t) FROM STDIN;\na\nb\rc\n\\.",
         "COPY absent FROM STDIN;\nDELETE FROM mixed;\n\\.",

@@ -1,9 +1,9 @@
 package dev.troupe.aurora.postgres;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
 import static dev.troupe.aurora.postgres.PostgresPortTest.connect;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
@@ -38,8 +38,9 @@ class SettingsTest {
     aurora = MemoryAurora.start("");
     port = new PostgresPort(aurora.client(), Ports.settings(""), 0);
     try (Connection db = connect(port, "db")) {
-      db.createStatement().execute(
-          """
+      db.createStatement()
+          .execute(
+              """
           CREATE TABLE parent (id INTEGER PRIMARY KEY); INSERT INTO parent VALUES (1);
           CREATE TABLE child (p REFERENCES parent ON DELETE CASCADE); INSERT INTO child VALUES (1)
           """);
@@ -64,11 +65,16 @@ class SettingsTest {
     try (Connection db = connect(port, "db?preferQueryMode=" + mode);
         Statement sql = db.createStatement()) {
       sql.execute(REBUILD);
-      assertThat((Throwable) sql.getWarnings()).hasMessageContaining("commits the statements before");
+      assertThat((Throwable) sql.getWarnings())
+          .hasMessageContaining("commits the statements before");
       assertState("0A000", () -> sql.execute("BEGIN;" + REBUILD));
       sql.execute("ROLLBACK");
       // A pragma that changes nothing commits nothing.
-      assertState("23503", () -> sql.execute("DELETE FROM child; PRAGMA foreign_keys=ON; INSERT INTO child VALUES (2)"));
+      assertState(
+          "23503",
+          () ->
+              sql.execute(
+                  "DELETE FROM child; PRAGMA foreign_keys=ON; INSERT INTO child VALUES (2)"));
 
       assertThat(value(sql, "SELECT count(*) FROM child")).isEqualTo("1");
     }
@@ -103,10 +109,17 @@ class SettingsTest {
   void statementTimeoutEndsACopy() throws SQLException {
     try (Connection db = connect(port, "db");
         Statement sql = db.createStatement()) {
-      sql.execute("CREATE TABLE slow (a); CREATE TRIGGER r AFTER INSERT ON slow BEGIN SELECT (" + Ports.ENDLESS + "); END");
+      sql.execute(
+          "CREATE TABLE slow (a); CREATE TRIGGER r AFTER INSERT ON slow BEGIN SELECT ("
+              + Ports.ENDLESS
+              + "); END");
       sql.execute("SET statement_timeout = 50");
 
-      assertThatThrownBy(() -> db.unwrap(PGConnection.class).getCopyAPI().copyIn("COPY slow FROM STDIN", new StringReader("1\n")))
+      assertThatThrownBy(
+              () ->
+                  db.unwrap(PGConnection.class)
+                      .getCopyAPI()
+                      .copyIn("COPY slow FROM STDIN", new StringReader("1\n")))
           .hasMessageFindingMatch("cancelled|statement_timeout");
     }
   }

@@ -72,7 +72,11 @@ class KeysTest {
   @Test
   void behindTheLastKeyComesARandomOneOrAnError() {
     String last = " (id) VALUES (" + Long.MAX_VALUE + "), (NULL), (NULL);";
-    assertThat(run(session, "INSERT INTO parent" + last + "SELECT count(*) > 1 FROM parent WHERE id > 1 << 31")).isEqualTo("[[1]]");
+    assertThat(
+            run(
+                session,
+                "INSERT INTO parent" + last + "SELECT count(*) > 1 FROM parent WHERE id > 1 << 31"))
+        .isEqualTo("[[1]]");
     fails(session.execute("INSERT INTO child" + last), Reason.SQL, "AUTOINCREMENT");
   }
 
@@ -87,12 +91,14 @@ class KeysTest {
   void aPragmaTakesEffect(String script) throws SQLException {
     leavesTheSameKeys(script);
 
-    fails(session.executeScript("BEGIN; INSERT INTO child VALUES (9, 9)"), Reason.SQL, "FOREIGN KEY");
+    fails(
+        session.executeScript("BEGIN; INSERT INTO child VALUES (9, 9)"), Reason.SQL, "FOREIGN KEY");
   }
 
   @Test
   void aPragmaThatComesTooLateIsAnError() {
-    String script = "BEGIN; INSERT INTO parent VALUES (2); PRAGMA foreign_keys = OFF; DELETE FROM parent";
+    String script =
+        "BEGIN; INSERT INTO parent VALUES (2); PRAGMA foreign_keys = OFF; DELETE FROM parent";
 
     fails(session.executeScript(script), Reason.REFUSED, "send it before BEGIN");
     assertThat(run(session, KEYS)).isEqualTo("[[1,2 / 1]]");

@@ -84,6 +84,15 @@ final class ScpChannel extends AbstractCommandSupport {
     }
   }
 
+  /** The client cannot create a file or directory. It reports that itself, and awaits the next. */
+  private static final class Declined extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Declined(String why) {
+      super(why);
+    }
+  }
+
   /** SSHD's protocol, with modes and times as OpenSSH keeps them. */
   private final class Transfer extends ScpHelper {
     Transfer(Runnable afterUpload) {
@@ -123,7 +132,31 @@ final class ScpChannel extends AbstractCommandSupport {
     @Override
     public void sendStream(ScpSourceStreamResolver source, boolean preserve, int bufferSize)
         throws IOException {
-      super.sendStream(source, true, bufferSize);
+      try {
+        super.sendStream(source, true, bufferSize);
+      } catch (Declined e) {
+        log.debug("The client of scp has declined a file", e);
+      }
+    }
+
+    @Override
+    public void sendDir(Path local, boolean preserve, int bufferSize) throws IOException {
+      try {
+        super.sendDir(local, preserve, bufferSize);
+      } catch (Declined e) {
+        log.debug("The client of scp has declined a directory", e);
+      }
+    }
+
+    /** SSHD would send the content all the same, and the client would read it as commands. */
+    @Override
+    protected ScpAckInfo sendAcknowledgedCommand(String command) throws IOException {
+      ScpAckInfo answer = super.sendAcknowledgedCommand(command);
+      boolean offers = command.startsWith("C") || command.startsWith("D");
+      if (offers && answer.getStatusCode() == ScpAckInfo.WARNING) {
+        throw new Declined(answer.getLine());
+      }
+      return answer;
     }
 
     /** As {@link StrictBuffer} does for SFTP; here SSHD has replaced the bad bytes already. */

@@ -28,17 +28,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.common.channel.Channel;
 import org.apache.sshd.common.session.SessionListener;
 import org.apache.sshd.common.session.helpers.AbstractConnectionService;
 import org.apache.sshd.common.session.helpers.AbstractSession;
+import org.apache.sshd.common.util.buffer.Buffer;
+import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 import org.apache.sshd.scp.client.ScpClient;
 import org.apache.sshd.scp.client.ScpClientCreator;
+import org.apache.sshd.sftp.client.RawSftpClient;
 import org.apache.sshd.sftp.client.SftpClient;
 import org.apache.sshd.sftp.client.SftpClient.CloseableHandle;
 import org.apache.sshd.sftp.client.SftpClient.OpenMode;
 import org.apache.sshd.sftp.client.SftpClientFactory;
 import org.apache.sshd.sftp.client.SftpErrorDataHandler;
+import org.apache.sshd.sftp.common.SftpConstants;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
@@ -151,6 +156,49 @@ class SftpSessionTest {
   private static void assertAllFail(String cause, ThrowingCallable... calls) {
     for (int i = 0; i < calls.length; i++) {
       assertThatThrownBy(calls[i], "call %s", i).hasMessageContaining(cause);
+    }
+  }
+
+  @Test
+  void theBodyOfARefusedRequestStaysData() throws IOException {
+    RawSftpClient raw = (RawSftpClient) sftp;
+    for (int type : new int[] {SftpConstants.SSH_FXP_WRITE, SftpConstants.SSH_FXP_EXTENDED, 99}) {
+      Buffer mkdir = new ByteArrayBuffer();
+      mkdir.putByte((byte) SftpConstants.SSH_FXP_MKDIR);
+      mkdir.putInt(1);
+      mkdir.putString("payload");
+      mkdir.putInt(0);
+      Buffer body = new ByteArrayBuffer();
+      body.putBytes(mkdir.getCompactData());
+      Buffer answer = raw.receive(raw.send(type, body));
+      answer.rpos(answer.rpos() + 9); // length, type and id
+      assertThat(answer.getInt()).isNotEqualTo(SftpConstants.SSH_FX_OK);
+    }
+    assertThatThrownBy(() -> sftp.stat("payload")).hasMessageContaining("No such file");
+  }
+
+  @Test
+  void theContentOfAFileThatEitherSideOfScpRefusesStaysData() throws IOException {
+    String content = "D0755 0 planted\nE\n";
+    Files.writeString(Files.createDirectories(files.getPath("/scp/in")).resolve("file"), content);
+
+    assertThat(scp("-r -t /scp", "C0644 18 in\n" + content + "\0")).contains("scp: ");
+    assertThat(files.getPath("/scp/planted")).doesNotExist();
+    assertThat(scp("-f /scp/in/file", "\0\0\0")).contains(content);
+    assertThat(scp("-f /scp/in/file", "\0\1Permission denied\n\0"))
+        .contains(" 18 file\n")
+        .doesNotContain(content);
+    assertThat(scp("-r -f /scp/in", "\0\1Permission denied\n\0\0\0"))
+        .contains(" 0 in\n")
+        .doesNotContain(content);
+  }
+
+  private static String scp(String arguments, String input) throws IOException {
+    try (ChannelExec channel = sftp.getSession().createExecChannel("scp " + arguments)) {
+      channel.open().verify(TestPort.LIMIT);
+      channel.getInvertedIn().write(input.getBytes(UTF_8));
+      channel.getInvertedIn().flush();
+      return new String(channel.getInvertedOut().readAllBytes(), UTF_8);
     }
   }
 

@@ -23,6 +23,10 @@ final class InlineCommand {
       }
     }
     refuseHttp(command);
+    if (command.count() == 1
+        && in.getByte(from) == '$') { // its value would run as the next command
+      throw new ProtocolException("an argument is outside of a command");
+    }
   }
 
   private static int word(ByteBuf in, int at, int from, int stop, RespCommand command)

@@ -111,6 +111,27 @@ class BadInputTest {
   }
 
   @Test
+  void theArgumentsOfARefusedCommandStayData() {
+    String payload = "\r\nDEL a\r\n" + RawClient.encode("DEL", "a");
+    try (RawClient client = redis.connect()) {
+      client.send(RawClient.encode("NONE", payload) + RawClient.encode("GET", "a", payload));
+      client.send(RawClient.encode("SET", "b", payload.repeat(40_000), payload));
+      assertThat(client.replies(3)).allMatch(reply -> reply.startsWith("-ERR"));
+      assertThat(client.ask("GET a")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void anArgumentBeyondTheAnnouncedCountStaysData() {
+    try (RawClient client = redis.connect()) {
+      client.send(RawClient.encode("SET", "b") + "$5\r\nDEL a\r\n");
+      assertThat(client.reply()).contains("wrong number of arguments");
+      assertThat(client.reply()).startsWith("-ERR Protocol error: ");
+      closedWithOneLine(client, "protocol error");
+    }
+  }
+
+  @Test
   void garbageClosesTheConnection() {
     Random random = new Random(4);
     for (int i = 0; i < 256; i++) {

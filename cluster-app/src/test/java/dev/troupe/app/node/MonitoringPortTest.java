@@ -84,6 +84,25 @@ class MonitoringPortTest {
   }
 
   @Test
+  void onBothPortsTheBodyOfARefusedRequestStaysData() throws IOException {
+    String body = "GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    String last = "GET /absent HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+    for (String line :
+        List.of("POST /absent", "PUT /health", "POST /", "POST /members", "NONE /", "POST /%zz")) {
+      String request =
+          "%s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %s\r\n\r\n%s"
+              .formatted(line, body.length(), body + last);
+      try (Socket socket =
+          new Socket(InetAddress.getLoopbackAddress(), NodeSettings.of(config).httpPort())) {
+        socket.getOutputStream().write(request.getBytes(US_ASCII));
+        for (String answers : List.of(rest(socket), send(ALLOWED, request))) {
+          assertThat(answers).as(line).startsWith("HTTP/1.1 ").doesNotContain(" 200 ", " 503 ");
+        }
+      }
+    }
+  }
+
+  @Test
   void aStrangerGetsNoAnswerAndTakesNoPlace() throws IOException {
     assertThat(send(STRANGER, "GET /health HTTP/1.0\r\n\r\n")).isEmpty();
     long start = System.nanoTime();

@@ -113,6 +113,31 @@ class ProtocolTest {
     assertThat(ask(request).error()).isEqualTo(error);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "PUT /d/f?op=CREATE&data=true",
+        "PUT /new?op=CREATE",
+        "PUT /%zz?op=CREATE",
+        "GET /d?op=NONE"
+      })
+  void theBodyOfARefusedOrRedirectedRequestStaysData(String request) throws IOException {
+    String body = Wire.head("PUT /payload?op=MKDIRS");
+    String length = "Content-Length: " + body.length();
+    String chunked = Wire.head(request, "Transfer-Encoding: chunked");
+    for (String whole :
+        List.of(
+            Wire.head(request, length) + body,
+            Wire.head(request, "Content-Length: many") + body,
+            chunked + "%x\r\n%s\r\n0\r\n\r\n".formatted(body.length(), body))) {
+      try (Wire wire = new Wire(port)) {
+        assertThat(wire.send(whole).answer().status()).isIn(307, 400, 403);
+        assertThat(wire.drain()).isZero();
+      }
+    }
+    assertThat(ask("GET /payload?op=GETFILESTATUS").status()).isEqualTo(404);
+  }
+
   @Test
   void longPathsAreRefusedAndDeepOnesWork() throws IOException {
     assertThat(ask("PUT /" + "a".repeat(10_000) + "?op=MKDIRS").error())
