@@ -32,6 +32,13 @@ final class CraqCommand implements Callable<Integer> {
   private int clients;
 
   @Option(
+      names = "--pipeline",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Requests that a client sends at once (default: ${DEFAULT-VALUE}).")
+  private int pipeline;
+
+  @Option(
       names = "--runs",
       paramLabel = "N",
       defaultValue = "3",
@@ -55,6 +62,7 @@ final class CraqCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     reporting.within("--clients", clients, 1, 256);
+    reporting.within("--pipeline", pipeline, 1, CraqBench.MAX_PIPELINE);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     reporting.within("--seconds", seconds, 1, 600);
     reporting.within("--warm-up", warmUp, 0, 600);
@@ -65,6 +73,7 @@ final class CraqCommand implements Callable<Integer> {
                 launcher,
                 reporting.data(NAME),
                 clients,
+ pipeline,
                 runs,
                 Duration.ofSeconds(seconds),
                 Duration.ofSeconds(warmUp),
@@ -75,7 +84,7 @@ final class CraqCommand implements Callable<Integer> {
         all.stints().table(CraqBench.WORKS, CraqBench.SYSTEMS)
             + "\npause after a kill, in ms: "
             + all.pauseMillis(),
-        Map.of("clients", clients, "runs", runs, "seconds", seconds, "warmUp", warmUp),
+        Map.of("clients", clients, "pipeline", pipeline, "runs", runs, "seconds", seconds, "warmUp", warmUp),
         Map.of("works", all.stints().summary(CraqBench.SYSTEMS), "pauseMillis", all.pauseMillis()),
         all.stints().samples());
     return 0;

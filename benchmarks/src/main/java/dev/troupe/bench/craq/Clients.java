@@ -2,6 +2,7 @@ package dev.troupe.bench.craq;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,13 +17,14 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * Connections on one thread, each with one request under way. They go through the keys in order,
+ * Connections on one thread, each with one batch of requests under way. They go through the keys in order,
  * and compare each answer with the one that is due.
  *
  * @param ports of loopback, over which the connections are spread
  * @param redis whether they speak Redis' protocol, and not memcached's
+ * @param pipeline the requests in a batch
  */
-record Clients(List<Integer> ports, boolean redis, int connections) {
+record Clients(List<Integer> ports, boolean redis, int connections, int pipeline) {
   static final int KEYS = 10_000;
 
   private static final long SILENCE_MILLIS = 30_000;
@@ -30,7 +32,7 @@ record Clients(List<Integer> ports, boolean redis, int connections) {
   private record Exchange(byte[] request, byte[] answer) {}
 
   private static final class Connection {
-    final ByteBuffer in = ByteBuffer.allocate(512);
+    final ByteBuffer in = ByteBuffer.allocate(256 * CraqBench.MAX_PIPELINE);
     Exchange exchange;
     long began;
   }
@@ -55,12 +57,26 @@ record Clients(List<Integer> ports, boolean redis, int connections) {
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
         socket.register(selector, SelectionKey.OP_READ, new Connection());
       }
-      return drive(selector, exchanges, System.nanoTime() + time.toNanos(), latencies);
+      return pipeline * drive(selector, batches(exchanges), System.nanoTime() + time.toNanos(), latencies);
     } finally {
       for (SocketChannel socket : sockets) {
         socket.close();
       }
     }
+  }
+
+  private List<Exchange> batches(List<Exchange> single) {
+    List<Exchange> batches = new ArrayList<>();
+    for (int first = 0; first < KEYS; first += pipeline) {
+      ByteArrayOutputStream requests = new ByteArrayOutputStream();
+      ByteArrayOutputStream answers = new ByteArrayOutputStream();
+      for (int key = first; key < first + pipeline; key++) {
+        requests.writeBytes(single.get(key % KEYS).request());
+        answers.writeBytes(single.get(key % KEYS).answer());
+      }
+      batches.add(new Exchange(requests.toByteArray(), answers.toByteArray()));
+    }
+    return batches;
   }
 
   private static long drive(
@@ -69,7 +85,7 @@ record Clients(List<Integer> ports, boolean redis, int connections) {
     long sent = 0;
     long answered = 0;
     for (SelectionKey key : selector.keys()) {
-      send(key, exchanges.get((int) (sent++ % KEYS)));
+      send(key, exchanges.get((int) (sent++ % exchanges.size())));
     }
     while (answered < sent) {
       if (selector.select(SILENCE_MILLIS) == 0) {
@@ -80,8 +96,8 @@ record Clients(List<Integer> ports, boolean redis, int connections) {
           long now = System.nanoTime();
           latencies.recordValue((now - ((Connection) key.attachment()).began) / 1_000);
           answered++;
-          if (now - end < 0 || sent < KEYS) {
-            send(key, exchanges.get((int) (sent++ % KEYS)));
+          if (now - end < 0 || sent < exchanges.size()) {
+            send(key, exchanges.get((int) (sent++ % exchanges.size())));
           }
         }
       }

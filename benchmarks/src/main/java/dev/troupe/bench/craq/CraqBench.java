@@ -25,10 +25,14 @@ public record CraqBench(
     Path launcher,
     Path folder,
     int clients,
+    int pipeline,
     int runs,
     Duration time,
     Duration warmUp,
     Consumer<String> progress) {
+
+  /** A batch must fit into the sockets' buffers, as a client reads only after it has sent it. */
+  public static final int MAX_PIPELINE = 128;
 
   private static final String OURS = "craq";
   private static final String MEMCACHED = "memcached";
@@ -80,7 +84,7 @@ public record CraqBench(
             Duration length = run > 0 ? time : isWarm ? Duration.ZERO : warmUp.dividedBy(4);
             Clients load =
                 new Clients(
-                    peer ? List.of(port) : ports(nodes, system), system.equals(STORE), clients);
+                    peer ? List.of(port) : ports(nodes, system), system.equals(STORE), clients, pipeline);
             StopWatch watch =
                 new StopWatch(peer ? List.of(memcached.toHandle()) : nodes.processes());
             Stint stint = watch.time(all -> load.run(WRITES.get(work.name()), length, all));
@@ -125,7 +129,7 @@ public record CraqBench(
       nodes.revive();
       awaitSettled(nodes);
     }
-    Clients load = new Clients(List.of(ports(nodes, OURS).get((victim + 1) % 3)), false, clients);
+    Clients load = new Clients(List.of(ports(nodes, OURS).get((victim + 1) % 3)), false, clients, 1);
     Histogram latencies = StopWatch.latencies();
     nodes.processes().get(victim).destroyForcibly();
     load.run(WRITES.get("write"), Duration.ofSeconds(1), latencies);
