@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * One member's copy of a chain. Committed writes are in the store. The later ones are in memory and
  * make their keys dirty (CRAQ §2.3); up to {@link #durable} they are in the journal too.
  *
- * <p>It belongs to one actor, but any thread may call {@link #isDirty}, {@link #stored} and {@link
- * #totals}.
+ * <p>It belongs to one actor, but any thread may call {@link #isDirty}, {@link #stored}, {@link
+ * #totals}, {@link #newestTotals} and {@link #clears}.
  */
 final class ChainLog {
   /** A chain that is founded again begins above all its former numbers, which are tokens. */
@@ -62,12 +62,13 @@ final class ChainLog {
   private final TreeMap<Long, Write> pending = new TreeMap<>();
   private final Set<CallId> pendingCalls = new HashSet<>();
   private final Map<Key, Write> dirty = new ConcurrentHashMap<>();
+  private final AtomicLong clears = new AtomicLong();
   private Sessions sessions;
   private long since;
   private long durable;
   private long last;
   private long lastClear;
-  private Totals newestTotals;
+  private volatile Totals newestTotals;
   private volatile Totals totals;
   private volatile long committed;
 
@@ -123,6 +124,11 @@ final class ChainLog {
 
   Totals newestTotals() {
     return newestTotals;
+  }
+
+  /** How many flushes of all keys it has committed since its start. */
+  long clears() {
+    return clears.get();
   }
 
   Sessions sessions() {
@@ -191,6 +197,7 @@ final class ChainLog {
       if (write.clears()) {
         rows.clear();
         store.clear(Rows.prefix(chain), Rows.prefix(chain + 1), durability);
+        clears.incrementAndGet();
       } else if (write.key() != null) {
         rows.add(Rows.row(chain, write.key(), write.item()));
       }

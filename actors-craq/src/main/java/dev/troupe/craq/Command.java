@@ -21,7 +21,12 @@ record Command(
     DELETE,
     TOUCH,
     GET_AND_TOUCH,
-    FLUSH
+    FLUSH,
+    VIVIFY,
+    CLAIM,
+    INVALIDATE,
+    INCREMENT_AND_TOUCH,
+    DECREMENT_AND_TOUCH
   }
 
   static Command of(Op op, Key key, Expiry expiry) {

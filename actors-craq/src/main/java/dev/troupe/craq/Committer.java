@@ -62,7 +62,10 @@ final class Committer {
     long now = member.host.clock().wallMillis();
     boolean cleared = log.totals().isClearDue(now);
     List<Entry> live =
-        page.entries().stream().filter(entry -> !cleared && !entry.item().isExpired(now)).toList();
+        page.entries().stream()
+            .filter(entry -> !cleared && !entry.item().isExpired(now))
+            .filter(entry -> !Marks.awaitsValue(entry.item())) // a restore would drop its marks
+            .toList();
     if (member.host.mayRead(member.chain.number(), member.epoch())) {
       member.reply(scan.caller(), new Scanned(new Page(live, page.next())));
     }

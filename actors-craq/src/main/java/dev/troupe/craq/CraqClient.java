@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.Behavior;
  * @param token the one that items must have, or null
  */
 record CraqClient(Host host, Calls calls, ActorRef<Router.Input> router, Long token)
-    implements Craq, CraqAdmin {
+    implements MetaCraq, CraqAdmin {
 
   /** Starts a node's router and server by a function that spawns an actor under a name. */
   interface Spawner {
@@ -137,7 +137,28 @@ record CraqClient(Host host, Calls calls, ActorRef<Router.Input> router, Long to
   }
 
   @Override
-  public Craq ifToken(long wanted) {
+  public CompletionStage<Result> vivify(Key key, Expiry expiry) {
+    return result(Command.of(Op.VIVIFY, key, required(expiry)));
+  }
+
+  @Override
+  public CompletionStage<Result> claim(Key key) {
+    return result(new Command(Op.CLAIM, key, null, 0, null, 0, 0, token));
+  }
+
+  @Override
+  public CompletionStage<Result> invalidate(Key key, Expiry expiry) {
+    return result(new Command(Op.INVALIDATE, key, null, 0, expiry, 0, 0, token));
+  }
+
+  @Override
+  public CompletionStage<Result> countAndTouch(Key key, boolean up, long delta, Expiry expiry) {
+    Op op = up ? Op.INCREMENT_AND_TOUCH : Op.DECREMENT_AND_TOUCH;
+    return count(op, key, delta, 0, required(expiry));
+  }
+
+  @Override
+  public MetaCraq ifToken(long wanted) {
     return new CraqClient(host, calls, router, wanted);
   }
 

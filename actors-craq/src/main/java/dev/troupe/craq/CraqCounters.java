@@ -10,6 +10,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param routedReads reads of its client that needed a message
  * @param writes requests that its heads have decided, refusals included
  * @param expired items that its heads have deleted for their age
+ * @param evicted items that its heads have deleted to stay within the cap
  * @param repeats requests that its router has sent again
  * @param failures calls of its client that ended with a {@link CraqException}
  * @param resent writes that its members have sent to a successor again
@@ -27,6 +28,7 @@ public record CraqCounters(
     long routedReads,
     long writes,
     long expired,
+    long evicted,
     long repeats,
     long failures,
     long resent,

@@ -107,6 +107,12 @@ public final class CraqNode implements Extension {
     return client;
   }
 
+  /** The client for the memcached port. */
+  @InternalApi
+  public MetaCraq metaClient() {
+    return client;
+  }
+
   /** Shows and moves the chains. */
   public CraqAdmin admin() {
     return client;

@@ -25,6 +25,7 @@ public record CraqSettings(
     long cacheBytes,
     long writeBufferBytes,
     long keptFree,
+    long evictAtBytes,
     String journalPlugin) {
 
   static final String DISPATCHER = "troupe.craq.dispatcher";
@@ -69,7 +70,21 @@ public record CraqSettings(
         config.bytes("cache-bytes", MIB, Long.MAX_VALUE),
         config.bytes("write-buffer-bytes", 4096, 1024 * MIB),
         config.keptFree("kept-free"),
+        whole.getBoolean("troupe.craq.evict") ? cap(whole, config) : 0,
         config.text("journal-plugin"));
+  }
+
+  private static long cap(Config whole, CheckedConfig config) {
+    CheckedConfig caps = new CheckedConfig(whole, "troupe.disk.max-bytes");
+    if (caps.text("craq").equals("unlimited")) {
+      throw config.bad("evict", "needs a cap: set troupe.disk.max-bytes.craq");
+    }
+    return caps.bytes("craq", 1, Long.MAX_VALUE);
+  }
+
+  /** Whether heads delete old items at the cap. */
+  public boolean evicts() {
+    return evictAtBytes > 0;
   }
 
   /** Every second tick is a heartbeat. */

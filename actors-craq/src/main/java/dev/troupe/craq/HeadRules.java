@@ -48,12 +48,18 @@ record HeadRules(long number, Caller caller, Totals totals, long now, boolean fu
   }
 
   private Outcome outcome(Command command, Item live) {
-    if (command.token() != null && (live == null || live.token() != command.token())) {
+    if (command.token() != null
+        && (live == null || Marks.version(live.token()) != Marks.version(command.token()))) {
       return refuse(live, live == null ? Status.NOT_FOUND : Status.EXISTS);
     }
     if (live == null) {
       return switch (command.op()) {
         case SET, ADD -> store(null, command.value(), command, 0);
+        case VIVIFY ->
+            put(
+                null,
+                new Item(new byte[0], 0, command.expiry().atMillis(now), number | Marks.CLAIMED),
+                0);
         case INCREMENT, DECREMENT ->
             command.expiry() == null
                 ? refuse(null, Status.NOT_FOUND)
@@ -63,10 +69,17 @@ record HeadRules(long number, Caller caller, Totals totals, long now, boolean fu
     }
     return switch (command.op()) {
       case SET, REPLACE -> store(live, command.value(), command, 0);
-      case ADD -> refuse(live, Status.EXISTS);
+      case ADD, VIVIFY -> refuse(live, Status.EXISTS);
       case APPEND -> change(live, join(live.value(), command.value()), 0);
       case PREPEND -> change(live, join(command.value(), live.value()), 0);
       case INCREMENT, DECREMENT -> count(live, command);
+      case INCREMENT_AND_TOUCH, DECREMENT_AND_TOUCH -> countAndTouch(live, command);
+      case CLAIM ->
+          Marks.isClaimed(live)
+              ? refuse(live, Status.EXISTS)
+              : keepValue(live, live.expiresAtMillis(), live.token() | Marks.CLAIMED);
+      case INVALIDATE ->
+          invalidate(live, command.expiry() == null ? live.expiry() : command.expiry());
       case DELETE -> new Outcome(null, Result.of(Status.DONE));
       case TOUCH, GET_AND_TOUCH -> touch(live, command.expiry().atMillis(now));
       case GET, FLUSH -> touch(live, live.expiresAtMillis());
@@ -92,8 +105,21 @@ record HeadRules(long number, Caller caller, Totals totals, long now, boolean fu
   }
 
   private static Outcome touch(Item live, long expiresAt) {
-    Item item = new Item(live.value(), live.flags(), expiresAt, live.token());
-    return new Outcome(item, new Result(Status.DONE, live.token(), 0));
+    return keepValue(live, expiresAt, live.token());
+  }
+
+  private Outcome invalidate(Item live, Expiry expiry) {
+    return keepValue(live, expiry.atMillis(now), number | Marks.STALE);
+  }
+
+  private static Outcome keepValue(Item live, long expiresAt, long token) {
+    Item item = new Item(live.value(), live.flags(), expiresAt, token);
+    return new Outcome(item, new Result(Status.DONE, token, 0));
+  }
+
+  private Outcome countAndTouch(Item live, Command command) {
+    Outcome counted = count(touch(live, command.expiry().atMillis(now)).item(), command);
+    return counted.result().isDone() ? counted : new Outcome(live, counted.result());
   }
 
   private static Outcome refuse(Item live, Status why) {
@@ -109,7 +135,8 @@ record HeadRules(long number, Caller caller, Totals totals, long now, boolean fu
     }
     long delta = command.delta();
     long lowered = Long.compareUnsigned(old, delta) < 0 ? 0 : old - delta;
-    long next = command.op() == Op.INCREMENT ? old + delta : lowered;
+    boolean up = command.op() == Op.INCREMENT || command.op() == Op.INCREMENT_AND_TOUCH;
+    long next = up ? old + delta : lowered;
     return change(live, decimal(next), next);
   }
 

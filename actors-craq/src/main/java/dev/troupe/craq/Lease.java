@@ -1,6 +1,7 @@
 package dev.troupe.craq;
 
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /**
  * A node's right to read. It holds only for this configuration, so both are replaced at once: a
@@ -13,6 +14,14 @@ import java.util.List;
 record Lease(Configuration configuration, long until, List<String> full, List<Replica> replicas) {
   boolean isValid(long now) {
     return now - until < 0;
+  }
+
+  /** Of the chains that this node has a copy of, with their uncommitted writes. */
+  LongSummaryStatistics footprints() {
+    return replicas.stream()
+        .filter(replica -> replica.report.hasCopy())
+        .mapToLong(replica -> replica.log.newestTotals().footprint())
+        .summaryStatistics();
   }
 
   Chain chain(int number) {

@@ -14,6 +14,7 @@ final class Meters {
   final LongAdder routedReads = new LongAdder();
   final LongAdder writes = new LongAdder();
   final LongAdder expired = new LongAdder();
+  final LongAdder evicted = new LongAdder();
   final LongAdder repeats = new LongAdder();
   final LongAdder failures = new LongAdder();
   final LongAdder resent = new LongAdder();
@@ -37,6 +38,7 @@ final class Meters {
         routedReads.sum(),
         writes.sum(),
         expired.sum(),
+        evicted.sum(),
         repeats.sum(),
         failures.sum(),
         resent.sum(),

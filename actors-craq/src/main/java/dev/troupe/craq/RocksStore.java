@@ -6,6 +6,8 @@ import dev.troupe.journal.RocksRows;
 import dev.troupe.journal.budget.DiskAccount;
 import java.nio.file.Path;
 import java.util.List;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -14,6 +16,9 @@ import org.rocksdb.WriteOptions;
 
 /** The store in RocksDB. Ordinary writes skip its log, because the journal has them. */
 final class RocksStore extends RocksRows implements Store {
+  /** Null without a budget. */
+  private DiskAccount budget;
+
   private RocksStore(Path folder, CraqSettings settings) {
     super(
         folder,
@@ -34,6 +39,7 @@ final class RocksStore extends RocksRows implements Store {
   static Store open(Path folder, CraqSettings settings, DiskAccount account) {
     RocksStore store = new RocksStore(folder, settings);
     store.keepWithin(account);
+    store.budget = account;
     return store;
   }
 
@@ -89,9 +95,22 @@ final class RocksStore extends RocksRows implements Store {
   /** A compaction that ran out of room would stop the store, and with it the reads. */
   @Override
   public void compact() {
-    if (hasRoomToCompact()) {
-      run(RocksDB::compactRange);
+    if (!hasRoomToCompact()) {
+      return;
     }
+    try (CompactRangeOptions all = new CompactRangeOptions()) {
+      // Else a file that overlaps no other is only moved, with its deleted rows.
+      all.setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
+      run(database -> database.compactRange(database.getDefaultColumnFamily(), null, null, all));
+    }
+    if (budget != null) {
+      budget.recount();
+    }
+  }
+
+  @Override
+  public boolean hasRoomOnDisk() {
+    return budget == null || budget.aboveFloor() > 0;
   }
 
   private WriteOptions with(Durability durability) {

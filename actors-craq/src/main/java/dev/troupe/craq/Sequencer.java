@@ -11,11 +11,15 @@ import dev.troupe.craq.CraqMessage.Request;
 import java.util.List;
 import java.util.Optional;
 
-/** What the first member does: it turns each request into one write, and ends expired items. */
+/** Turns each request to the head into one write, and deletes expired and evicted items. */
 final class Sequencer {
+  /** Few enough that a lowered cap does not hold up the members' thread. */
+  private static final int EVICTIONS_AT_ONCE = 64;
+
   private final Member member;
   private final Host host;
   private final ChainLog log;
+  private final Evictor evictor;
   private Optional<Key> swept = Optional.empty();
   private long sweepAt;
 
@@ -23,6 +27,7 @@ final class Sequencer {
     this.member = member;
     this.host = member.host;
     this.log = member.log;
+    this.evictor = new Evictor(member);
     this.sweepAt = host.now() + host.random().nextLong(host.settings().sweepEvery().toNanos());
   }
 
@@ -40,6 +45,7 @@ final class Sequencer {
       clearIfDue(now);
       host.meters().writes.increment();
       decide(caller, request.command(), now);
+      evict(EVICTIONS_AT_ONCE + request.size() / Write.Totals.ROW_BYTES, now);
     }
   }
 
@@ -70,6 +76,15 @@ final class Sequencer {
     member.append(List.of(rules.decide(command, old)));
   }
 
+  private void evict(long most, long now) {
+    evictor.evict(
+        most,
+        key -> {
+          host.meters().evicted.increment();
+          decide(null, Command.of(Op.DELETE, key, null), now);
+        });
+  }
+
   private boolean isFull() {
     Lease lease = host.lease().get();
     return lease != null
@@ -87,6 +102,7 @@ final class Sequencer {
     if (takesWrites()) {
       long now = host.clock().wallMillis();
       clearIfDue(now);
+      evict(EVICTIONS_AT_ONCE, now);
       if (host.now() - sweepAt >= 0) {
         sweep(now);
       }

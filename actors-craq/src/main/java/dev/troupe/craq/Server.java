@@ -164,13 +164,23 @@ final class Server extends AbstractBehavior<Server.Input> {
     return lease != null && lease.replicas().stream().anyMatch(one -> one.reportedAt - oldest < 0);
   }
 
+  /** A cache goes on at its cap while a compaction will bring it below. */
+  private boolean evictionMakesRoom() {
+    CraqSettings settings = host.settings();
+    long live = lease == null ? 0 : lease.footprints().getSum();
+    return settings.evicts()
+        && disk.store().hasRoomOnDisk()
+        && live - settings.maxPendingBytes() <= settings.evictAtBytes();
+  }
+
   private Behavior<Input> heartbeat(boolean urgent) {
     hasNews &= !urgent;
     if (hasStuckMember()) {
       return this;
     }
-    boolean full = !disk.store().hasRoom();
-    reclaimer.onHeartbeat(full);
+    boolean isShort = !disk.store().hasRoom();
+    reclaimer.onHeartbeat(isShort);
+    boolean full = isShort && !evictionMakesRoom();
     host.sendToManager(
         new Heartbeat(
             host.node(),

@@ -38,7 +38,11 @@ interface Store {
   /** Gives the room of deleted and overwritten rows back, which may take hours. */
   void compact();
 
+  /** Whether both its cap and its disk let it grow. */
   boolean hasRoom();
+
+  /** Whether its disk lets it grow, as {@link #hasRoom} has last measured. */
+  boolean hasRoomOnDisk();
 
   void close();
 }

@@ -31,6 +31,14 @@ record Write(
   record Totals(long items, long bytes, long clearAtMillis) {
     static final Totals NONE = new Totals(0, 0, 0);
 
+    /** About what a row takes on disk beside its key and value. */
+    static final int ROW_BYTES = 40;
+
+    /** About what the items take on disk, without compression. */
+    long footprint() {
+      return bytes + items * ROW_BYTES;
+    }
+
     Totals replacing(Key key, Item old, Item next) {
       int more = (next == null ? 0 : 1) - (old == null ? 0 : 1);
       return new Totals(items + more, bytes + size(key, next) - size(key, old), clearAtMillis);

@@ -16,8 +16,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Whole runs of four chains on five nodes, each decided by a seed. In odd seeds a node first loses
- * its disk. Multiples of 3 flush all keys once, multiples of 4 read only at the tails, and
- * multiples of 5 have chains of two.
+ * its disk. Multiples of 3 flush all keys once, multiples of 4 read only at the tails, multiples of
+ * 5 have chains of two, and multiples of 7 evict.
  *
  * <p>The history must be linearizable, and no actor may fail unless its disk does. After the faults
  * the chains become whole, all copies are equal, and only members keep items.
@@ -43,15 +43,17 @@ public record CraqSimulation(String replay, Optional<Consumer<String>> trace)
 
   @Override
   public CountedReport run(long seed) {
+    boolean evicts = seed % 7 == 0;
     String settings =
         CraqWorld.SMALL
             + JournalStalls.SMALL_STASH
+            + (evicts ? "troupe { craq.evict = on, disk.max-bytes.craq = 3000 }\n" : "")
             + "troupe.craq { reads = %s, copies = %s }"
                 .formatted(seed % 4 == 0 ? "tail" : "any", seed % 5 == 0 ? 2 : 3);
     try (CraqWorld world = new CraqWorld(seed, replay, 5, settings)) {
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
-      Load load = new Load(world);
+      Load load = new Load(world, evicts);
       world.awaitSettled();
       load.fill();
       Cancellable clients = sim.events("load", CALLS_EVERY, load::step);

@@ -223,6 +223,7 @@ final class CraqWorld implements AutoCloseable {
         .with("dirty reads", sum(CraqCounters::dirtyReads))
         .with("repeated calls", sum(CraqCounters::repeats))
         .with("writes sent again", sum(CraqCounters::resent))
+        .with("evicted items", sum(CraqCounters::evicted))
         .with("expired items", sum(CraqCounters::expired));
   }
 

@@ -9,12 +9,22 @@ import dev.troupe.testkit.judge.Model;
  */
 final class ItemModel implements Model<ItemModel.Held> {
   /** What a key holds; the value is null if there is no item. */
-  record Held(String value, int flags) {
+  record Held(String value, int flags, boolean stale, boolean claimed) {
     static final Held NOTHING = new Held(null, 0);
+
+    Held(String value, int flags) {
+      this(value, flags, false, false);
+    }
+
+    Held marked(boolean isStale, boolean isClaimed) {
+      return new Held(value, flags, isStale, isClaimed);
+    }
 
     @Override
     public String toString() {
-      return value == null ? "nothing" : value + "/" + flags;
+      return value == null
+          ? "nothing"
+          : value + "/" + flags + (stale ? " stale" : "") + (claimed ? " claimed" : "");
     }
   }
 
@@ -27,6 +37,9 @@ final class ItemModel implements Model<ItemModel.Held> {
     APPEND,
     INCREMENT,
     DELETE,
+    VIVIFY,
+    CLAIM,
+    INVALIDATE,
     CLEAR,
     /** The item with these flags ends, if the key still has it. */
     EXPIRE
@@ -65,20 +78,29 @@ final class ItemModel implements Model<ItemModel.Held> {
       case SET -> stored;
       case ADD -> has ? exists : stored;
       case REPLACE -> has ? stored : missing;
-      case CAS -> !has ? missing : held.equals(ask.expected()) ? stored : exists;
+      case CAS ->
+          !has
+              ? missing
+              : held.marked(held.stale(), false).equals(ask.expected()) ? stored : exists;
       case APPEND ->
           has
               ? new Step<>(new Held(held.value() + ask.given().value(), held.flags()), Status.DONE)
               : missing;
       case INCREMENT -> has ? increment(held) : missing;
       case DELETE -> has ? emptied : missing;
+      case VIVIFY -> has ? exists : new Step<>(new Held("", 0, false, true), Status.DONE);
+      case CLAIM ->
+          !has
+              ? missing
+              : held.claimed() ? exists : new Step<>(held.marked(held.stale(), true), Status.DONE);
+      case INVALIDATE -> has ? new Step<>(held.marked(true, false), Status.DONE) : missing;
       case CLEAR -> emptied;
       case EXPIRE -> held.flags() == ask.given().flags() ? emptied : exists;
     };
   }
 
   private static Step<Held> increment(Held held) {
-    if (!held.value().chars().allMatch(Character::isDigit)) {
+    if (held.value().isEmpty() || !held.value().chars().allMatch(Character::isDigit)) {
       return new Step<>(held, Status.NOT_A_NUMBER);
     }
     long next = Long.parseLong(held.value()) + 1;

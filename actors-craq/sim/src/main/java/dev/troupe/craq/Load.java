@@ -26,9 +26,21 @@ final class Load {
   private static final int KEYS = 72;
   private static final int MOST_OPEN_WRITES = 3;
   private static final List<Kind> OTHERS =
-      List.of(Kind.ADD, Kind.REPLACE, Kind.CAS, Kind.CAS, Kind.APPEND, Kind.DELETE);
+      List.of(
+          Kind.ADD,
+          Kind.REPLACE,
+          Kind.CAS,
+          Kind.CAS,
+          Kind.APPEND,
+          Kind.DELETE,
+          Kind.VIVIFY,
+          Kind.CLAIM,
+          Kind.INVALIDATE);
+  private static final List<Kind> STORES =
+      List.of(Kind.SET, Kind.ADD, Kind.REPLACE, Kind.CAS, Kind.VIVIFY);
 
   private final CraqWorld world;
+  private final boolean evicts;
   private final Sim sim;
   private final History history = new History();
   private final Map<Key, Item> lastRead = new HashMap<>();
@@ -41,7 +53,8 @@ final class Load {
   int calls;
   int answered;
 
-  Load(CraqWorld world) {
+  Load(CraqWorld world, boolean evicts) {
+    this.evicts = evicts;
     this.world = world;
     this.sim = world.sim;
   }
@@ -65,7 +78,7 @@ final class Load {
     String next = sim.anyNode().name();
     List<Duration> waiting = open.computeIfAbsent(key, none -> new ArrayList<>());
     waiting.removeIf(begun -> sim.now().minus(begun).toSeconds() >= 3);
-    int draw = random.nextInt(24);
+    int draw = random.nextInt(18 + OTHERS.size());
     if (draw < 10 || waiting.size() >= MOST_OPEN_WRITES) {
       read(node, key, draw == 0 && waiting.isEmpty());
       return;
@@ -92,27 +105,38 @@ final class Load {
   }
 
   private Held seen(Key key, Item item) {
-    lastRead.put(key, item);
+    if (!Marks.awaitsValue(item)) { // the model cannot tell two such versions apart
+      lastRead.put(key, item);
+    }
     Held before = byToken.putIfAbsent(key + " " + item.token(), held(item));
     world.require(before == null || before.equals(held(item)), "a token never repeats", key);
     return held(item);
   }
 
   private static Held held(Item item) {
-    return new Held(new String(item.value(), UTF_8), item.flags());
+    return new Held(
+        new String(item.value(), UTF_8), item.flags(), Marks.isStale(item), Marks.isClaimed(item));
   }
 
   private CompletableFuture<Void> write(String node, Key key, Kind wanted, boolean expires) {
     Item known = lastRead.get(key);
     Kind kind = wanted == Kind.CAS && known == null ? Kind.SET : wanted;
     int flags = ++values;
-    Held given = new Held(kind == Kind.APPEND ? "+" + flags : flags + "000", flags);
+    Held given = new Held(kind == Kind.APPEND ? "_" + flags : flags + "000", flags);
     byte[] value = given.value().getBytes(UTF_8);
     Expiry expiry = expires ? Expiry.after(Duration.ofMillis(150)) : Expiry.NEVER;
     History.Operation operation =
-        invoke(node, key, new Ask(kind, given, kind == Kind.CAS ? held(known) : null));
-    if (expires) {
-      history.invoke("time", key.toString(), new Ask(Kind.EXPIRE, given, null), now());
+        invoke(
+            node,
+            key,
+            new Ask(kind, given, kind == Kind.CAS ? held(known).marked(false, false) : null));
+    boolean mayBeEvicted = evicts && STORES.contains(kind);
+    if (expires || mayBeEvicted) {
+      history.invoke(
+          "time",
+          key.toString(),
+          new Ask(Kind.EXPIRE, kind == Kind.VIVIFY ? Held.NOTHING : given, null),
+          now());
     }
     CompletableFuture<Result> result =
         world.on(
@@ -123,7 +147,13 @@ final class Load {
                   case REPLACE -> craq.replace(key, value, flags, expiry);
                   case CAS -> craq.cas(key, value, flags, expiry, known.token());
                   case APPEND -> craq.append(key, value);
-                  case INCREMENT -> craq.increment(key, 1);
+                  case INCREMENT ->
+                      flags % 4 == 0
+                          ? craq.countAndTouch(key, true, 1, Expiry.NEVER)
+                          : craq.increment(key, 1);
+                  case VIVIFY -> craq.vivify(key, Expiry.NEVER);
+                  case CLAIM -> craq.claim(key);
+                  case INVALIDATE -> craq.invalidate(key, null);
                   case DELETE -> craq.delete(key);
                   default -> craq.set(key, value, flags, expiry);
                 });

@@ -138,6 +138,11 @@ final class SimStore {
     }
 
     @Override
+    public boolean hasRoomOnDisk() {
+      return !files.isFull();
+    }
+
+    @Override
     public boolean hasRoom() {
       return hasRoom && !files.isFull();
     }

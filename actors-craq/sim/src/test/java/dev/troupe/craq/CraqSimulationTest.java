@@ -41,6 +41,12 @@ class CraqSimulationTest {
     assertThat(SIMULATION.run(5)).isEqualTo(SIMULATION.run(5));
   }
 
+  @Test
+  @Tag("slow")
+  void aRunWithEvictionIsLinearizable() {
+    assertThat(SIMULATION.run(7).exercised().of("evicted items")).isPositive();
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {3, 5, 7})
   @Tag("slow")

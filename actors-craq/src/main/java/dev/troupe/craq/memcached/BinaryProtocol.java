@@ -6,14 +6,17 @@ import dev.troupe.craq.Craq;
 import dev.troupe.craq.Expiry;
 import dev.troupe.craq.Item;
 import dev.troupe.craq.Key;
+import dev.troupe.craq.Marks;
 import dev.troupe.craq.Result;
 import dev.troupe.craq.memcached.Request.Access;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /**
  * memcached's binary protocol. Netty's codec decodes all that has arrived, whereas a connection
@@ -109,7 +112,7 @@ final class BinaryProtocol implements Protocol {
       out.ensureWritable(HEADER + body);
       out.writeByte(0x81).writeByte(opcode).writeShort(key.length);
       out.writeByte(extras.length).writeByte(0).writeShort(status.code);
-      out.writeInt(body).writeInt(opaque).writeLong(cas);
+      out.writeInt(body).writeInt(opaque).writeLong(Marks.version(cas));
       out.writeBytes(extras).writeBytes(key).writeBytes(value);
     }
 
@@ -129,9 +132,11 @@ final class BinaryProtocol implements Protocol {
   }
 
   private final Stats stats;
+  private final IntPredicate admits;
   private long toSkip;
 
-  BinaryProtocol(Stats stats) {
+  BinaryProtocol(Stats stats, IntPredicate admits) {
+    this.admits = admits;
     this.stats = stats;
   }
 
@@ -160,18 +165,39 @@ final class BinaryProtocol implements Protocol {
         || (command != null && !command.takes(extrasBytes, keyBytes, valueBytes))) {
       return Request.close(out -> header.refuse(out, Status.INVALID));
     }
+    if (command == Command.SET && header.token() == 0 && valueBytes > Item.MAX_BYTES) {
+      return refuseSet(in, header, keyBytes, valueBytes);
+    }
     if (command == null || valueBytes > Item.MAX_BYTES) {
       toSkip = HEADER + body;
       Status why = command == null ? Status.UNKNOWN_COMMAND : Status.TOO_LARGE;
       return Request.answer(out -> header.refuse(out, why));
     }
-    if (in.readableBytes() < HEADER + body) {
+    if (!admits.test((int) valueBytes) || in.readableBytes() < HEADER + body) {
       return null;
     }
     in.skipBytes(HEADER);
     ByteBuffer extras = ByteBuffer.wrap(take(in, extrasBytes));
     byte[] key = take(in, keyBytes);
     return request(command, header, extras, key, take(in, (int) valueBytes));
+  }
+
+  /** Deletes the old value, as {@link Change#store} does. */
+  private Request<?> refuseSet(ByteBuf in, Header header, int keyBytes, long valueBytes) {
+    int beforeKey = HEADER + Command.SET.extras;
+    if (in.readableBytes() < beforeKey + keyBytes) {
+      return null;
+    }
+    toSkip = valueBytes;
+    return Request.delete(
+        new Key(take(in.skipBytes(beforeKey), keyBytes)),
+        (out, result, failure) -> {
+          if (failure == null) {
+            header.refuse(out, Status.TOO_LARGE);
+          } else {
+            header.fail(out, failure);
+          }
+        });
   }
 
   private Request<?> request(
@@ -230,8 +256,14 @@ final class BinaryProtocol implements Protocol {
     Change change = whole && header.token() != 0 ? Change.SET : asked;
     int flags = whole ? extras.getInt(0) : 0;
     Expiry expiry = whole ? expiry(extras, 4) : Expiry.NEVER;
+    OptionalLong token =
+        header.token() == 0 ? OptionalLong.empty() : OptionalLong.of(header.token());
     return change(
-        change, header, key, value.length, craq -> change.store(craq, key, value, flags, expiry));
+        change,
+        header,
+        key,
+        value.length,
+        craq -> change.store(craq, token, key, value, flags, expiry));
   }
 
   private Request<?> count(Change change, Header header, ByteBuffer extras, Key key) {

@@ -16,10 +16,12 @@ final class Buffers {
   private final AtomicLong bytes = new AtomicLong();
   private final MemcachedSettings settings;
   private final Stats stats;
+  final ValueBudget values;
 
   Buffers(MemcachedSettings settings, Stats stats) {
     this.settings = settings;
     this.stats = stats;
+    this.values = new ValueBudget(settings.valueBudgetBytes());
   }
 
   synchronized boolean admit(Connection connection) {

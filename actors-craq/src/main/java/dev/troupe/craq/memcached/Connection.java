@@ -1,9 +1,9 @@
 package dev.troupe.craq.memcached;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.troupe.craq.Craq;
-import dev.troupe.craq.Item;
+import dev.troupe.craq.MetaCraq;
 import dev.troupe.craq.memcached.Request.Access;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -15,16 +15,13 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client. Its requests for different keys run side by side, and it gets the answers in order.
- * While it takes no answers, or too many requests run, its socket is not read.
+ * Runs one client's requests, each when those that it must follow have ended, and answers in their
+ * order. While it waits, or the client takes no answers, the socket is not read.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
@@ -34,49 +31,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private static final int MAX_RUNNING_BYTES = 1 << 20;
 
-  /** A call without a value may bring one back, so fewer of those run at once. */
-  private static final int UNKNOWN_BYTES = MAX_RUNNING_BYTES / 16;
-
   private static final int WRITE_BYTES = 32 << 10;
 
-  /** A request that has begun, until its answer is written. */
-  private static final class Running<T> {
-    final Request<T> request;
-    final CompletableFuture<T> answer;
-    int bytes;
-
-    Running(Request<T> request, Craq craq) {
-      this.request = request;
-      this.answer = request.call().apply(craq).toCompletableFuture();
-    }
-
-    int weigh() {
-      if (!answer.isDone()) {
-        return request.bytes() > 0 ? request.bytes() : UNKNOWN_BYTES;
-      }
-      Object value = answer.isCompletedExceptionally() ? null : answer.join();
-      return value instanceof Optional<?> found && found.orElse(null) instanceof Item item
-          ? item.value().length
-          : request.bytes();
-    }
-
-    void write(ByteBuf out) {
-      T value;
-      try {
-        value = answer.join();
-      } catch (CompletionException e) {
-        request.reply().write(out, null, e.getCause());
-        return;
-      }
-      request.reply().write(out, value, null);
-    }
-  }
-
-  private final Craq craq;
+  private final MetaCraq craq;
+  private final MemcachedSettings settings;
   private final Stats stats;
   private final Buffers buffers;
   private final Deque<Running<?>> running = new ArrayDeque<>();
   private Channel channel;
+  private Admission admission;
   private Protocol protocol;
   private ByteBuf in = Unpooled.EMPTY_BUFFER;
   private ByteBuf out;
@@ -95,7 +58,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private boolean advanceAgain;
   private volatile long heldBytes;
 
-  Connection(Craq craq, Stats stats, Buffers buffers) {
+  Connection(MetaCraq craq, MemcachedSettings settings, Stats stats, Buffers buffers) {
+    this.settings = settings;
     this.craq = craq;
     this.stats = stats;
     this.buffers = buffers;
@@ -124,6 +88,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     channel = context.channel();
+    admission =
+        new Admission(
+            buffers.values,
+            settings.node().callTimeout(),
+            channel.eventLoop(),
+            this::advance,
+            this::onStalled);
+  }
+
+  private void onStalled() {
+    LOG.warn("closing {}: its value does not arrive, and other clients wait for room", peer());
+    abort();
   }
 
   @Override
@@ -200,8 +176,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     while (!ending && hasRoom()) {
       next = next != null ? next : parse();
       if (next == null) {
-        needsBytes = true;
-        ending = ending || inputEnded;
+        needsBytes = !admission.isWaiting();
+        ending = needsBytes && inputEnded;
         break;
       } else if (mustWait(next)) {
         break;
@@ -210,6 +186,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
       next = null;
       begin(request);
       writeAnswers();
+    }
+    // A client that takes no answers must not keep its reservation either.
+    admission.awaitingClient(needsBytes || !takesAnswers());
+    if (ending) {
+      admission.releaseAfter(completedFuture(null));
     }
     if (ending || !in.isReadable()) {
       in.release();
@@ -228,7 +209,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private boolean hasRoom() {
-    return running.size() < MAX_RUNNING && runningBytes < MAX_RUNNING_BYTES && takesAnswers();
+    boolean portHasRoom = running.isEmpty() || buffers.bytes() < settings.valueBudgetBytes();
+    return portHasRoom
+        && running.size() < MAX_RUNNING
+        && runningBytes < MAX_RUNNING_BYTES
+        && takesAnswers();
   }
 
   private boolean takesAnswers() {
@@ -237,20 +222,26 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private boolean mustWait(Request<?> request) {
     for (Running<?> earlier : running) {
-      if (request.mustFollow(earlier.request) && !earlier.answer.isDone()) {
+      if (request.mustFollow(earlier.request, settings.orderAcrossKeys())
+          && (!earlier.answer.isDone() || breaksOrder(earlier))) {
         return true;
       }
     }
     return false;
   }
 
+  /** Such a write may take effect later or never, and its client would not know. */
+  private boolean breaksOrder(Running<?> call) {
+    return settings.orderAcrossKeys() && call.hiddenFailure() != null;
+  }
+
   private Request<?> parse() {
     if (protocol == null && in.isReadable()) {
       byte first = in.getByte(in.readerIndex());
       if (first == BinaryProtocol.MAGIC) {
-        protocol = new BinaryProtocol(stats);
+        protocol = new BinaryProtocol(stats, admission::admits);
       } else if (first >= ' ' || first == '\r' || first == '\n') {
-        protocol = new TextProtocol(stats);
+        protocol = new TextProtocol(stats, admission::admits);
       } else {
         // A web page can put lines of its own into a browser's handshake of TLS or STUN.
         return Request.close(nothing -> {});
@@ -263,6 +254,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     ending = request.access() == Access.CLOSE;
     Running<?> call = new Running<>(request, craq);
     running.add(call);
+    admission.releaseAfter(call.answer);
     boolean done = call.answer.isDone();
     reweigh(call, call.weigh());
     if (!done) {
@@ -289,6 +281,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
       reweigh(call, 0);
       out = out != null ? out : channel.alloc().ioBuffer();
       call.write(out);
+      if (breaksOrder(call)) {
+        Lines.line(out, Lines.serverError(call.hiddenFailure()));
+        ending = true;
+      }
       if (out.readableBytes() >= WRITE_BYTES) {
         send();
       }

@@ -1,9 +1,9 @@
 package dev.troupe.craq.memcached;
 
 import dev.troupe.cluster.ClusterNode;
-import dev.troupe.craq.Craq;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
+import dev.troupe.craq.MetaCraq;
 import dev.troupe.net.ClientPort;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
@@ -33,12 +33,13 @@ public final class MemcachedPort implements AutoCloseable {
   public static MemcachedPort bind(ClassicActorSystemProvider system, int port) throws IOException {
     MemcachedSettings settings = MemcachedSettings.of(system.classicSystem().settings().config());
     CraqNode node = CraqNode.get(system);
-    MemcachedPort bound = new MemcachedPort(node.client(), node::counters, settings, port);
+    MemcachedPort bound = new MemcachedPort(node.metaClient(), node::counters, settings, port);
     ClusterNode.get(system).atStop(bound);
     return bound;
   }
 
-  MemcachedPort(Craq craq, Supplier<CraqCounters> counters, MemcachedSettings settings, int port)
+  MemcachedPort(
+      MetaCraq craq, Supplier<CraqCounters> counters, MemcachedSettings settings, int port)
       throws IOException {
     Optional<ClientPortTls> tls = tls(settings);
     stats = new Stats(settings, ClientPort.THREADS, counters);
@@ -51,7 +52,7 @@ public final class MemcachedPort implements AutoCloseable {
             channel -> {
               channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
               tls.ifPresent(it -> channel.pipeline().addLast(demandingCertificate(it)));
-              channel.pipeline().addLast(new Connection(craq, stats, buffers));
+              channel.pipeline().addLast(new Connection(craq, settings, stats, buffers));
             });
   }
 

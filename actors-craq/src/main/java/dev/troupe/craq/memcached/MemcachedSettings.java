@@ -1,6 +1,8 @@
 package dev.troupe.craq.memcached;
 
 import com.typesafe.config.Config;
+import dev.troupe.craq.CraqSettings;
+import dev.troupe.craq.Item;
 import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.tls.PemFiles;
 import java.net.InetAddress;
@@ -14,7 +16,12 @@ import org.apache.pekko.annotation.InternalApi;
 /** The section {@code troupe.craq.memcached}; {@code reference.conf} explains each key. */
 @InternalApi
 public record MemcachedSettings(
-    InetAddress host, Optional<PemFiles> tls, int maxConnections, long maxBufferBytes) {
+    InetAddress host,
+    Optional<PemFiles> tls,
+    int maxConnections,
+    long maxBufferBytes,
+    boolean orderAcrossKeys,
+    CraqSettings node) {
 
   /**
    * Reads the section from a whole configuration.
@@ -37,7 +44,14 @@ public record MemcachedSettings(
         host,
         tls,
         config.count("max-connections", 1, 1_000_000),
-        config.bytes("max-buffer-bytes", 8 << 20, Long.MAX_VALUE));
+        config.bytes("max-buffer-bytes", 8 << 20, Long.MAX_VALUE),
+        whole.getBoolean("troupe.craq.memcached.order-across-keys"),
+        CraqSettings.of(whole));
+  }
+
+  /** Well below the limits at which a call is refused or a connection is closed. */
+  long valueBudgetBytes() {
+    return Math.max(Item.MAX_BYTES, Math.min(node.maxWaitingBytes() / 4, maxBufferBytes / 8));
   }
 
   private static Optional<PemFiles> tls(CheckedConfig config) {

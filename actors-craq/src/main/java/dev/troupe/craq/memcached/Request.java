@@ -1,8 +1,9 @@
 package dev.troupe.craq.memcached;
 
-import dev.troupe.craq.Craq;
 import dev.troupe.craq.Expiry;
 import dev.troupe.craq.Key;
+import dev.troupe.craq.MetaCraq;
+import dev.troupe.craq.Result;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,9 +17,15 @@ import java.util.function.Function;
  *
  * @param key null unless the access is to one key
  * @param bytes of the value that it brings
+ * @param silent whether its reply hides even a failure
  */
 record Request<T>(
-    Access access, Key key, int bytes, Function<Craq, CompletionStage<T>> call, Reply<T> reply) {
+    Access access,
+    Key key,
+    int bytes,
+    Function<MetaCraq, CompletionStage<T>> call,
+    Reply<T> reply,
+    boolean silent) {
 
   /** memcached reads a larger number of seconds as a time since 1970. */
   private static final long LONGEST_RELATIVE = Duration.ofDays(30).toSeconds();
@@ -27,6 +34,8 @@ record Request<T>(
   enum Access {
     NONE,
     KEY,
+    /** A key of a {@code get} behind its first. */
+    FURTHER_KEY,
     ALL,
     /** None, and the connection ends with its reply. */
     CLOSE
@@ -36,6 +45,23 @@ record Request<T>(
   interface Reply<T> {
     /** The failure is null if the call has an answer. */
     void write(ByteBuf out, T answer, Throwable failure);
+  }
+
+  Request(
+      Access access,
+      Key key,
+      int bytes,
+      Function<MetaCraq, CompletionStage<T>> call,
+      Reply<T> reply) {
+    this(access, key, bytes, call, reply, false);
+  }
+
+  Request<T> silentIf(boolean noreply) {
+    return new Request<>(access, key, bytes, call, reply, noreply);
+  }
+
+  static Request<Result> delete(Key key, Reply<Result> reply) {
+    return new Request<>(Access.KEY, key, 0, craq -> craq.delete(key), reply);
   }
 
   static Request<Void> answer(Consumer<ByteBuf> reply) {
@@ -70,8 +96,10 @@ record Request<T>(
   }
 
   /** Calls that overlap take effect in any order, so those whose order shows must not overlap. */
-  boolean mustFollow(Request<?> earlier) {
-    if (access == Access.ALL || earlier.access == Access.ALL) {
+  boolean mustFollow(Request<?> earlier, boolean acrossKeys) {
+    if ((acrossKeys && access != Access.FURTHER_KEY)
+        || access == Access.ALL
+        || earlier.access == Access.ALL) {
       return true;
     }
     return key != null && key.equals(earlier.key);

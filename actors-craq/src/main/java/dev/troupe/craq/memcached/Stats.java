@@ -103,10 +103,23 @@ final class Stats {
     return switch (name) {
       case "" -> Optional.of(general());
       case "settings" -> Optional.of(settings());
+      case "reset" -> Optional.of(reset());
       case "slabs" -> Optional.of(Map.of("active_slabs", 0, "total_malloced", 0));
       case "items", "sizes", "conns" -> Optional.of(Map.of());
       default -> Optional.empty();
     };
+  }
+
+  private Map<String, Object> reset() {
+    counts.keySet().stream()
+        .filter(count -> count != Count.CURR_CONNECTIONS)
+        .forEach(count -> counts.get(count).reset());
+    return Map.of();
+  }
+
+  /** Never 0, because monitors divide by it. */
+  private long maxBytes() {
+    return settings.node().evicts() ? settings.node().evictAtBytes() : Long.MAX_VALUE;
   }
 
   private Map<String, Object> general() {
@@ -123,19 +136,19 @@ final class Stats {
     CraqCounters now = node.get();
     lines.put("curr_items", now.items());
     lines.put("bytes", now.bytes());
-    lines.put("limit_maxbytes", Long.MAX_VALUE); // monitors divide by it
+    lines.put("limit_maxbytes", maxBytes());
     lines.put("reclaimed", now.expired());
-    lines.put("evictions", 0);
+    lines.put("evictions", now.evicted());
     return lines;
   }
 
   private Map<String, Object> settings() {
     Map<String, Object> lines = new LinkedHashMap<>();
-    lines.put("maxbytes", Long.MAX_VALUE);
+    lines.put("maxbytes", maxBytes());
     lines.put("maxconns", settings.maxConnections());
     lines.put("num_threads", threads);
     lines.put("item_size_max", Item.MAX_BYTES);
-    lines.put("evictions", "off");
+    lines.put("evictions", settings.node().evicts() ? "on" : "off");
     lines.put("cas_enabled", "yes");
     lines.put("lru_crawler", "no");
     lines.put("binding_protocol", "auto-negotiate");

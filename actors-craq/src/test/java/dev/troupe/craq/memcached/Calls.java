@@ -3,10 +3,10 @@ package dev.troupe.craq.memcached;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.craq.Craq;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.Item;
 import dev.troupe.craq.Key;
+import dev.troupe.craq.MetaCraq;
 import dev.troupe.craq.Result;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 
 /** A client that notes its calls. Each read finds {@link #value}, and each write is done. */
 final class Calls {
-  static final CraqCounters COUNTERS = new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3);
+  static final CraqCounters COUNTERS =
+      new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3);
   static final Result DONE = new Result(Result.Status.DONE, 9, -1);
 
   final List<String> made = new CopyOnWriteArrayList<>();
@@ -34,11 +35,11 @@ final class Calls {
             .withFallback(ConfigFactory.defaultReference()));
   }
 
-  Craq craq() {
-    return (Craq)
+  MetaCraq craq() {
+    return (MetaCraq)
         Proxy.newProxyInstance(
-            Craq.class.getClassLoader(),
-            new Class<?>[] {Craq.class},
+            MetaCraq.class.getClassLoader(),
+            new Class<?>[] {MetaCraq.class},
             (self, method, arguments) -> {
               String name = method.getName();
               made.add(

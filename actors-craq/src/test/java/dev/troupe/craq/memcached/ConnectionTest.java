@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,9 +29,18 @@ class ConnectionTest {
   private static final class Client {
     final Calls calls = new Calls();
     final Stats stats = new Stats(SETTINGS, 1, () -> Calls.COUNTERS);
-    final Buffers buffers = new Buffers(SETTINGS, stats);
-    final EmbeddedChannel channel =
-        new EmbeddedChannel(new Connection(calls.craq(), stats, buffers));
+    final Buffers buffers;
+    final EmbeddedChannel channel;
+
+    Client() {
+      this(SETTINGS, null);
+    }
+
+    /** The neighbour, if any, is a client of the same port. */
+    Client(MemcachedSettings settings, Client neighbour) {
+      buffers = neighbour == null ? new Buffers(settings, stats) : neighbour.buffers;
+      channel = new EmbeddedChannel(new Connection(calls.craq(), settings, stats, buffers));
+    }
 
     String send(String bytes) {
       return send(bytes, bytes::length);
@@ -84,7 +94,7 @@ class ConnectionTest {
       String stored =
           "set " + key + " " + value + " " + (int) number + " " + new Expiry(5000, true);
       String data = "\r\n" + value;
-      switch (random.nextInt(6)) {
+      switch (random.nextInt(11)) {
         case 0 -> add("set " + head, quiet, data, "STORED", stored);
         case 1 ->
             add("cas " + head + " " + digits, quiet, data, "STORED", "ifToken " + number, stored);
@@ -102,6 +112,27 @@ class ConnectionTest {
                 quiet,
                 data,
                 "CLIENT_ERROR bad command line format");
+        case 5 ->
+            add(
+                "ms " + key + " " + value.length() + " T5 c F" + (number & 0xFFFFFFFFL),
+                "",
+                data,
+                "HD c9",
+                stored);
+        case 6 ->
+            add("ms " + key + " " + value.length() + " q !", "", data, "CLIENT_ERROR invalid flag");
+        case 7 ->
+            add("mg " + key + " s v t k", "", "", "VA 1 s1 t-1 k" + key + "\r\nv", "get " + key);
+        case 8 ->
+            add(
+                "md " + key + " Oa C" + digits,
+                "",
+                "",
+                "HD Oa",
+                "ifToken " + number,
+                "delete " + key);
+        case 9 ->
+            add("ma " + key + " MD D" + digits, "", "", "HD", "decrement " + key + " " + number);
         default -> {
           String item = "VALUE " + key + " 4294967295 1 7\r\nv\r\n";
           add("gets " + key + " " + key, "", "", item + item + "END", "get " + key, "get " + key);
@@ -156,7 +187,7 @@ class ConnectionTest {
           .isEqualTo(whole.send(sent.toString()));
       assertThat(cut.calls.made).as("seed %s", seed).isEqualTo(whole.calls.made);
       assertThat(cut.channel.isOpen()).as("seed %s", seed).isEqualTo(whole.channel.isOpen());
-      Protocol parser = new TextProtocol(cut.stats);
+      Protocol parser = new TextProtocol(cut.stats, bytes -> true);
       ByteBuf in = Unpooled.copiedBuffer(sent, ISO_8859_1);
       Request<?> request = parser.read(in); // a connection would only log what this throws
       while (request != null && request.access() != Request.Access.CLOSE) {
@@ -174,15 +205,14 @@ class ConnectionTest {
       value = {
         "bogus | ERROR",
         "get | ERROR",
-        "gat 5 | ERROR",
+        "gat 5 | END",
         "gat soon k | CLIENT_ERROR invalid exptime argument",
         "touch k soon | CLIENT_ERROR invalid exptime argument",
         "flush_all soon | CLIENT_ERROR invalid exptime argument",
-        "set k 0 0 | ERROR",
-        "set k 0 0 -1 | CLIENT_ERROR bad command line format",
-        "set k 4294967296 0 1~x | CLIENT_ERROR bad command line format",
+        "add k 4294967296 0 1~x | CLIENT_ERROR flags have more than 32 bits",
+        "set k x 0 9~flush_all | CLIENT_ERROR bad command line format",
         "cas k 0 0 1 -1~x | CLIENT_ERROR bad command line format",
-        "set k 0 0 0~ab | CLIENT_ERROR bad data chunk~ERROR",
+        "ms k 9 Tx~flush_all | CLIENT_ERROR bad token in command line format",
         "incr k -1 | CLIENT_ERROR invalid numeric delta argument",
         "decr k 18446744073709551616 | CLIENT_ERROR invalid numeric delta argument",
         "delete k 5 | CLIENT_ERROR bad command line format.  Usage: delete <key> [noreply]",
@@ -230,8 +260,95 @@ class ConnectionTest {
   }
 
   @Test
-  void onlyCallsForDifferentKeysOverlapAndAnswersKeepTheirOrder() {
+  void aValueOfUnknownLengthEndsTheConnection() {
+    for (String line :
+        List.of(
+            "set k 0 0",
+            "set k 0 0 -1",
+            "set k 0 0 1",
+            "set k x 0 1",
+            "set a b 0 0 16",
+            "set a 1 0 3 16",
+            "set a b 0 0 16 noreply",
+            "SET k 0 0 16",
+            "ms k",
+            "ms k S16",
+            "ms a 3 16",
+            "mx k 16 T0")) {
+      Client client = new Client();
+
+      assertThat(client.send(line + "\r\nabc\r\nflush_all\r\n\r\n")).as(line).contains("ERROR");
+      assertThat(client.channel.isOpen()).as(line).isFalse();
+      assertThat(client.calls.made).as(line).isEmpty();
+    }
+  }
+
+  @Test
+  void eachCommandWaitsForTheOneBeforeAndOnlyTheKeysOfAGetOverlap() {
     Client client = new Client();
+    client.calls.atOnce = false;
+    client.send("set k 0 0 0 noreply\r\n\r\ndelete lock noreply\r\nget a b\r\nmg c\r\n");
+
+    assertThat(client.calls.made).hasSize(1);
+    client.complete(0, Calls.DONE);
+    assertThat(client.calls.made).endsWith("delete lock");
+    client.complete(1, Calls.DONE);
+    client.complete(3, Optional.empty());
+    assertThat(client.calls.made).endsWith("get a", "get b");
+    client.complete(2, Optional.empty());
+    assertThat(client.calls.made).endsWith("get c");
+  }
+
+  @Test
+  void nothingRunsBehindASilentWriteWithAnUnknownOutcome() {
+    Client client = new Client();
+    client.calls.atOnce = false;
+    client.send("set k 0 0 0 noreply\r\n\r\ndelete lock noreply\r\n");
+    client.calls.answers.get(0).completeExceptionally(unknown());
+
+    assertThat(client.received()).isEqualTo("SERVER_ERROR no answer\r\n");
+    assertThat(client.calls.made).hasSize(1);
+    assertThat(client.channel.isOpen()).isFalse();
+  }
+
+  @Test
+  void aSetWithoutRoomDeletesTheOldValueAndACasDoesNot() {
+    Result full = new Result(Result.Status.NO_ROOM, 0, 0);
+    Client client = new Client();
+    client.calls.atOnce = false;
+    client.send("cas j 0 0 0 1\r\n\r\nset k 0 0 0\r\n\r\n");
+
+    assertThat(client.complete(0, full)).contains("out of memory");
+    assertThat(client.complete(1, full)).isEmpty();
+    assertThat(client.complete(2, Calls.DONE)).contains("out of memory");
+    assertThat(client.calls.made).endsWith("delete k").doesNotContain("delete j");
+  }
+
+  @Test
+  void aLargeValueWaitsForRoomWhichAStalledClientLoses() {
+    MemcachedSettings small = Calls.settings("max-buffer-bytes = 8 MiB");
+    Client stalled = new Client(small, null);
+    Client waiting = new Client(small, stalled);
+    stalled.channel.freezeTime();
+    stalled.send("set a 0 0 1000000\r\nx");
+    waiting.send("set b 0 0 100000\r\n");
+
+    assertThat(waiting.channel.config().isAutoRead()).isFalse();
+    assertThat(new Client(small, stalled).send("ms c 1\r\nx\r\n")).isEqualTo("HD\r\n");
+
+    stalled.channel.advanceTimeBy(11, TimeUnit.SECONDS);
+    stalled.channel.runScheduledPendingTasks();
+    stalled.received();
+    waiting.received();
+
+    assertThat(stalled.channel.isOpen()).isFalse();
+    assertThat(waiting.channel.config().isAutoRead()).isTrue();
+    assertThat(waiting.send("x".repeat(100_000) + "\r\n")).isEqualTo("STORED\r\n");
+  }
+
+  @Test
+  void withoutOrderAcrossKeysCallsOverlapAndAnswersKeepTheirOrder() {
+    Client client = new Client(Calls.settings("order-across-keys = off"), null);
     client.calls.atOnce = false;
     client.send("delete a\r\nadd b 0 0 0\r\n\r\nget a\r\nflush_all\r\nget c\r\n");
 
@@ -263,9 +380,9 @@ class ConnectionTest {
     client.calls.atOnce = false;
     client.send("get a b\r\nget c\r\n");
     client.calls.answers.get(0).completeExceptionally(unknown());
-    client.calls.answers.get(1).complete(Optional.empty());
 
-    assertThat(client.complete(2, Optional.empty())).isEqualTo("SERVER_ERROR no answer\r\nEND\r\n");
+    assertThat(client.complete(1, Optional.empty())).isEqualTo("SERVER_ERROR no answer\r\n");
+    assertThat(client.complete(2, Optional.empty())).isEqualTo("END\r\n");
 
     Client binary = new Client();
     binary.calls.atOnce = false;

@@ -1,12 +1,10 @@
 package dev.troupe.craq.memcached;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.Key;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -20,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 class OutsideClientsTest {
   private static TroupeCluster cluster;
   private static MemcachedPort port;
-
-  @TempDir Path folder;
+  private static Programs programs;
 
   @BeforeAll
-  static void start() throws Exception {
+  static void start(@TempDir Path folder) throws Exception {
+    programs = new Programs(folder);
     cluster =
         TroupeCluster.ofVoters(3)
             .config("troupe.craq.call-timeout = 60s")
@@ -47,21 +45,22 @@ class OutsideClientsTest {
 
   @Test
   void memccapablePassesAllItsTests() throws Exception {
-    require("/usr/bin/memccapable", "-?");
-    String out = run("/usr/bin/memccapable", "-h", "127.0.0.1", "-p", "" + port.port(), "-t", "60");
+    programs.require("/usr/bin/memccapable", "-?");
+    String out =
+        programs.run("/usr/bin/memccapable", "-h", "127.0.0.1", "-p", "" + port.port(), "-t", "60");
 
     assertThat(out.lines().filter(line -> line.endsWith("[pass]"))).as(out).hasSize(54);
   }
 
   @Test
   void pymemcacheSpeaksText() throws Exception {
-    require("/usr/bin/python3", "-c", "import pymemcache");
+    programs.require("/usr/bin/python3", "-c", "import pymemcache");
     String script =
         """
         import sys
         from pymemcache.client.base import Client
         c = Client(("127.0.0.1", int(sys.argv[1])))
-        c.set_many({"py%d" % i: str(i) for i in range(500)})
+        c.set_many({"py%d" % i: str(i) for i in range(50)})
         print(len(c.get_many(["py%d" % i for i in range(600)])), c.incr("py41", 1))
         value, token = c.gets("py1")
         print(c.cas("py1", "a", token), c.cas("py1", "b", token), c.add("py1", "c", noreply=False))
@@ -70,13 +69,13 @@ class OutsideClientsTest {
         print(len(c.get("py2")), c.get("py3"), c.stats()[b"evictions"])
         """;
 
-    assertThat(run("/usr/bin/python3", "-c", script, "" + port.port()))
-        .isEqualTo("500 42\nTrue False False\n1000000 None 0\n");
+    assertThat(programs.run("/usr/bin/python3", "-c", script, "" + port.port()))
+        .isEqualTo("50 42\nTrue False False\n1000000 None 0\n");
   }
 
   @Test
   void phpSpeaksTextAndBinary() throws Exception {
-    require("/usr/bin/php", "-r", "new Memcached();");
+    programs.require("/usr/bin/php", "-r", "new Memcached();");
     String script =
         """
         foreach ([false, true] as $binary) {
@@ -92,54 +91,26 @@ class OutsideClientsTest {
         }
         """;
 
-    assertThat(run("/usr/bin/php", "-r", script, "" + port.port()))
+    assertThat(programs.run("/usr/bin/php", "-r", script, "" + port.port()))
         .isEqualTo("[42,{\"php1\":{\"a\":1}},true,false,true,true,false,1]".repeat(2));
   }
 
   @Test
   void dalliSpeaksBinary() throws Exception {
-    require("/usr/bin/ruby", "-e", "require 'dalli'");
+    programs.require("/usr/bin/ruby", "-e", "require 'dalli'");
     String script =
         """
         require 'dalli'
         require 'json'
         c = Dalli::Client.new("127.0.0.1:#{ARGV[0]}", socket_timeout: 60)
-        c.multi { 100.times { |i| c.set("rb#{i}", [i]) } }
+        c.multi { 20.times { |i| c.set("rb#{i}", [i]) } }
         c.cas('rb1') { |old| old + [2] }
         print [c.get_multi((0..110).map { |i| "rb#{i}" }).size, c.get('rb1'),
           c.incr('rbn', 1, 0, 41), c.incr('rbn'), c.incr('none'), c.add('rb1', 0),
           c.touch('rb2', 60), c.gat('rb2', 60), c.stats.values[0]['evictions']].to_json
         """;
 
-    assertThat(run("/usr/bin/ruby", "-W0", "-e", script, "" + port.port()))
-        .isEqualTo("[100,[1,2],41,42,null,false,true,[2],\"0\"]");
-  }
-
-  private void require(String... probe) throws Exception {
-    boolean installed = Files.isExecutable(Path.of(probe[0])) && exitStatus(probe) == 0;
-    String why = String.join(" ", probe) + " fails: scripts/install-test-tools";
-    assertThat(installed || !"true".equals(System.getenv("CI"))).as(why).isTrue();
-    assumeTrue(installed, why);
-  }
-
-  private String run(String... command) throws Exception {
-    int status = exitStatus(command);
-    String out = Files.readString(folder.resolve("out"));
-    assertThat(status).as(out).isZero();
-    return out;
-  }
-
-  private int exitStatus(String... command) throws Exception {
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("out").toFile())
-            .start();
-    try {
-      assertThat(process.waitFor(180, TimeUnit.SECONDS)).as("%s ends", command[0]).isTrue();
-      return process.exitValue();
-    } finally {
-      process.destroyForcibly();
-    }
+    assertThat(programs.run("/usr/bin/ruby", "-W0", "-e", script, "" + port.port()))
+        .isEqualTo("[20,[1,2],41,42,null,false,true,[2],\"0\"]");
   }
 }

@@ -73,7 +73,7 @@ final class CraqCommand implements Callable<Integer> {
                 launcher,
                 reporting.data(NAME),
                 clients,
- pipeline,
+                pipeline,
                 runs,
                 Duration.ofSeconds(seconds),
                 Duration.ofSeconds(warmUp),
@@ -84,7 +84,17 @@ final class CraqCommand implements Callable<Integer> {
         all.stints().table(CraqBench.WORKS, CraqBench.SYSTEMS)
             + "\npause after a kill, in ms: "
             + all.pauseMillis(),
-        Map.of("clients", clients, "pipeline", pipeline, "runs", runs, "seconds", seconds, "warmUp", warmUp),
+        Map.of(
+            "clients",
+            clients,
+            "pipeline",
+            pipeline,
+            "runs",
+            runs,
+            "seconds",
+            seconds,
+            "warmUp",
+            warmUp),
         Map.of("works", all.stints().summary(CraqBench.SYSTEMS), "pauseMillis", all.pauseMillis()),
         all.stints().samples());
     return 0;

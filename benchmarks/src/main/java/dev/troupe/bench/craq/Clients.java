@@ -17,8 +17,8 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * Connections on one thread, each with one batch of requests under way. They go through the keys in order,
- * and compare each answer with the one that is due.
+ * Connections on one thread, each with one batch of requests under way. They go through the keys in
+ * order, and compare each answer with the one that is due.
  *
  * @param ports of loopback, over which the connections are spread
  * @param redis whether they speak Redis' protocol, and not memcached's
@@ -57,7 +57,8 @@ record Clients(List<Integer> ports, boolean redis, int connections, int pipeline
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
         socket.register(selector, SelectionKey.OP_READ, new Connection());
       }
-      return pipeline * drive(selector, batches(exchanges), System.nanoTime() + time.toNanos(), latencies);
+      return pipeline
+          * drive(selector, batches(exchanges), System.nanoTime() + time.toNanos(), latencies);
     } finally {
       for (SocketChannel socket : sockets) {
         socket.close();

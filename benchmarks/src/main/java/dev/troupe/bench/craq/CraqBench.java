@@ -84,7 +84,10 @@ public record CraqBench(
             Duration length = run > 0 ? time : isWarm ? Duration.ZERO : warmUp.dividedBy(4);
             Clients load =
                 new Clients(
-                    peer ? List.of(port) : ports(nodes, system), system.equals(STORE), clients, pipeline);
+                    peer ? List.of(port) : ports(nodes, system),
+                    system.equals(STORE),
+                    clients,
+                    pipeline);
             StopWatch watch =
                 new StopWatch(peer ? List.of(memcached.toHandle()) : nodes.processes());
             Stint stint = watch.time(all -> load.run(WRITES.get(work.name()), length, all));
@@ -129,7 +132,8 @@ public record CraqBench(
       nodes.revive();
       awaitSettled(nodes);
     }
-    Clients load = new Clients(List.of(ports(nodes, OURS).get((victim + 1) % 3)), false, clients, 1);
+    Clients load =
+        new Clients(List.of(ports(nodes, OURS).get((victim + 1) % 3)), false, clients, 1);
     Histogram latencies = StopWatch.latencies();
     nodes.processes().get(victim).destroyForcibly();
     load.run(WRITES.get("write"), Duration.ofSeconds(1), latencies);

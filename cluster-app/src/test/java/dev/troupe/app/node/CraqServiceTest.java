@@ -60,6 +60,7 @@ class CraqServiceTest {
         """
         troupe.node { roles = [store, gfs], with = [craq], members.n1.roles = [store, gfs] }
         troupe.craq { chains = 8, copies = 1, lease = 3s, call-timeout = 60s, kept-free = 16 MiB }
+        troupe.craq.memcached.order-across-keys = off
         """);
     NodesInThisJvm nodes = NodesInThisJvm.prepare(folder, 1, 2);
     nodes.remember();

@@ -249,7 +249,7 @@ class OperationsTest {
   /** The nodes of this test have the usual roles. */
   private static String craqMeters() {
     try (NodeMetrics metrics = new NodeMetrics()) {
-      CraqCounters none = new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+      CraqCounters none = new CraqCounters(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
       CraqMeters.bind(metrics.registry(), () -> none, () -> 0, () -> 0);
       return metrics.text(List.of());
     }
