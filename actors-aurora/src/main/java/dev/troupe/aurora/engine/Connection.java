@@ -7,6 +7,7 @@ import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -24,8 +25,8 @@ final class Connection {
   private static final int INTERRUPT = 9;
   static final int FULL = 13;
   private static final int TOOBIG = 18;
-  private static final int ROW = 100;
-  private static final int DONE = 101;
+  static final int ROW = 100;
+  static final int DONE = 101;
 
   private static final int OPEN_READ_ONLY = 0x1;
   private static final int OPEN_READ_WRITE = 0x6;
@@ -64,6 +65,7 @@ final class Connection {
   private long totalBefore;
   private long resultBytes;
   private boolean stoppable;
+  private Signatures signatures;
   private RowSink sink;
 
   /** A running statement ends as soon as {@code stop} returns a reason instead of null. */
@@ -152,6 +154,10 @@ final class Connection {
   void close() {
     cache.values().forEach(Prepared::close);
     cache.clear();
+    if (signatures != null) {
+      signatures.close();
+      signatures = null;
+    }
     sqlite.call("sqlite3_close_v2", db);
     db = 0;
   }
@@ -290,6 +296,11 @@ final class Connection {
     }
   }
 
+  Signature signature(String sql) {
+    signatures = signatures == null ? new Signatures(this, limits) : signatures;
+    return signatures.of(sql);
+  }
+
   SqlDescription describe(String sql) {
     Prepared statement = prepare(sql);
     SqlDescription description = statement.describe();
@@ -297,7 +308,7 @@ final class Connection {
     return description;
   }
 
-  private Prepared prepare(String sql) {
+  Prepared prepare(String sql) {
     byte[] text = Sqlite.utf8(sql);
     int out = sqlite.out;
     check(
@@ -317,7 +328,7 @@ final class Connection {
     return statement;
   }
 
-  private void check(int code) {
+  void check(int code) {
     if (code == 0) {
       return;
     }

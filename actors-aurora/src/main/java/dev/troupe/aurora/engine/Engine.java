@@ -7,6 +7,7 @@ import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.scratch.Scratch;
 import dev.troupe.aurora.scratch.ScratchDisk;
+import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.volume.Volume;
 import dev.troupe.aurora.volume.Volume.Snapshot;
 import java.util.List;
@@ -134,6 +135,11 @@ public final class Engine {
   /** Compiles a statement without running it. */
   public SqlDescription describe(String sql, Variables session, Supplier<SqlException> stop) {
     return guarded(stop, () -> entered(session).describe(sql));
+  }
+
+  /** Infers a statement's types without running it. */
+  public Signature signature(String sql, Variables session, Supplier<SqlException> stop) {
+    return guarded(stop, () -> entered(session).signature(sql));
   }
 
   /** The session's variables after a {@link #run} that has succeeded. */

@@ -88,9 +88,13 @@ final class Prepared {
     return sqlite.call("sqlite3_step", handle);
   }
 
+  int compilations() {
+    return sqlite.call("sqlite3_stmt_status", handle, REPREPARED, 0);
+  }
+
   /** Valid after a step, which may compile the statement again. */
   List<SqlColumn> columns() {
-    int compiled = sqlite.call("sqlite3_stmt_status", handle, REPREPARED, 0);
+    int compiled = compilations();
     if (compiled != columnsAt) {
       SqlColumn[] all = new SqlColumn[sqlite.call("sqlite3_column_count", handle)];
       Arrays.setAll(

@@ -2,25 +2,34 @@ package dev.troupe.aurora.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.troupe.aurora.types.SqlType;
 import io.netty.buffer.ByteBuf;
 import java.math.BigDecimal;
+import java.time.LocalDateTime;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 
-/**
- * The type that a client is told for a column. In SQLite only values have types, so a column's
- * declaration counts as far as its values agree.
- */
+/** A type of PostgreSQL's, with the values of SQLite's that it holds, and their forms. */
 enum ColumnType {
   INT8(Parameters.INT8, 8),
   FLOAT8(Parameters.FLOAT8, 8),
   BYTEA(Parameters.BYTEA, -1),
   TEXT(Parameters.TEXT, -1),
-  BOOL(Parameters.BOOL, 1);
+  BOOL(Parameters.BOOL, 1),
+  INT4(Parameters.INT4, 4),
+  /** Numbers and text in one column. */
+  JSON(Parameters.JSON, -1),
+  DATE(Parameters.DATE, 4),
+  TIME(Parameters.TIME, 8),
+  TIMESTAMP(Parameters.TIMESTAMP, 8),
+  TIMESTAMPTZ(Parameters.TIMESTAMPTZ, 8),
+  UUID(Parameters.UUID_TYPE, 16);
 
   private static final long EXACT_AS_DOUBLE = 1L << 53;
+  private static final Pattern UUID_FORM = Pattern.compile("\\p{XDigit}{8}(-?\\p{XDigit}{4}){6}");
 
   final int oid;
   final int size;
@@ -30,37 +39,17 @@ enum ColumnType {
     this.size = size;
   }
 
-  /** Close to SQLite's rules for affinity; null where the declaration says nothing. */
-  static ColumnType declared(String declaration) {
-    String name = declaration.toUpperCase(Locale.ROOT);
-    if (name.contains("INT")) {
-      return INT8;
-    } else if (name.contains("CHAR") || name.contains("TEXT") || name.contains("CLOB")) {
-      return TEXT;
-    } else if (name.contains("BLOB") || name.equals("BYTEA")) {
-      return BYTEA;
-    } else if (name.startsWith("BOOL")) {
-      return BOOL;
-    }
-    return Stream.of("REAL", "FLOA", "DOUB", "NUMERIC", "DECIMAL").anyMatch(name::contains)
-        ? FLOAT8
-        : null;
-  }
-
-  static ColumnType of(String declaration, List<List<Object>> rows, int column) {
-    ColumnType declared = declared(declaration);
-    if (declared != null && declared.holdsAll(rows, column)) {
-      return declared;
-    }
-    if (rows.stream().allMatch(row -> row.get(column) == null)) {
-      return TEXT;
-    }
-    for (ColumnType type : List.of(INT8, FLOAT8, BYTEA)) {
-      if (type.holdsAll(rows, column)) {
-        return type;
-      }
-    }
-    return TEXT;
+  /** Null where only the values can tell. A date may be stored as a number, for example. */
+  static ColumnType of(SqlType type, boolean postgresTypes) {
+    return switch (type) {
+      case NONE, ANY -> null;
+      case BIT, INTEGER -> INT8;
+      case BOOLEAN -> BOOL;
+      case REAL, NUMBER -> FLOAT8;
+      case TEXT -> TEXT;
+      case BLOB -> BYTEA;
+      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ, UUID -> postgresTypes ? valueOf(type.name()) : null;
+    };
   }
 
   boolean holdsAll(List<List<Object>> rows, int column) {
@@ -72,37 +61,69 @@ enum ColumnType {
     return true;
   }
 
-  private boolean holds(Object value) {
+  boolean holds(Object value) {
     return switch (this) {
       case INT8 -> value instanceof Long;
       case FLOAT8 ->
           value instanceof Double
               || (value instanceof Long n && n >= -EXACT_AS_DOUBLE && n <= EXACT_AS_DOUBLE);
-      case BYTEA -> value instanceof byte[];
+      case INT4 -> value instanceof Long n && n == n.intValue();
+      case BYTEA -> !(value instanceof Number);
       case BOOL -> value instanceof Long n ? n == 0 || n == 1 : isTruthAsText(value);
-      case TEXT -> true;
+      case TEXT, JSON -> !(value instanceof byte[]);
+      case UUID -> value instanceof String text && UUID_FORM.matcher(text).matches();
+      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ ->
+          Temporals.stored(value, SqlType.valueOf(name())).isPresent();
     };
   }
 
-  /** What a driver that names no types stores for a boolean. */
+  /** Earlier releases stored this for a driver that names no types. */
   private static boolean isTruthAsText(Object value) {
     return value.equals("true") || value.equals("false");
   }
 
   /** In binary form only a value that it holds; as text any. */
   void write(ByteBuf out, Object value, boolean binary) {
-    if (this == BOOL && holds(value)) {
-      boolean truth = value.equals(1L) || value.equals("true");
-      out.writeByte(binary ? (truth ? 1 : 0) : (truth ? 't' : 'f'));
-    } else if (!binary || this == TEXT) {
-      out.writeCharSequence(text(value), UTF_8);
-    } else if (this == INT8) {
-      out.writeLong((Long) value);
-    } else if (this == FLOAT8) {
-      out.writeDouble(((Number) value).doubleValue());
-    } else {
-      out.writeBytes((byte[]) value);
+    if (!binary || this == TEXT || this == JSON || !holds(value)) {
+      out.writeCharSequence(holds(value) ? ownText(value) : text(value), UTF_8);
+      return;
     }
+    switch (this) {
+      case BOOL -> out.writeBoolean(isTrue(value));
+      case INT4 -> out.writeInt(((Long) value).intValue());
+      case INT8 -> out.writeLong((Long) value);
+      case FLOAT8 -> out.writeDouble(((Number) value).doubleValue());
+      case BYTEA -> out.writeBytes(bytes(value));
+      case UUID -> out.writeBytes(HexFormat.of().parseHex(value.toString().replace("-", "")));
+      case DATE -> out.writeInt(temporal(value, Temporals::binary).intValue());
+      default -> out.writeLong(temporal(value, Temporals::binary));
+    }
+  }
+
+  private String ownText(Object value) {
+    return switch (this) {
+      case BOOL -> isTrue(value) ? "t" : "f";
+      case BYTEA -> text(bytes(value));
+      case JSON ->
+          FLOAT8.holds(value)
+              ? text(value).replace("Infinity", "9e999")
+              : TextNode.valueOf(value.toString()).toString();
+      case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> temporal(value, Temporals::text);
+      default -> text(value);
+    };
+  }
+
+  private <T> T temporal(Object value, BiFunction<LocalDateTime, SqlType, T> form) {
+    SqlType type = SqlType.valueOf(name());
+    return form.apply(Temporals.stored(value, type).orElseThrow(), type);
+  }
+
+  private static boolean isTrue(Object value) {
+    return value.equals(1L) || value.equals("true");
+  }
+
+  private static byte[] bytes(Object value) {
+    return value instanceof String text ? text.getBytes(UTF_8) : (byte[]) value;
   }
 
   private static String text(Object value) {

@@ -4,6 +4,7 @@ import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.postgres.catalog.Quoting;
+import dev.troupe.aurora.types.SqlType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +22,7 @@ final class CopyIn {
 
   private final SqlSession session;
   private final Steps steps;
-  private final List<ColumnType> types = new ArrayList<>();
+  private final List<SqlType> types = new ArrayList<>();
   private final String insert;
   private final CopyRows reader;
   private final long timeoutMillis;
@@ -41,7 +42,7 @@ final class CopyIn {
     this.timeoutMillis = timeoutMillis;
     this.session = session;
     this.steps = steps;
-    columns.forEach(column -> types.add(ColumnType.declared(column.declaredType())));
+    columns.forEach(column -> types.add(SqlType.declared(column.declaredType())));
     insert =
         "INSERT INTO %s (%s) VALUES (%s)"
             .formatted(
@@ -99,10 +100,11 @@ final class CopyIn {
   }
 
   /** Numbers are left to the column's affinity. */
-  private static Object value(ColumnType type, String text) {
-    return type == ColumnType.BOOL || type == ColumnType.BYTEA
-        ? Parameters.ofText(type.oid, text)
-        : text;
+  private static Object value(SqlType type, String text) {
+    if (type.isTemporal()) {
+      return Temporals.forms(text, Parameters.UNSPECIFIED).get(0);
+    }
+    return type == SqlType.BOOLEAN || type == SqlType.BLOB ? Casts.value(text, type) : text;
   }
 
   private CompletionStage<List<SqlResult>> executeInTime() {

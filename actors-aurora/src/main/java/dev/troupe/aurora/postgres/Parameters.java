@@ -3,14 +3,15 @@ package dev.troupe.aurora.postgres;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.aurora.types.SqlType;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
+import java.time.DateTimeException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /** Turns the values that a client sends into SQLite's: Long, Double, String or bytes. */
 final class Parameters {
@@ -18,33 +19,36 @@ final class Parameters {
   static final int BOOL = 16;
   static final int BYTEA = 17;
   static final int INT8 = 20;
+  static final int INT4 = 23;
   static final int TEXT = 25;
+  static final int JSON = 114;
   static final int FLOAT8 = 701;
+  static final int DATE = 1082;
+  static final int TIME = 1083;
+  static final int TIMESTAMP = 1114;
+  static final int TIMESTAMPTZ = 1184;
+  static final int TIMETZ = 1266;
+  static final int NUMERIC = 1700;
+  static final int UUID_TYPE = 2950;
 
   private static final int NAME = 19;
   private static final int INT2 = 21;
-  private static final int INT4 = 23;
   private static final int OID = 26;
-  private static final int JSON = 114;
   private static final int FLOAT4 = 700;
   private static final int BPCHAR = 1042;
   private static final int VARCHAR = 1043;
-  private static final int NUMERIC = 1700;
-  private static final int UUID_TYPE = 2950;
-  private static final int MAX_DIGITS = 1_000;
+  private static final int INTERVAL = 1186;
+  private static final int JSONB = 3802;
 
-  /** Numbers that SQLite writes in just this way again, if it stores them as text. */
-  private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
-
-  private static final Pattern DECIMAL =
-      Pattern.compile("-?(?=.{3,16}$)(?!0\\.0000)(0|[1-9][0-9]*)\\.[0-9]*[1-9]");
+  /** Enough for every double, written out exactly. */
+  private static final int MAX_DIGITS = 2_500;
 
   private Parameters() {}
 
   static Object decode(int type, boolean binary, byte[] bytes) {
     try {
       return binary ? ofBinary(type, bytes) : ofText(type, Message.text(bytes, 0, bytes.length));
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException e) {
       throw new PgError("22P03", "incorrect binary data for the type with OID " + type);
     }
   }
@@ -60,7 +64,6 @@ final class Parameters {
 
   private static Object parse(int type, String text) {
     return switch (type) {
-      case UNSPECIFIED -> guess(text);
       case BOOL -> truth(text);
       case BYTEA -> bytea(text);
       case INT2, INT4, INT8, OID -> Long.valueOf(text.strip());
@@ -70,15 +73,12 @@ final class Parameters {
     };
   }
 
-  /**
-   * PostgreSQL would take the type from the statement. As text, the 5 of {@code count(*) > $1}
-   * would be greater than every number.
-   */
-  private static Object guess(String text) {
-    if (INTEGER.matcher(text).matches()) {
-      return Long.valueOf(text);
-    }
-    return DECIMAL.matcher(text).matches() ? Double.valueOf(text) : text;
+  static boolean isTemporal(int type) {
+    return type == DATE
+        || type == TIME
+        || type == TIMESTAMP
+        || type == TIMESTAMPTZ
+        || type == TIMETZ;
   }
 
   /** Digits that a double would lose stay text, which a numeric column converts by itself. */
@@ -143,6 +143,15 @@ final class Parameters {
       case FLOAT8 -> notNaN(sized(bytes, 8).getDouble());
       case NUMERIC -> numeric(bytes);
       case UUID_TYPE -> new UUID(sized(bytes, 16).getLong(), sized(bytes, 16).getLong(8)) + "";
+      case JSONB -> Message.text(bytes, 1, bytes.length - 1);
+      case DATE -> Temporals.ofBinary(sized(bytes, 4).getInt(), SqlType.DATE);
+      case TIME -> Temporals.ofBinary(sized(bytes, 8).getLong(), SqlType.TIME);
+      case TIMETZ ->
+          Temporals.ofBinary(sized(bytes, 12).getLong(), SqlType.TIME)
+              + Temporals.zone(sized(bytes, 12).getInt(8));
+      case TIMESTAMP -> Temporals.ofBinary(sized(bytes, 8).getLong(), SqlType.TIMESTAMP);
+      case TIMESTAMPTZ -> Temporals.ofBinary(sized(bytes, 8).getLong(), SqlType.TIMESTAMPTZ);
+      case INTERVAL -> throw new PgError("0A000", "SQLite has no type for an INTERVAL");
       default -> throw PgError.unsupported("the binary form of the type with OID " + type);
     };
   }
@@ -154,8 +163,11 @@ final class Parameters {
     int sign = in.getChar(4);
     int weight = in.getShort(2);
     int scale = in.getChar(6);
-    if ((sign != 0 && sign != 0x4000) || 4 * (count + Math.abs(weight)) + scale > MAX_DIGITS) {
-      throw new IllegalArgumentException("not finite, or too long");
+    if (sign == 0xC000 || sign == 0xD000 || sign == 0xF000) {
+      return parse(FLOAT8, sign == 0xC000 ? "NaN" : sign == 0xD000 ? "Infinity" : "-Infinity");
+    } else if ((sign != 0 && sign != 0x4000)
+        || 4 * (count + Math.abs(weight)) + scale > MAX_DIGITS) {
+      throw new IllegalArgumentException("no sign, or too long");
     }
     StringBuilder digits = new StringBuilder(sign == 0 ? "0" : "-0");
     for (int i = 0; i < count; i++) {

@@ -8,49 +8,11 @@ import java.util.List;
 
 /** A statement with its arguments, and later with the rows that the client has yet to fetch. */
 final class Portal {
-  /** A parsed statement, with what the client was last told about its columns. */
-  static final class Statement {
-    final String text;
-    final Command command;
-    final int[] parameterTypes;
-    boolean toldParameters;
-    private List<SqlColumn> columns;
-    ColumnType[] types;
-
-    Statement(String text, Command command, int[] parameterTypes) {
-      this.text = text;
-      this.command = command;
-      this.parameterTypes = parameterTypes;
-    }
-
-    long bytes() {
-      return 512 + 4L * text.length() + 4L * parameterTypes.length;
-    }
-
-    void learn(List<SqlColumn> columns, List<List<Object>> rows) {
-      this.columns = columns;
-      types = new ColumnType[columns.size()];
-      for (int i = 0; i < types.length; i++) {
-        types[i] = ColumnType.of(columns.get(i).declaredType(), rows, i);
-      }
-    }
-
-    void describe(Formats formats, Replies replies) {
-      if (columns.isEmpty()) {
-        replies.empty('n');
-      } else {
-        formats.check(types.length);
-        replies.rowDescription(columns, types, formats);
-      }
-    }
-
-    /** Whether a client relies on types that it was told earlier. */
-    boolean hasPromisedRows() {
-      return columns != null && !columns.isEmpty();
-    }
-  }
-
   final Statement statement;
+
+  /** The statement's, as it runs with these arguments. */
+  final Command command;
+
   final List<Object> arguments;
   final Formats formats;
   private final long argumentBytes;
@@ -67,9 +29,11 @@ final class Portal {
   /** Null until it has run. */
   private String tag;
 
-  Portal(Statement statement, List<Object> arguments, Formats formats, int argumentBytes) {
+  Portal(Statement statement, List<List<Object>> forms, Formats formats, int argumentBytes) {
     this.statement = statement;
-    this.arguments = arguments;
+    Binding binding = new Binding(forms, statement.results.signature());
+    this.command = binding.rewrite(statement.command);
+    this.arguments = binding.arguments();
     this.formats = formats;
     this.argumentBytes = argumentBytes + 24L * arguments.size();
   }
@@ -95,18 +59,13 @@ final class Portal {
   void ran(String tag, SqlResult result, boolean describing) {
     if (describing || statement.columns == null) {
       statement.learn(result.columns(), result.rows());
-    } else if (!statement.columns.equals(result.columns())) {
+    } else if (!statement.hasColumns(result.columns())) {
       throw PgError.staleDescription("the columns have changed");
     }
     columns = statement.columns;
     types = statement.types;
-    for (int i = 0; i < types.length; i++) {
-      if (!types[i].holdsAll(result.rows(), i)) {
-        throw PgError.staleDescription(
-            "\"%s\" was %s, and now has another value; CAST it to one type"
-                .formatted(result.columns().get(i).name(), types[i]));
-      }
-    }
+    // asyncpg would hide the message of the error on which drivers prepare again.
+    checkFit(result.rows(), !describing && statement.results.driver() != Driver.ASYNCPG);
     if (types.length > 0) {
       formats.check(types.length);
     }
@@ -170,17 +129,21 @@ final class Portal {
 
   /** The error is not the one on which drivers run a query again, as they have some of its rows. */
   private void nextBatch(SqlResult batch) {
-    for (int i = 0; i < types.length; i++) {
-      if (!types[i].holdsAll(batch.rows(), i)) {
-        close();
-        throw new PgError(
-            "42804",
-            "\"%s\" is %s, and a later row has another value; CAST it to one type"
-                .formatted(columns.get(i).name(), types[i]));
-      }
-    }
+    checkFit(batch.rows(), false);
     keep(batch.rows());
     continueWith(rest);
+  }
+
+  private void checkFit(List<List<Object>> batch, boolean mayPrepareAgain) {
+    for (int i = 0; i < types.length; i++) {
+      if (!statement.results.fit(types[i], batch, i)) {
+        close();
+        String why =
+            "\"%s\" is %s, but a row has a value of another type; CAST it to one type"
+                .formatted(columns.get(i).name(), types[i]);
+        throw mayPrepareAgain ? PgError.staleDescription(why) : new PgError("42804", why);
+      }
+    }
   }
 
   private void keep(List<List<Object>> batch) {

@@ -1,9 +1,7 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.SqlColumn;
-import dev.troupe.aurora.postgres.Portal.Statement;
+import dev.troupe.aurora.types.Signature;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -69,7 +67,7 @@ final class Prepared {
 
   /**
    * Notes the types that a statement's values have had. pgjdbc runs a text four times, and may then
-   * ask for its types before it runs; a count must not turn into text at that point.
+   * ask for its types before it runs; a number from JSON must not turn into text at that point.
    */
   void remember(Statement statement) {
     if (lastTypes.size() == MAX_REMEMBERED) {
@@ -79,15 +77,9 @@ final class Prepared {
   }
 
   /** Gives a statement its columns before it has run. */
-  void foresee(Statement statement, List<SqlColumn> columns) {
-    statement.learn(columns, List.of());
+  void foresee(Statement statement, Signature signature) {
     // Used once, so that a guess which proves wrong is not made again.
-    ColumnType[] last = lastTypes.remove(statement.text.hashCode());
-    for (int i = 0; last != null && last.length == columns.size() && i < last.length; i++) {
-      if (ColumnType.declared(columns.get(i).declaredType()) == null) {
-        statement.types[i] = last[i];
-      }
-    }
+    statement.foresee(signature, lastTypes.remove(statement.text.hashCode()));
   }
 
   void closeStatement(String name) {

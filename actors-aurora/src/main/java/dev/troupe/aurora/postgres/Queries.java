@@ -2,19 +2,19 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.engine.Tokens;
-import dev.troupe.aurora.postgres.Portal.Statement;
 import dev.troupe.aurora.postgres.Runner.Describe;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Simple queries, extended queries and COPY of a client that has logged in.
  *
  * <p>Describe and Execute of a portal wait for the message after them. If Execute follows Describe,
- * the values can tell the types of expressions. If Sync follows Execute, the statement commits by
- * itself, without BEGIN and COMMIT. A client cannot tell, as it is owed no answer before its Flush
- * or Sync.
+ * the values can tell the types that the schema leaves open. If Sync follows Execute, the statement
+ * commits by itself, without BEGIN and COMMIT. A client cannot tell, as it is owed no answer before
+ * its Flush or Sync.
  */
 final class Queries {
   private static final String DIALECT =
@@ -26,6 +26,7 @@ final class Queries {
   private final Replies replies;
   private final Transaction transaction;
   private final Runner runner;
+  private final Preparer preparer;
   private final ScriptGuard guard;
 
   /** The rest of a simple query, while one runs. */
@@ -44,6 +45,7 @@ final class Queries {
     this.replies = replies;
     guard = new ScriptGuard(replies);
     transaction = new Transaction(session, steps, replies, variables, prepared::stopQueries);
+    preparer = new Preparer(session, steps, variables, transaction);
     runner = new Runner(session, steps, replies, variables, transaction, prepared, maxLineBytes);
   }
 
@@ -149,7 +151,19 @@ final class Queries {
     steps.next(this::continueScript);
     String text = script.takeStatement();
     guard.admit(text);
-    Statement statement = new Statement(text, Translation.of(text), new int[0]);
+    prepare("", text, new int[0], this::runSimple);
+  }
+
+  private void prepare(String name, String text, int[] types, Consumer<Statement> then) {
+    asksCatalogue = text.contains("pg_catalog");
+    if (trigger.isEmpty()) {
+      preparer.prepare(name, text, types, then);
+    } else { // A part of a trigger does not compile alone.
+      then.accept(Statement.untyped(text));
+    }
+  }
+
+  private void runSimple(Statement statement) {
     Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
     prepared.add("", portal);
     run(portal, Describe.ROWS, 0, !script.hasStatement());
@@ -176,8 +190,7 @@ final class Queries {
     }
     String whole = trigger.toString();
     trigger = new StringBuilder();
-    return new Portal(
-        new Statement(whole, Translation.of(whole), new int[0]), List.of(), Formats.TEXT, 0);
+    return new Portal(Statement.untyped(whole), List.of(), Formats.TEXT, 0);
   }
 
   private void whileCopying(Message message) {
@@ -206,17 +219,14 @@ final class Queries {
     if (sql.hasStatement()) {
       throw PgError.syntax("cannot insert multiple commands into a prepared statement");
     }
-    Command command = Translation.of(text);
-    int count = Math.max(types.length, parameters(command));
-    prepared.add(name, new Statement(text, command, Arrays.copyOf(types, count)));
-    replies.empty('1');
-  }
-
-  private static int parameters(Command command) {
-    if (command instanceof Command.Catalog catalog) {
-      return catalog.query().parameters();
-    }
-    return command instanceof Command.Sql sql ? sql.parameters() : 0;
+    prepare(
+        name,
+        text,
+        types,
+        statement -> {
+          prepared.add(name, statement);
+          replies.empty('1');
+        });
   }
 
   private void bind(Message message) {
@@ -224,31 +234,24 @@ final class Queries {
     Statement statement = prepared.statement(message.string());
     Formats formats = Formats.read(message);
     int count = message.int16();
-    if (count != statement.parameterTypes.length) {
+    if (count != statement.parameters.count()) {
       throw new PgError(
           "08P01",
           "bind message supplies %s parameters, but the statement requires %s"
-              .formatted(count, statement.parameterTypes.length));
+              .formatted(count, statement.parameters.count()));
     }
     formats.check(count);
-    List<Object> arguments = new ArrayList<>(count);
+    List<List<Object>> arguments = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       int length = message.int32();
-      int type = statement.parameterTypes[i];
-      boolean binary = formats.isBinary(i);
-      // A client that was told "text" for a parameter without a type sends no blob for it.
-      type = binary && statement.toldParameters ? told(type) : type;
-      arguments.add(length == -1 ? null : Parameters.decode(type, binary, message.bytes(length)));
+      byte[] bytes = length == -1 ? null : message.bytes(length);
+      arguments.add(statement.parameters.read(i, formats.isBinary(i), bytes));
     }
-    List<Object> used = arguments.subList(0, parameters(statement.command));
+    List<List<Object>> used = arguments.subList(0, Preparer.parameters(statement.command));
     Portal portal = new Portal(statement, used, Formats.read(message), message.size());
     message.end();
     prepared.add(name, portal);
     replies.empty('2');
-  }
-
-  private static int told(int type) {
-    return type == Parameters.UNSPECIFIED ? Parameters.TEXT : type;
   }
 
   private void describe(Message message) {
@@ -262,11 +265,10 @@ final class Queries {
     Statement statement = prepared.statement(name);
     runner.columns(
         statement.command,
-        columns -> {
-          statement.toldParameters = true;
+        signature -> {
           replies.parameterDescription(
-              Arrays.stream(statement.parameterTypes).map(Queries::told).toArray());
-          prepared.foresee(statement, columns);
+              statement.parameters.describe(statement.results.postgresTypes()));
+          prepared.foresee(statement, signature);
           statement.describe(Formats.TEXT, replies);
         });
   }
@@ -278,8 +280,8 @@ final class Queries {
     }
     runner.columns(
         portal.statement.command,
-        columns -> {
-          prepared.foresee(portal.statement, columns);
+        signature -> {
+          prepared.foresee(portal.statement, signature);
           portal.statement.describe(portal.formats, replies);
         });
   }

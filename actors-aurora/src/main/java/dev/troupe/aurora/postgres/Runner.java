@@ -6,6 +6,7 @@ import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.postgres.Command.Kind;
 import dev.troupe.aurora.postgres.catalog.CatalogQuery;
 import dev.troupe.aurora.postgres.catalog.Quoting;
+import dev.troupe.aurora.types.Signature;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,15 +49,15 @@ final class Runner {
   }
 
   /** Finds a command's columns without running it. */
-  void columns(Command command, Consumer<List<SqlColumn>> then) {
+  void columns(Command command, Consumer<Signature> then) {
     transaction.admit(command);
     if (command instanceof Command.Sql sql && sql.statements().size() == 1) {
-      steps.await(session.describe(sql.statements().get(0)), it -> then.accept(it.columns()));
+      steps.await(Signature.of(session, sql.statements().get(0)), then);
     } else if (command instanceof Command.Catalog catalog) {
-      steps.next(() -> then.accept(catalog.query().columns()));
+      steps.next(() -> then.accept(Signature.of(catalog.query().columns())));
     } else {
       List<SqlColumn> columns = command instanceof Command.Show it ? show(it).columns() : List.of();
-      steps.next(() -> then.accept(columns));
+      steps.next(() -> then.accept(Signature.of(columns)));
     }
   }
 
@@ -66,7 +67,7 @@ final class Runner {
    * @param last whether an implicit transaction ends with it; it commits before the client hears
    */
   void run(Portal portal, Describe describe, int rows, boolean last) {
-    Command command = portal.statement.command;
+    Command command = portal.command;
     transaction.admit(command);
     if (command instanceof Command.Copy || command instanceof Command.CopyQuery) {
       if (describe == Describe.ALWAYS) {
@@ -134,7 +135,7 @@ final class Runner {
     // A write whose rows may yet be refused must not have committed by then.
     boolean mayBeRefused =
         sql.kind() == Kind.WRITE
-            && (portal.formats.count() > 1 || (!describing && portal.statement.hasPromisedRows()));
+            && (portal.formats.count() > 1 || portal.statement.mayRefuseRows(describing));
     transaction.enter(sql.kind(), last && sql.statements().size() == 1 && !mayBeRefused);
   }
 
@@ -143,7 +144,7 @@ final class Runner {
         new CatalogQuery.Client(
             variables.user(),
             variables.database(),
-            declared -> ColumnType.of(declared, List.of(), 0).oid);
+            declared -> portal.statement.results.declared(declared).oid);
     transaction.execute(
         query.sql(),
         portal.arguments,
@@ -173,6 +174,11 @@ final class Runner {
     } else if (command instanceof Command.Deallocate) {
       prepared.closeStatements();
       return "DEALLOCATE ALL";
+    } else if (command instanceof Command.CloseAll) {
+      prepared.closePortals();
+      return "CLOSE CURSOR ALL";
+    } else if (command instanceof Command.Unlisten) {
+      return "UNLISTEN";
     }
     return "";
   }
@@ -225,7 +231,7 @@ final class Runner {
   }
 
   private void copyOut(String query, CopyRows.Format format, boolean last) {
-    Portal.Statement statement = new Portal.Statement(query, Translation.of(query), new int[0]);
+    Statement statement = Statement.untyped(query);
     Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
     prepared.add("", portal);
     replies.copyOut(format);

@@ -9,7 +9,8 @@ import java.util.Locale;
 
 /**
  * Recognizes the few statements of PostgreSQL that drivers and pgbench send. All others go to
- * SQLite as they are, but for {@code $1}, which it would number by its place in the text.
+ * SQLite as they are, but for {@link Casts} and {@code $1}, which it would number by its place in
+ * the text.
  */
 final class Translation {
   private static final int MAX_PARAMETERS = 65_535;
@@ -31,7 +32,7 @@ final class Translation {
         ? new Command.Empty()
         : CatalogQuery.of(statement)
             .<Command>map(Command.Catalog::new)
-            .orElseGet(() -> new Translation(statement).command());
+            .orElseGet(() -> new Translation(Casts.translated(statement)).command());
   }
 
   /** Whether it is a CREATE TRIGGER that the next semicolon would not end. */
@@ -58,6 +59,8 @@ final class Translation {
       case "RESET" -> ended(new Command.SetVariable(in.take("ALL") ? null : name(), null, verb));
       case "SHOW" -> ended(new Command.Show(name()));
       case "DEALLOCATE" -> deallocate();
+      case "CLOSE" -> in.take("ALL") ? ended(new Command.CloseAll()) : asItIs(Kind.OTHER, verb);
+      case "UNLISTEN" -> in.take("*") ? ended(new Command.Unlisten()) : asItIs(Kind.OTHER, verb);
       case "CREATE" -> create();
       case "DROP" -> drop();
       case "ALTER" -> alter();

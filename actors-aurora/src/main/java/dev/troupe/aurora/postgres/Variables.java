@@ -16,6 +16,7 @@ final class Variables {
   /** The entries of a client's first message that are no settings. */
   private static final Pattern LOGIN = Pattern.compile("user|database|options|_pq_\\..*");
 
+  private static final String TYPES = "postgres_types";
   private static final String TIMEOUT = "statement_timeout";
   private static final Pattern UTC = Pattern.compile("(?i)(Etc/)?(UTC|GMT)|LOCAL|[+-]?0+(:00)?");
   private static final int MAX_LENGTH = 256;
@@ -47,6 +48,7 @@ final class Variables {
                 false,
                 "serializable|repeatable read|read (un)?committed"),
             new Variable("bytea_output", "hex", false, "hex"),
+            new Variable(TYPES, "off", false, "on|off"),
             new Variable(TIMEOUT, "0", false, DURATION.pattern()),
             new Variable("application_name", "", true, ".*"),
             new Variable("DateStyle", "ISO, MDY", true, "ISO.*"),
@@ -65,6 +67,7 @@ final class Variables {
   private Map<String, String> atStart;
 
   private long timeoutMillis;
+  private Driver driver;
   private String user;
   private String database;
 
@@ -82,6 +85,10 @@ final class Variables {
         });
     user = wanted.getOrDefault("user", "");
     database = wanted.getOrDefault("database", user);
+    driver = Driver.of(wanted);
+    if (driver == Driver.ASYNCPG) { // It could not send a date otherwise.
+      values.putIfAbsent(TYPES, "on");
+    }
     atStart = Map.copyOf(values);
     KNOWN.keySet().forEach(this::changed);
   }
@@ -118,6 +125,14 @@ final class Variables {
 
   boolean wantsWarnings() {
     return !get("client_min_messages").equalsIgnoreCase("error");
+  }
+
+  Driver driver() {
+    return driver;
+  }
+
+  boolean postgresTypes() {
+    return "on".equalsIgnoreCase(values.get(TYPES));
   }
 
   boolean readOnly() {

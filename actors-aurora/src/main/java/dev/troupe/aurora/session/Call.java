@@ -17,6 +17,7 @@ record Call(
   enum Op {
     READ(false),
     WRITE(true),
+    /** With any argument it returns a signature as its results, except on an older node. */
     DESCRIBE(false),
     COMMIT(true),
     ROLLBACK(false),

@@ -16,6 +16,7 @@ import dev.troupe.aurora.session.Call.Op;
 import dev.troupe.aurora.session.Context.Phase;
 import dev.troupe.aurora.session.Outcome.Done;
 import dev.troupe.aurora.session.Statement.Kind;
+import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
  * A session on its caller's node. It puts calls in order, answers those that need no engine, such
  * as a deferred BEGIN, and hands the rest to its {@link Forwarder}.
  */
-final class ClientSession implements SqlSession {
+final class ClientSession implements SqlSession, Signature.Source {
   private static final int MOST_QUEUED = 128;
   private static final int SQLITE_READONLY = 8;
   private static final SqlDescription NO_COLUMNS =
@@ -159,15 +160,25 @@ final class ClientSession implements SqlSession {
 
   @Override
   public CompletionStage<SqlDescription> describe(String sql) {
+    return enqueue(() -> compile(sql, List.of()).thenApply(Done::description));
+  }
+
+  @Override
+  public CompletionStage<Signature> signature(String sql) {
     return enqueue(
-        () -> {
-          Query query = checked(Query.of(sql));
-          return switch (Statement.of(sql).kind()) {
-            case NOTHING, BEGIN, BEGIN_READ, BEGIN_WRITE, COMMIT, ROLLBACK, SET ->
-                completedFuture(NO_COLUMNS);
-            default -> forwarder.send(Op.DESCRIBE, query, false).thenApply(Done::description);
-          };
-        });
+        () ->
+            compile(sql, List.of("types"))
+                .thenApply(it -> Signature.decode(it.results(), it.description())));
+  }
+
+  private CompletionStage<Done> compile(String sql, List<Object> wanted) {
+    Kind kind = Statement.of(sql).kind();
+    Query query = checked(new Query(sql, List.of(), List.of(wanted), kind == Kind.CHANGE_ROWS));
+    return switch (kind) {
+      case NOTHING, BEGIN, BEGIN_READ, BEGIN_WRITE, COMMIT, ROLLBACK, SET ->
+          completedFuture(new Done(forwarder.context(), List.of(), NO_COLUMNS));
+      default -> forwarder.send(Op.DESCRIBE, query, false);
+    };
   }
 
   /** A step of an import or export. Returns its one row, if it has one. */

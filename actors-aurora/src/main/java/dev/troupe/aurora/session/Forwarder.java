@@ -160,7 +160,11 @@ final class Forwarder {
         return;
       }
       // After a failure at a replica the writer is asked, and then a replica again.
-      boolean atWriter = op.writes || attempts % 2 == 1 || !(readsAtReplica || mayFallBack());
+      boolean atWriter =
+          op.writes
+              || query.changesRows()
+              || attempts % 2 == 1
+              || !(readsAtReplica || mayFallBack());
       Optional<Route> found = Optional.ofNullable(held.getAndSet(null));
       Optional<Route> route =
           found.or(() -> (atWriter ? router.writer() : router.replica()).flatMap(router::borrow));

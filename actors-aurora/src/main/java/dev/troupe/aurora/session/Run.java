@@ -80,7 +80,9 @@ final class Run implements AutoCloseable {
       }
       case DESCRIBE -> {
         String sql = call.query().sql();
-        return new Done(context, List.of(), engine.describe(sql, context.variables(), this::stop));
+        return call.query().arguments().get(0).isEmpty()
+            ? new Done(context, List.of(), engine.describe(sql, context.variables(), this::stop))
+            : new Done(context, engine.signature(sql, context.variables(), this::stop).encode());
       }
       case COMMIT -> query(COMMIT);
       case ROLLBACK -> {} // by leaving the engine

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.aurora.types.Signature;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +49,9 @@ class CodecsTest {
   @ParameterizedTest
   @ValueSource(strings = {"007", "1.10", "+1", "-0", "1e3", "0.00001", "0.1234567890123456", " 1"})
   void textWithoutATypeStaysTextIfANumberWouldChangeIt(String text) {
-    assertThat(Parameters.ofText(Parameters.UNSPECIFIED, text)).isEqualTo(text);
+    var types = new ParameterTypes(new int[1], false, Map.of(), Signature.UNKNOWN, Driver.OTHER);
+
+    assertThat(types.read(0, false, text.getBytes(UTF_8))).containsExactly(text);
   }
 
   @Test

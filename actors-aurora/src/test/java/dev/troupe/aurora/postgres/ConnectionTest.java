@@ -108,7 +108,10 @@ class ConnectionTest {
   }
 
   private static Frames allKinds() {
-    Frames frames = Frames.login().query("SET application_name = 'a'; SHOW TIME ZONE; SELECT 1");
+    // The echo mixes a blob with other values in one column, which only psql gets.
+    Frames frames =
+        new Frames().add('\0', Startup.VERSION_3, "user", "u", "application_name", "psql", "");
+    frames.query("SET application_name = 'a'; SHOW TIME ZONE; SELECT 1");
     frames.add('P', "s", "SELECT $1, $2, $3, $4", (short) 4, 20, 1700, 17, 2950).add('D', 'S', "s");
     short[] numeric = {2, 0, 0, 1, 12, 5000};
     frames.add(

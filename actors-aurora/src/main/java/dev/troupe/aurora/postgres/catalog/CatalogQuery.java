@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -17,6 +18,11 @@ import org.apache.pekko.annotation.InternalApi;
 public final class CatalogQuery {
   /** The known queries have less than half of this length. */
   private static final int LONGEST = 8 << 10;
+
+  /** postgres.js 3 and 4 ask for the types of arrays, of which there are none. */
+  private static final Pattern ARRAY_TYPES =
+      Pattern.compile(
+          "select (b\\.oid, b\\.typarray\\s+from pg_catalog|oid::int, typelem::int as element,)");
 
   /**
    * The connection that asks.
@@ -50,6 +56,11 @@ public final class CatalogQuery {
       return Optional.of(
           new CatalogQuery("current_catalog", "SELECT 1")
               .each((row, client) -> row(client.database())));
+    } else if (statement.equalsIgnoreCase("select pg_advisory_unlock_all()")) {
+      // From asyncpg's pool. Nobody can have taken such a lock.
+      return Optional.of(new CatalogQuery("pg_advisory_unlock_all", "SELECT NULL"));
+    } else if (ARRAY_TYPES.matcher(statement).lookingAt()) {
+      return Optional.of(new CatalogQuery("oid:INT", "SELECT 1 WHERE 0"));
     } else if (statement.length() > LONGEST || !statement.contains("pg_catalog.")) {
       return Optional.empty();
     }

@@ -1,0 +1,112 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.types.SqlType;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Translates {@code ::type} behind a literal or a parameter, which is how drivers write values.
+ * Other casts are refused, because SQLite's round and fail differently.
+ */
+final class Casts {
+  private static final Set<String> FURTHER_WORDS =
+      Set.of("PRECISION", "VARYING", "WITH", "WITHOUT", "TIME", "ZONE");
+
+  private final Map<Integer, SqlType> parameters = new HashMap<>();
+  private final TokenEditor tokens;
+
+  private Casts(String sql) {
+    tokens = new TokenEditor(sql);
+    for (int at = 0; at < tokens.size(); at++) {
+      if (tokens.text(at).equals("::")) {
+        translate(at);
+      }
+    }
+  }
+
+  static String translated(String sql) {
+    return sql.contains("::") ? new Casts(sql).tokens.edited() : sql;
+  }
+
+  /** The types to which parameters are cast, by their numbers. */
+  static Map<Integer, SqlType> ofParameters(String sql) {
+    return sql.contains("::") ? new Casts(sql).parameters : Map.of();
+  }
+
+  private void translate(int at) {
+    int last = at + 1;
+    StringBuilder name = new StringBuilder(tokens.keyword(last));
+    while (FURTHER_WORDS.contains(tokens.keyword(last + 1))) {
+      name.append(' ').append(tokens.keyword(++last));
+    }
+    if (tokens.text(last + 1).equals("(") || tokens.text(last + 1).startsWith("[")) {
+      throw PgError.unsupported("a cast to an array, or to a type with a length,");
+    }
+    tokens.replace(at - 1, last, operand(at - 1, type(name.toString())));
+  }
+
+  private static SqlType type(String name) {
+    return switch (name) {
+      case "INT", "INT2", "INT4", "INT8", "INTEGER", "SMALLINT", "BIGINT" -> SqlType.INTEGER;
+      case "NUMERIC", "DECIMAL" -> SqlType.NUMBER;
+      case "JSON", "JSONB", "TIMETZ", "TIME WITH TIME ZONE" -> SqlType.TEXT;
+      default -> {
+        SqlType type = SqlType.declared(name);
+        if (type == SqlType.ANY || type == SqlType.INTEGER) { // such as INTERVAL and POINT
+          throw new PgError("0A000", "SQLite has no type for ::" + name);
+        }
+        yield type;
+      }
+    };
+  }
+
+  private String operand(int at, SqlType type) {
+    String token = tokens.text(at);
+    if (tokens.parameter(at) > 0) {
+      if (parameters.computeIfAbsent(tokens.parameter(at), it -> type) != type) {
+        throw new PgError("42P08", "the parameter " + token + " is cast to two types");
+      }
+      return "CAST(" + token + " AS " + affinity(type) + ")";
+    } else if (tokens.keyword(at).equals("NULL")) {
+      return token;
+    } else if (token.startsWith("'") && !tokens.keyword(at - 1).matches("[EX]")) {
+      return literal(value(token.substring(1, token.length() - 1).replace("''", "'"), type));
+    } else if (token.matches("[0-9]+") && !tokens.text(at - 1).equals(".")) {
+      return literal(value(token, type));
+    }
+    throw new PgError(
+        "0A000", ":: casts only a quoted literal or a parameter; write CAST(expression AS type)");
+  }
+
+  private static String affinity(SqlType type) {
+    return switch (type) {
+      case INTEGER, REAL, BLOB -> type.name();
+      case BOOLEAN -> "INTEGER";
+      case NUMBER -> "NUMERIC";
+      default -> "TEXT";
+    };
+  }
+
+  /** Fails if the text is not of the type. */
+  static Object value(String text, SqlType type) {
+    return switch (type) {
+      case BOOLEAN -> Parameters.ofText(Parameters.BOOL, text);
+      case INTEGER -> Parameters.ofText(Parameters.INT8, text);
+      case REAL -> Parameters.ofText(Parameters.FLOAT8, text);
+      case NUMBER -> Parameters.ofText(Parameters.NUMERIC, text);
+      case BLOB -> Parameters.ofText(Parameters.BYTEA, text);
+      default -> type.isTemporal() ? Temporals.convert(text, type) : text;
+    };
+  }
+
+  private static String literal(Object value) {
+    if (value instanceof byte[] bytes) {
+      return "x'" + HexFormat.of().formatHex(bytes) + "'";
+    }
+    return value instanceof String text
+        ? "'" + text.replace("'", "''") + "'"
+        : value.toString().replace("Infinity", "9e999");
+  }
+}

@@ -1,0 +1,169 @@
+package dev.troupe.aurora.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.aurora.types.Signature;
+import dev.troupe.aurora.types.SqlType;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Reads a statement's arguments by the types that the client has named, or else by its signature.
+ */
+final class ParameterTypes {
+  private static final int UNKNOWN = 705;
+  private static final int LONGEST_KEY = 4 << 10;
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?(([0-9]++\\.?+[0-9]*+|\\.[0-9]++)([eE][-+]?[0-9]++)?|Infinity|NaN)");
+
+  /** Numbers that SQLite writes in just this way again, if it stores them as text. */
+  private static final Pattern PLAIN_NUMBER =
+      Pattern.compile(
+          "0|-?[1-9][0-9]{0,17}|-?(?=.{3,16}$)(?!0\\.0000)(0|[1-9][0-9]*)\\.[0-9]*[1-9]");
+
+  /** The further ways in which JavaScript writes a number. */
+  private static final Pattern FRACTION =
+      Pattern.compile(
+          "-?(0\\.0{0,5}[0-9]{0,16}[1-9]|(?=.{3,18}$)[1-9][0-9]*\\.[0-9]*[1-9]|[1-9](\\.[0-9]{1,16})?e[-+][0-9]{1,3})");
+
+  private final int[] named;
+  private final Map<Integer, SqlType> casts;
+  private final Signature signature;
+  private final Driver driver;
+  private final boolean namesNumbers;
+
+  /** Null until the client has asked. */
+  private int[] told;
+
+  /**
+   * @param namesNumbers whether the client leaves only strings without a type
+   */
+  ParameterTypes(
+      int[] named,
+      boolean namesNumbers,
+      Map<Integer, SqlType> casts,
+      Signature signature,
+      Driver driver) {
+    this.named =
+        Arrays.stream(named).map(it -> it == UNKNOWN ? Parameters.UNSPECIFIED : it).toArray();
+    this.namesNumbers = namesNumbers;
+    this.casts = casts;
+    this.signature = signature;
+    this.driver = driver;
+  }
+
+  /** Whether a value of this named type depends on the signature. */
+  static boolean needsSignature(int oid) {
+    return switch (oid) {
+      case Parameters.UNSPECIFIED,
+          UNKNOWN,
+          Parameters.NUMERIC,
+          Parameters.TIMESTAMP,
+          Parameters.TIMESTAMPTZ,
+          Parameters.TIMETZ ->
+          true;
+      default -> false;
+    };
+  }
+
+  int count() {
+    return named.length;
+  }
+
+  /** The types for ParameterDescription, in which the client sends its values from now on. */
+  int[] describe(boolean postgresTypes) {
+    told =
+        IntStream.range(0, count())
+            .map(
+                i ->
+                    named[i] == Parameters.UNSPECIFIED ? oid(expected(i), postgresTypes) : named[i])
+            .toArray();
+    return told;
+  }
+
+  private SqlType expected(int index) {
+    return casts.getOrDefault(index + 1, signature.parameter(index).type());
+  }
+
+  /** Told int8, asyncpg would cut 2.5 to 2. Told bool, postgres.js would send 1 as false. */
+  private int oid(SqlType type, boolean postgresTypes) {
+    if (type.isNumber() && driver == Driver.ASYNCPG) {
+      return Parameters.NUMERIC;
+    } else if (type == SqlType.BOOLEAN && driver != Driver.PGJDBC) {
+      return Parameters.INT8;
+    }
+    ColumnType known = ColumnType.of(type, postgresTypes);
+    return known == null ? Parameters.TEXT : known.oid;
+  }
+
+  /** An argument's forms, as {@link Binding} takes them. The bytes of NULL are null. */
+  List<Object> read(int index, boolean binary, byte[] bytes) {
+    if (bytes == null) {
+      return Collections.singletonList(null);
+    }
+    SqlType expected = expected(index);
+    int oid = told != null && (binary || expected == SqlType.BLOB) ? told[index] : named[index];
+    Object value = Parameters.decode(oid, binary, bytes);
+    if (!(value instanceof String text)) {
+      return value instanceof byte[] blob && oid != named[index] ? asBlob(blob) : List.of(value);
+    } else if (casts.containsKey(index + 1)) {
+      return List.of(Casts.value(text, expected));
+    } else if (oid == Parameters.NUMERIC && expected.isNumber()) {
+      return List.of(number(text));
+    }
+    boolean untyped = oid == Parameters.UNSPECIFIED;
+    boolean temporal =
+        Parameters.isTemporal(oid)
+            || (untyped && (driver == Driver.PGJDBC || expected.isTemporal()));
+    List<Object> forms = temporal ? Temporals.forms(text, oid) : List.of(text);
+    if (!untyped || forms.size() > 1 || expected == SqlType.TEXT) {
+      return forms;
+    }
+    return expected.isNumber() ? asNumber(text, expected) : withoutType(index, text);
+  }
+
+  /** Earlier releases described such a parameter as text, and stored a string as one. */
+  private static List<Object> asBlob(byte[] blob) {
+    String text = new String(blob, 0, Math.min(blob.length, LONGEST_KEY), UTF_8);
+    return Arrays.equals(text.getBytes(UTF_8), blob) ? List.of(blob, text) : List.of(blob);
+  }
+
+  /** As in SQLite, a text that is no number stays text. */
+  private static List<Object> asNumber(String text, SqlType expected) {
+    if (NUMBER.matcher(text).matches()) {
+      return List.of(number(text));
+    }
+    boolean truth = text.matches(expected == SqlType.BOOLEAN ? "(?i)true|false|t|f" : "true|false");
+    return truth ? List.of(Parameters.ofText(Parameters.BOOL, text), text) : List.of(text);
+  }
+
+  private static Object number(String text) {
+    try {
+      return Long.valueOf(text);
+    } catch (NumberFormatException notWhole) {
+      return Parameters.ofText(Parameters.FLOAT8, text);
+    }
+  }
+
+  /** Neither the client nor the statement tells 7 from "7", so it equals both. */
+  private List<Object> withoutType(int index, String text) {
+    if (told != null && text.indexOf(0xFFFD) >= 0) {
+      throw new PgError(
+          "42P18",
+          "$%s has no type, and seems to be bytes that were sent as text; CAST it to BLOB or TEXT"
+              .formatted(index + 1));
+    }
+    boolean isString = driver == Driver.PGJDBC || (namesNumbers && told == null);
+    boolean meetsAny = expected(index) != SqlType.NONE;
+    if (PLAIN_NUMBER.matcher(text).matches() || (meetsAny && FRACTION.matcher(text).matches())) {
+      List<Object> both = isString ? List.of(text, number(text)) : List.of(number(text), text);
+      return meetsAny ? both : both.subList(0, 1);
+    }
+    boolean truth = meetsAny && !isString && text.matches("true|false");
+    return truth ? List.of(text, Parameters.ofText(Parameters.BOOL, text)) : List.of(text);
+  }
+}

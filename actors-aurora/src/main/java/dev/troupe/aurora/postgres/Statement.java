@@ -1,0 +1,102 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.SqlColumn;
+import dev.troupe.aurora.engine.Tokens;
+import dev.troupe.aurora.types.Signature;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** A parsed statement, with what the client was last told about its columns. */
+final class Statement {
+  final String text;
+  final Command command;
+  final ParameterTypes parameters;
+  private final long bytes;
+  ResultTypes results;
+
+  /** Both are null until the client has been told. */
+  List<SqlColumn> columns;
+
+  ColumnType[] types;
+
+  Statement(String text, Command command, ParameterTypes parameters, ResultTypes results) {
+    this.text = text;
+    this.command = command;
+    this.parameters = parameters;
+    this.results = results;
+    long lookups =
+        results.signature().parameters().stream().mapToLong(it -> 32L + it.lookup().length()).sum();
+    bytes = 512 + 4L * text.length() + 8L * parameters.count() + lookups;
+  }
+
+  /** One without parameters, whose rows are only printed, as by COPY. */
+  static Statement untyped(String text) {
+    return new Statement(
+        text,
+        Translation.of(text),
+        new ParameterTypes(new int[0], false, Map.of(), Signature.UNKNOWN, Driver.PSQL),
+        new ResultTypes(Signature.UNKNOWN, Driver.PSQL, false));
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  /** Chooses its types with its first rows at hand. */
+  void learn(List<SqlColumn> found, List<List<Object>> rows) {
+    columns = found;
+    types = new ColumnType[columns.size()];
+    Arrays.setAll(types, i -> results.of(columns.get(i), i, rows));
+  }
+
+  /**
+   * Chooses its types before it runs. Those that no declaration fixes stay as in {@code last}, if
+   * any.
+   */
+  void foresee(Signature signature, ColumnType[] last) {
+    results = new ResultTypes(signature, results.driver(), results.postgresTypes());
+    columns = signature.columns();
+    types = new ColumnType[columns.size()];
+    boolean known = last != null && last.length == types.length;
+    Arrays.setAll(
+        types,
+        i ->
+            known && (columns.get(i).declaredType().isEmpty() || results.isOpen(columns.get(i), i))
+                ? last[i]
+                : results.ahead(columns.get(i), i));
+  }
+
+  boolean hasColumns(List<SqlColumn> found) {
+    return found.size() == columns.size()
+        && IntStream.range(0, found.size())
+            .allMatch(i -> ResultTypes.isSame(columns.get(i), found.get(i)));
+  }
+
+  void describe(Formats formats, Replies replies) {
+    if (columns.isEmpty()) {
+      replies.empty('n');
+    } else {
+      formats.check(types.length);
+      replies.rowDescription(columns, types, formats);
+    }
+  }
+
+  /** Whether a write's rows may not fit: types told earlier, or a mixture of blobs and text. */
+  boolean mayRefuseRows(boolean describing) {
+    if (!describing && columns != null) {
+      return !columns.isEmpty();
+    }
+    return command instanceof Command.Sql sql && !Preparer.results(sql).atEnd() && !insertsOneRow();
+  }
+
+  private boolean insertsOneRow() {
+    Tokens in = new Tokens(text);
+    while (!in.atEnd() && !in.take("VALUES")) {
+      in.skip();
+    }
+    in.skip();
+    return in.is("RETURNING") || in.is("ON");
+  }
+}

@@ -1,0 +1,129 @@
+package dev.troupe.aurora.postgres;
+
+import static java.time.format.DateTimeFormatter.ISO_LOCAL_TIME;
+import static java.time.temporal.ChronoUnit.MICROS;
+
+import dev.troupe.aurora.types.SqlType;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Converts dates and times between PostgreSQL's forms and the text that SQLite's functions read.
+ */
+final class Temporals {
+  private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
+  private static final LocalDateTime FIRST = LocalDateTime.of(1, 1, 1, 0, 0);
+  private static final LocalDateTime LAST = FIRST.withYear(10_000).minus(1, MICROS);
+  private static final String UTC = "+00:00";
+  private static final Pattern FORM =
+      Pattern.compile(
+          "(?=\\d)(?<date>\\d{4}-\\d\\d-\\d\\d)?[ T]?(?<time>\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?)?"
+              + " ?(?<zone>Z|[-+]\\d\\d(:\\d\\d){0,2})?");
+
+  private Temporals() {}
+
+  /**
+   * The text to store for a driver's date or time, and then the others under which rows may have
+   * it. SQLite reads no zone behind a date, and none without minutes or with seconds.
+   *
+   * @param oid the type that the client has named, which may have no zone
+   */
+  static List<Object> forms(String sent, int oid) {
+    Matcher form = FORM.matcher(sent);
+    String zone = form.matches() ? form.group("zone") : null;
+    if (zone == null) {
+      return List.of(sent);
+    }
+    String local = sent.substring(0, form.start("zone")).strip();
+    if (form.group("time") == null
+        || (form.group("date") == null && oid != Parameters.TIMETZ)
+        || oid == Parameters.TIMESTAMP) {
+      return List.of(local, sent);
+    } else if (zone.length() > UTC.length()) {
+      return List.of(convert(sent, SqlType.TIMESTAMPTZ), sent);
+    }
+    String stored = zone.length() == 3 ? local + zone + ":00" : sent;
+    // CURRENT_TIMESTAMP writes UTC without a zone.
+    return Stream.<Object>of(stored, sent, zone.equals("+00") ? local : sent).distinct().toList();
+  }
+
+  /** As PostgreSQL's cast, which drops the parts that the type lacks. */
+  static String convert(String text, SqlType type) {
+    return parse(text, type, type == SqlType.TIMESTAMPTZ)
+        .map(it -> text(it, type))
+        .orElseThrow(() -> new PgError("22007", "a " + type + " must be written as in ISO 8601"));
+  }
+
+  /** A stored value as this type, unless it is none or would lose a part. */
+  static Optional<LocalDateTime> stored(Object value, SqlType type) {
+    if (!(value instanceof String text)) {
+      return Optional.empty();
+    }
+    return switch (type) {
+      case DATE -> parse(text, type, false).filter(it -> it.toLocalTime().toNanoOfDay() == 0);
+      case TIME -> parse(text, type, false).filter(it -> text.charAt(2) == ':');
+      default -> parse(text, type, text.indexOf(':') == "2000-01-01 00".length());
+    };
+  }
+
+  private static Optional<LocalDateTime> parse(String text, SqlType type, boolean toUtc) {
+    Matcher form = FORM.matcher(text);
+    if (!form.matches() || form.group(type == SqlType.TIME ? "time" : "date") == null) {
+      return Optional.empty();
+    }
+    String date = form.group("date");
+    String time = form.group("time");
+    String zone = toUtc ? form.group("zone") : null;
+    try {
+      return Optional.of(
+          (type == SqlType.TIME ? EPOCH.toLocalDate() : LocalDate.parse(date))
+              .atTime(time == null ? LocalTime.MIDNIGHT : LocalTime.parse(time))
+              .minusSeconds(zone == null ? 0 : ZoneOffset.of(zone).getTotalSeconds()));
+    } catch (DateTimeException noSuchDay) {
+      return Optional.empty();
+    }
+  }
+
+  static String text(LocalDateTime value, SqlType type) {
+    String time = ISO_LOCAL_TIME.format(value);
+    return switch (type) {
+      case DATE -> value.toLocalDate().toString();
+      case TIME -> time;
+      default -> value.toLocalDate() + " " + time + (type == SqlType.TIMESTAMPTZ ? UTC : "");
+    };
+  }
+
+  /** Days for a date, and otherwise microseconds, since the year 2000. */
+  static long binary(LocalDateTime value, SqlType type) {
+    Duration since = Duration.between(EPOCH, value);
+    return type == SqlType.DATE
+        ? since.toDays()
+        : since.toSeconds() * 1_000_000 + since.toNanosPart() / 1_000;
+  }
+
+  static String ofBinary(long count, SqlType type) {
+    long infinity = type == SqlType.DATE ? Integer.MAX_VALUE : Long.MAX_VALUE;
+    if (count == infinity || count == ~infinity) { // asyncpg's form of Python's max and min
+      return text(count > 0 ? LAST : FIRST, type);
+    }
+    LocalDateTime value = type == SqlType.DATE ? EPOCH.plusDays(count) : EPOCH.plus(count, MICROS);
+    if (value.isBefore(FIRST) || value.isAfter(LAST)) {
+      throw new PgError("22008", "SQLite's dates have the years 1 to 9999");
+    }
+    return text(value, type);
+  }
+
+  /** A zone as SQLite reads it. */
+  static String zone(int secondsWest) {
+    return secondsWest == 0 ? UTC : ZoneOffset.ofTotalSeconds(-secondsWest).getId();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.troupe.aurora.postgres;
+
+import dev.troupe.aurora.engine.Tokens;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Replaces tokens of a statement, and keeps all other text. An operator or ?1 is one token. */
+final class TokenEditor {
+  private static final Set<String> OPERATORS =
+      Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "->", "->>", "::");
+
+  private final String sql;
+  private final SortedMap<Integer, String> replacements = new TreeMap<>();
+  private final int[] starts;
+  private final int[] ends;
+
+  TokenEditor(String sql) {
+    this.sql = sql;
+    IntStream.Builder allStarts = IntStream.builder();
+    IntStream.Builder allEnds = IntStream.builder();
+    for (Tokens in = new Tokens(sql); !in.atEnd(); ) {
+      int start = in.start();
+      String token = in.token();
+      for (in.next(); in.start() == start + token.length() && continues(token, in); in.next()) {
+        token += in.token();
+      }
+      allStarts.add(start);
+      allEnds.add(start + token.length());
+    }
+    starts = allStarts.build().toArray();
+    ends = allEnds.build().toArray();
+  }
+
+  private static boolean continues(String token, Tokens next) {
+    if (next.atEnd() || token.length() > 2) {
+      return false;
+    }
+    return token.equals("?")
+        ? Character.isDigit(next.token().charAt(0))
+        : OPERATORS.contains(token + next.token());
+  }
+
+  int size() {
+    return starts.length;
+  }
+
+  /** As it was written; empty beyond either end. */
+  String text(int at) {
+    return at < 0 || at >= size() ? "" : sql.substring(starts[at], ends[at]);
+  }
+
+  String keyword(int at) {
+    return text(at).toUpperCase(Locale.ROOT);
+  }
+
+  /** The number of a parameter such as $1 or ?1, and 0 for any other token. */
+  int parameter(int at) {
+    String token = text(at);
+    boolean marked = token.startsWith("$") || token.startsWith("?");
+    return marked && token.matches(".[0-9]{1,5}") ? Integer.parseInt(token.substring(1)) : 0;
+  }
+
+  /** Both ends are included. */
+  void replace(int first, int last, String text) {
+    IntStream.rangeClosed(first, last).forEach(at -> replacements.put(at, ""));
+    replacements.put(first, " " + text + " ");
+  }
+
+  String edited() {
+    StringBuilder out = new StringBuilder();
+    int copied = 0;
+    for (int at : replacements.keySet()) {
+      out.append(sql, copied, starts[at]).append(replacements.get(at));
+      copied = ends[at];
+    }
+    return out.append(sql, copied, sql.length()).toString();
+  }
+}

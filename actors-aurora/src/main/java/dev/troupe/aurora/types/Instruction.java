@@ -1,0 +1,144 @@
+package dev.troupe.aurora.types;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** A row of {@code EXPLAIN}. SQLite's page "The SQLite Bytecode Engine" explains the operands. */
+record Instruction(int address, String opcode, int p1, int p2, int p3, String p4, int p5) {
+  static Instruction of(List<Object> row) {
+    return new Instruction(
+        number(row, 0),
+        (String) row.get(1),
+        number(row, 2),
+        number(row, 3),
+        number(row, 4),
+        Objects.toString(row.get(5), ""),
+        number(row, 6));
+  }
+
+  private static int number(List<Object> row, int column) {
+    return ((Long) row.get(column)).intValue();
+  }
+
+  boolean is(String name) {
+    return opcode.equals(name);
+  }
+
+  /** Whether it opens a table that the statement creates, whose root page is not yet known. */
+  boolean opensNewTable() {
+    return is("OpenWrite") && (p5 & 0x10) != 0;
+  }
+
+  /** Whether it adds the record in P2 to the cursor in P1. */
+  boolean inserts() {
+    return is("Insert") || is("IdxInsert") || is("SorterInsert");
+  }
+
+  /** The registers to which it gives a value. */
+  IntStream outputs() {
+    return switch (opcode) {
+      case "Cast", "AddImm", "SoftNull", "RealAffinity" -> IntStream.of(p1);
+      case "Integer",
+          "Int64",
+          "Real",
+          "String8",
+          "String",
+          "Blob",
+          "Variable",
+          "Rowid",
+          "IdxRowid",
+          "NewRowid",
+          "Sequence",
+          "Count",
+          "Not",
+          "BitNot",
+          "IsTrue",
+          "ZeroOrNull",
+          "SCopy",
+          "IntCopy",
+          "ReadCookie",
+          "Pagecount",
+          "MaxPgcnt",
+          "RowData",
+          "SorterData" ->
+          IntStream.of(p2);
+      case "Column",
+          "VColumn",
+          "Add",
+          "Subtract",
+          "Multiply",
+          "Divide",
+          "Remainder",
+          "Concat",
+          "And",
+          "Or",
+          "BitAnd",
+          "BitOr",
+          "ShiftLeft",
+          "ShiftRight",
+          "Function",
+          "PureFunc",
+          "MakeRecord",
+          "AggStep",
+          "AggValue",
+          "RowSetRead" ->
+          IntStream.of(p3);
+      case "Null" -> IntStream.rangeClosed(p2, Math.max(p2, p3));
+      case "Copy" -> IntStream.rangeClosed(p2, p2 + p3);
+      case "Move" -> IntStream.range(p2, p2 + p3);
+      default -> IntStream.empty();
+    };
+  }
+
+  /** Whether it goes on either at the next instruction or at P2. */
+  boolean branches() {
+    return switch (opcode) {
+      case "Eq",
+          "Ne",
+          "Lt",
+          "Le",
+          "Gt",
+          "Ge",
+          "ElseEq",
+          "Once",
+          "IsNull",
+          "NotNull",
+          "IsType",
+          "MustBeInt",
+          "SeekLT",
+          "SeekLE",
+          "SeekGE",
+          "SeekGT",
+          "SeekRowid",
+          "SeekScan",
+          "IdxLT",
+          "IdxLE",
+          "IdxGE",
+          "IdxGT",
+          "Found",
+          "NotFound",
+          "NoConflict",
+          "NotExists",
+          "Last",
+          "Sort",
+          "SorterSort",
+          "SorterCompare",
+          "Rewind",
+          "Next",
+          "Prev",
+          "SorterNext",
+          "RowSetRead",
+          "RowSetTest",
+          "Program",
+          "FkIfZero",
+          "DecrJumpZero",
+          "VFilter",
+          "VNext",
+          "Filter",
+          "SequenceTest" ->
+          p2 > 0;
+      default -> opcode.startsWith("If");
+    };
+  }
+}

@@ -1,0 +1,91 @@
+"""Runs DifferentialTest's steps. Arguments: driver, URL, file of steps. Prints a line for each."""
+import asyncio
+import datetime
+import decimal
+import importlib
+import json
+import re
+import sys
+import uuid
+
+KINDS = {
+    "NULL": lambda _: None,
+    "INTEGER": int,
+    "REAL": float,
+    "DECIMAL": decimal.Decimal,
+    "TEXT": str,
+    "BYTES": bytes.fromhex,
+    "BOOLEAN": lambda text: text == "true",
+    "DATE": datetime.date.fromisoformat,
+    "TIME": datetime.time.fromisoformat,
+    "INSTANT": lambda text: datetime.datetime.fromisoformat(text.replace("Z", "+00:00")),
+    "UUID": uuid.UUID,
+}
+
+
+def tagged(value):
+    if value is None:
+        return "null"
+    if isinstance(value, (bytes, memoryview)):
+        return "bytes " + value.hex()
+    if isinstance(value, (int, float, decimal.Decimal)):
+        return f"number {value + 0}"
+    return f"text {value}"
+
+
+def answer(rows, count, types):
+    values = [tagged(value) for row in rows for value in row]
+    print(json.dumps({"values": values, "count": count, "types": types}))
+
+
+def refuse(error):
+    state = getattr(error, "sqlstate", None) or getattr(error, "pgcode", None)
+    print(json.dumps({"state": state or "client", "message": str(error)}))
+
+
+def with_psycopg(module, url, steps):
+    connection = module.connect(url)
+    for sql, arguments in steps:
+        cursor = connection.cursor()
+        try:
+            named = {str(i + 1): value for i, value in enumerate(arguments)}
+            cursor.execute(re.sub(r"\$(\d+)", r"%(\1)s", sql.replace("%", "%%")), named)
+            types = [column.type_code for column in cursor.description or []]
+            answer(cursor.fetchall() if types else [], max(cursor.rowcount, 0), types)
+            connection.commit()
+        except module.Error as error:
+            refuse(error)
+            connection.rollback()
+    connection.close()
+
+
+async def with_asyncpg(module, url, steps):
+    async with module.create_pool(url) as pool:
+        for sql, arguments in steps:
+            async with pool.acquire() as connection:
+                try:
+                    statement = await connection.prepare(sql)
+                    rows = await statement.fetch(*arguments)
+                    count = statement.get_statusmsg().split()[-1]
+                    types = [column.type.oid for column in statement.get_attributes()]
+                    answer(rows, int(count) if count.isdigit() else len(rows), types)
+                except (module.PostgresError, module.InterfaceError) as error:
+                    refuse(error)
+
+
+def main(driver, url, path):
+    with open(path, encoding="utf-8") as file:
+        steps = [
+            (step["sql"], [KINDS[it["kind"]](it["text"]) for it in step["arguments"]])
+            for step in json.load(file)
+        ]
+    module = importlib.import_module(driver)
+    if driver == "psycopg2":
+        importlib.import_module("psycopg2.extras").register_uuid()
+    if driver == "asyncpg":
+        asyncio.run(with_asyncpg(module, url, steps))
+    else:
+        with_psycopg(module, url, steps)
+
+
+main(*sys.argv[1:])
