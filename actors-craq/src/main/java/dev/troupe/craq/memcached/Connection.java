@@ -232,7 +232,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Such a write may take effect later or never, and its client would not know. */
   private boolean breaksOrder(Running<?> call) {
-    return settings.orderAcrossKeys() && call.hiddenFailure() != null;
+    return settings.orderAcrossKeys() && call.hiddenError() != null;
   }
 
   private Request<?> parse() {
@@ -282,7 +282,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       out = out != null ? out : channel.alloc().ioBuffer();
       call.write(out);
       if (breaksOrder(call)) {
-        Lines.line(out, Lines.serverError(call.hiddenFailure()));
+        Lines.line(out, call.hiddenError());
         ending = true;
       }
       if (out.readableBytes() >= WRITE_BYTES) {

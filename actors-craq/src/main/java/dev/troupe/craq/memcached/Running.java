@@ -2,6 +2,7 @@ package dev.troupe.craq.memcached;
 
 import dev.troupe.craq.Item;
 import dev.troupe.craq.MetaCraq;
+import dev.troupe.craq.Result;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,12 +35,19 @@ final class Running<T> {
         : request.bytes();
   }
 
-  /** The failure that its reply keeps from the client, or null. */
-  Throwable hiddenFailure() {
-    if (!request.silent() || !answer.isCompletedExceptionally()) {
+  /** The failure or the lack of room that its reply keeps from the client, or null. */
+  String hiddenError() {
+    if (!request.silent()) {
       return null;
     }
-    return answer.handle((none, e) -> e instanceof CompletionException ? e.getCause() : e).join();
+    try {
+      return answer.getNow(null) instanceof Result result
+              && result.status() == Result.Status.NO_ROOM
+          ? Lines.error(result).orElseThrow()
+          : null;
+    } catch (CompletionException e) {
+      return Lines.serverError(e.getCause());
+    }
   }
 
   void write(ByteBuf out) {

@@ -312,6 +312,18 @@ class ConnectionTest {
   }
 
   @Test
+  void nothingRunsBehindASilentWriteWithoutRoom() {
+    Client client = new Client();
+    client.calls.atOnce = false;
+    client.send("set k 0 0 0 noreply\r\n\r\ndelete lock noreply\r\n");
+    client.complete(0, new Result(Result.Status.NO_ROOM, 0, 0));
+
+    assertThat(client.complete(1, Calls.DONE)).contains("out of memory");
+    assertThat(client.calls.made).endsWith("delete k");
+    assertThat(client.channel.isOpen()).isFalse();
+  }
+
+  @Test
   void aSetWithoutRoomDeletesTheOldValueAndACasDoesNot() {
     Result full = new Result(Result.Status.NO_ROOM, 0, 0);
     Client client = new Client();

@@ -141,6 +141,11 @@ class DifferentialTest {
     causes.forEach((cause, count) -> System.out.printf("%6d %s%n", count, cause));
 
     assertThat(all).filteredOn(one -> one.cause().isEmpty()).isEmpty();
+    assertThat(causes)
+        .as("no further edge is refused")
+        .containsEntry("CLIENT_ERROR cannot increment or decrement non-numeric value", 1)
+        .containsEntry("CLIENT_ERROR exptime has more than 32 bits", 10)
+        .containsEntry("CLIENT_ERROR flags have more than 32 bits", 8);
   }
 
   @Test
