@@ -14,7 +14,6 @@ import dev.troupe.vmft.VmMessage.Stage;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Every change of a guest's record. */
@@ -56,11 +55,14 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
       return Optional.empty();
     }
     if (!guest.hasServed()) {
-      boolean isEmpty = guest.course().origin() == guest.course().boot();
+      boolean isEmpty = guest.beganEmpty();
       boolean isAway = isEmpty && nodes.isSilent(pair.primary().node());
       if (nodes.hasHeardAll() && (isAway || nodes.isGone(guest, pair.primary()))) {
         String note = guest.course().reason();
-        return isEmpty ? boot(guest, "").map(it -> it.in(Phase.RUNNING, note)) : goBack(guest);
+        return isEmpty
+            ? boot(guest, "").map(it -> it.in(Phase.RUNNING, note))
+            : goBack(guest)
+                .or(() -> Optional.of(guest.in(Phase.LOST, "its checkpoint is damaged or gone")));
       }
       // This backup only compiles, beside the primary; the primary's first claim drops it.
       return otherNode(guest)
@@ -68,7 +70,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
           .map(node -> guest.withBackup(node.node(), node.life()));
     }
     if (guest.copies().stream().allMatch(copy -> nodes.isGone(guest, copy))) {
-      return Optional.of(lost(guest, "all copies were lost"));
+      return Optional.of(guest.in(Phase.LOST, "all copies were lost"));
     }
     if (pair.backup().filter(backup -> nodes.isGone(guest, backup)).isPresent()) {
       return Optional.of(withoutFailed(guest, pair.primary()));
@@ -123,19 +125,12 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
 
   /** From the newest checkpoint of a node that is up. The status tells of the loss. */
   private Optional<Guest> goBack(Guest guest) {
-    ToLongFunction<Heartbeat> epoch = node -> node.checkpoints().getOrDefault(guest.id(), 0L);
-    Optional<Heartbeat> holder =
-        nodes.up().stream()
-            .filter(node -> epoch.applyAsLong(node) >= guest.course().origin())
-            .max(Comparator.comparingLong(epoch));
-    if (holder.isEmpty()) {
-      String note = "began with an empty memory after a loss, as no node had a checkpoint";
-      return boot(guest, "").map(empty -> empty.in(Phase.RUNNING, note));
-    }
-    Heartbeat node = holder.get();
-    String note =
-        "went back to the checkpoint of epoch " + epoch.applyAsLong(node) + " after a loss";
-    return Optional.of(guest.bootedOn(node.node(), node.life(), false).in(Phase.RUNNING, note));
+    return HeldCheckpoint.newest(nodes, guest)
+        .map(
+            held ->
+                guest
+                    .bootedOn(held.holder().node(), held.holder().life(), false)
+                    .in(Phase.RUNNING, "went back to " + held.describe()));
   }
 
   /**
@@ -155,19 +150,56 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
     return switch (order.kind()) {
       case MOVE -> move(guest, order.text());
       case STOP -> guest.is(Phase.RUNNING) ? guest.in(Phase.STOPPED, "") : guest;
-      case START -> start(guest, order.caller()).orElseThrow(ArbiterRules::noNode);
+      case START -> start(guest, order.caller());
+      case START_EMPTY -> startEmpty(guest, order.caller());
+      case START_FROM_CHECKPOINT -> startFromCheckpoint(guest);
       case ABANDON -> abandon(guest);
       case RUN, LIST, STATUS, LOGS, REMOVE -> guest;
     };
   }
 
-  private Optional<Guest> start(Guest guest, String caller) {
-    return switch (guest.course().phase()) {
-      case STOPPED -> Optional.of(guest.in(Phase.RUNNING, ""));
-      case EXITED, CRASHED -> boot(guest, caller);
-      case LOST -> goBack(guest);
-      case RUNNING -> Optional.of(guest);
-    };
+  /** Without a choice, only a guest that has exited with code 0 gives up its checkpoint. */
+  private Guest start(Guest guest, String caller) {
+    if (!guest.hasEnded()) {
+      return resume(guest);
+    }
+    if (!guest.hasFailed()) {
+      return startEmpty(guest, caller);
+    }
+    Optional<Guest> restored = goBack(guest);
+    String last = guest.pair().primary().node();
+    boolean isUnheard = nodes.up(last).filter(node -> node.version() >= 0).isEmpty();
+    if (restored.isEmpty() && isUnheard && !guest.is(Phase.LOST)) {
+      throw refusal(
+          "the node "
+              + last
+              + " is away, and may have a checkpoint; wait for it, or start the guest empty");
+    }
+    return restored.orElseGet(() -> startEmpty(guest, caller));
+  }
+
+  private static Guest resume(Guest guest) {
+    return guest.is(Phase.STOPPED) ? guest.in(Phase.RUNNING, "") : guest;
+  }
+
+  private Guest startFromCheckpoint(Guest guest) {
+    return guest.hasEnded()
+        ? goBack(guest)
+            .orElseThrow(() -> refusal("no node that is up has a checkpoint of " + guest.name()))
+        : resume(guest);
+  }
+
+  private Guest startEmpty(Guest guest, String caller) {
+    if (guest.is(Phase.RUNNING)) {
+      throw refusal("the guest " + guest.name() + " runs; stop it first");
+    }
+    String why =
+        HeldCheckpoint.newest(nodes, guest)
+            .map(held -> "and gave up " + held.describe())
+            .orElse("as no node had a checkpoint");
+    return boot(guest, caller)
+        .orElseThrow(ArbiterRules::noNode)
+        .in(Phase.RUNNING, "began with an empty memory, " + why);
   }
 
   private Guest abandon(Guest guest) {
@@ -176,12 +208,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
         throw refusal("the node " + copy.node() + " has a copy, and is up or was so a moment ago");
       }
     }
-    return guest.hasEnded() ? guest : lost(guest, "its copies were given up");
-  }
-
-  private static Guest lost(Guest guest, String how) {
-    return guest.in(
-        Phase.LOST, how + "; a start goes on from the last checkpoint, if there is one");
+    return guest.hasEnded() ? guest : guest.in(Phase.LOST, "its copies were given up");
   }
 
   /** Nodes with different offsets share a machine. */

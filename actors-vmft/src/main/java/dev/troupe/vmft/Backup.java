@@ -107,6 +107,9 @@ final class Backup extends CopyState {
       return state == State.REPLAYING ? claim(true) : halted("its copy is not whole");
     }
     acknowledge(true);
+    if (state == State.REPLAYING) {
+      copy.checkpointer.tick();
+    }
     copy.report(stage(), "", Figures.NONE);
     return this;
   }

@@ -9,30 +9,33 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Holds the guests' files to the node's disk budget. A checkpoint saves what clients were promised,
- * so only the journal's room limits it.
+ * Holds the guests' files to the node's disk budget. The checkpoint of a stop saves what clients
+ * were promised, so only the journal's room limits it.
  */
 record BudgetedFolder(Folder folder, DiskAccount account) implements Folder {
 
   @Override
-  public void write(String name, Content content) throws IOException {
-    folder.write(
-        name,
-        file -> {
-          OutputStream out = new BufferedOutputStream(limited(name, file), 256 << 10);
-          content.writeTo(out);
-          out.flush();
-        });
+  public Draft draft(String name) throws IOException {
+    Draft draft = folder.draft(name);
+    return new Draft(
+        new BufferedOutputStream(limited(name, draft.out()), 256 << 10),
+        draft::commit,
+        draft::close);
+  }
+
+  @Override
+  public byte[] tail(String name, int count) throws IOException {
+    return folder.tail(name, count);
   }
 
   private OutputStream limited(String name, OutputStream file) {
     return new FilterOutputStream(file) {
       @Override
       public void write(byte[] bytes, int from, int count) throws IOException {
-        if (name.endsWith(Library.SUFFIX)) {
-          account.require(count);
-        } else {
+        if (name.endsWith(".suspended")) {
           account.requireForSaving(count);
+        } else {
+          account.require(count);
         }
         out.write(bytes, from, count);
       }

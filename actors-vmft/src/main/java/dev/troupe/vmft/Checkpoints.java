@@ -1,35 +1,27 @@
 package dev.troupe.vmft;
 
 import dev.troupe.vmft.Guest.CopyId;
-import dev.troupe.vmft.machine.Machine;
-import dev.troupe.vmft.machine.Registers;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's checkpoints. A file holds the entries of a state transfer, each with its length and its
- * CRC-32C, and ends with the hash. Safe for all threads.
- */
+/** A node's checkpoints, of which it keeps the newest for each guest. Safe for all threads. */
 final class Checkpoints {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
-  private static final int MAGIC = 0x564d_4331; // "VMC1"
-  private static final int MOST_ENTRY_BYTES = 2 * Machine.PAGE_BYTES;
+
   private static final Pattern NAME =
       Pattern.compile("(\\d{1,19})-(\\d{1,18})-(\\d{1,19})-(\\d{1,18})\\.(suspended|resumed)");
 
@@ -41,6 +33,11 @@ final class Checkpoints {
   record Checkpoint(long guest, long epoch, long life, long since, boolean isSuspended) {
     static Checkpoint of(long guest, long epoch, CopyId copy) {
       return new Checkpoint(guest, epoch, copy.life(), copy.since(), true);
+    }
+
+    /** It belongs to no copy, and sorts before that of an orderly stop in its epoch. */
+    static Checkpoint periodic(long guest, long epoch) {
+      return new Checkpoint(guest, epoch, 0, 0, false);
     }
 
     String file() {
@@ -63,8 +60,10 @@ final class Checkpoints {
   }
 
   private final Folder folder;
-  private final Set<Checkpoint> known =
-      new ConcurrentSkipListSet<>(
+
+  /** Each with the time when it was taken, where known. */
+  private final NavigableMap<Checkpoint, Optional<Instant>> known =
+      new ConcurrentSkipListMap<>(
           Comparator.comparingLong(Checkpoint::epoch).thenComparing(Checkpoint::file));
 
   Checkpoints(Folder folder) throws IOException {
@@ -77,9 +76,24 @@ final class Checkpoints {
                 .mapToLong(group -> Long.parseUnsignedLong(name.group(group)))
                 .toArray();
         boolean isSuspended = name.group(5).equals("suspended");
-        known.add(new Checkpoint(numbers[0], numbers[1], numbers[2], numbers[3], isSuspended));
+        known.put(
+            new Checkpoint(numbers[0], numbers[1], numbers[2], numbers[3], isSuspended),
+            readTime(file));
       }
     }
+  }
+
+  private Optional<Instant> readTime(String file) {
+    try {
+      return CheckpointFile.timeIn(folder.tail(file, CheckpointFile.TRAILER_BYTES));
+    } catch (IOException e) {
+      LOG.warn("Cannot read the time of the checkpoint {}: {}", file, e.toString());
+      return Optional.empty();
+    }
+  }
+
+  Optional<Instant> timeOf(Checkpoint checkpoint) {
+    return known.getOrDefault(checkpoint, Optional.empty());
   }
 
   /** The file from which this very copy can go on. */
@@ -93,36 +107,34 @@ final class Checkpoints {
   }
 
   private Optional<Checkpoint> last(Predicate<Checkpoint> wanted) {
-    return known.stream().filter(wanted).reduce((older, newer) -> newer);
+    return known.keySet().stream().filter(wanted).reduce((older, newer) -> newer);
   }
 
   List<Checkpoint> matching(Predicate<Checkpoint> wanted) {
-    return known.stream().filter(wanted).toList();
+    return known.keySet().stream().filter(wanted).toList();
   }
 
-  void suspend(Checkpoint checkpoint, Vm vm) throws IOException {
-    folder.write(checkpoint.file(), out -> write(new DataOutputStream(out), vm));
-    known.add(checkpoint);
-    delete(matching(other -> other.guest() == checkpoint.guest() && !other.equals(checkpoint)));
-  }
-
-  private static void write(DataOutputStream out, Vm vm) throws IOException {
-    out.writeInt(MAGIC);
-    try {
-      new StateTransfer(vm)
-          .finish(
-              entry -> {
-                byte[] bytes = entry.encode();
-                try {
-                  out.writeInt(crc(bytes));
-                  Registers.writeBytes(out, bytes);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
+  /** The state of a guest that has just ended must not replace one from which it could go on. */
+  void suspend(Checkpoint checkpoint, Vm vm, Instant now) throws IOException {
+    folder.write(checkpoint.file(), out -> new CheckpointFile(out, vm).finish(now));
+    if (vm.hasEnded()) {
+      known.put(checkpoint, Optional.of(now));
+    } else {
+      replaceOlder(checkpoint, now);
     }
+  }
+
+  Folder.Draft draft(Checkpoint checkpoint) throws IOException {
+    return folder.draft(checkpoint.file());
+  }
+
+  /** For a checkpoint whose file is durable. */
+  void replaceOlder(Checkpoint checkpoint, Instant taken) {
+    known.put(checkpoint, Optional.of(taken));
+    delete(
+        known.headMap(checkpoint).keySet().stream()
+            .filter(older -> older.guest() == checkpoint.guest())
+            .toList());
   }
 
   /** Marks the file before the copy runs, or a crash would bring back a state that is past. */
@@ -130,7 +142,7 @@ final class Checkpoints {
     Checkpoint resumed = checkpoint.resumed();
     String file = (folder.list().contains(checkpoint.file()) ? checkpoint : resumed).file();
     try (DataInputStream in = new DataInputStream(new BufferedInputStream(folder.open(file)))) {
-      read(in, vm);
+      CheckpointFile.read(in, vm);
     } catch (EOFException | Divergence e) {
       folder.rename(file, file + ".damaged");
       known.remove(checkpoint);
@@ -138,31 +150,12 @@ final class Checkpoints {
     }
     if (checkpoint.isSuspended()) {
       folder.rename(checkpoint.file(), resumed.file());
-      known.add(resumed);
+      known.put(resumed, timeOf(checkpoint));
       known.remove(checkpoint);
     }
-  }
-
-  private static void read(DataInputStream in, Vm vm) throws IOException {
-    if (in.readInt() != MAGIC) {
-      throw new Divergence("it is no checkpoint");
+    if (vm.hasEnded()) {
+      delete(List.of(resumed));
     }
-    Entry entry;
-    do {
-      int crc = in.readInt();
-      byte[] bytes = in.readNBytes(Math.max(0, Math.min(in.readInt(), MOST_ENTRY_BYTES)));
-      if (bytes.length == 0 || crc(bytes) != crc) {
-        throw new Divergence("a checksum differs");
-      }
-      entry = Entry.decode(bytes);
-      vm.replay(entry);
-    } while (!(entry instanceof Entry.Hashed));
-  }
-
-  private static int crc(byte[] bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
   }
 
   /** May block. A file that stays remains known. */

@@ -5,6 +5,7 @@ import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.VmMessage.Report;
 import dev.troupe.vmft.VmMessage.Stage;
 import dev.troupe.vmft.VmMessage.ToCopy;
+import dev.troupe.vmft.machine.ListenerUse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +46,7 @@ final class Copy {
   final Means means;
   final Host host;
   final CopyId id;
+  final Checkpointer checkpointer;
   Guest guest;
   long epoch;
   boolean isLeaving;
@@ -62,6 +64,7 @@ final class Copy {
     this.host = means.host();
     this.guest = guest;
     this.id = id;
+    this.checkpointer = new Checkpointer(this);
   }
 
   static String name(long guest) {
@@ -89,6 +92,16 @@ final class Copy {
    */
   <T> void submit(CopyState owner, Supplier<T> job, Function<T, Behavior<Input>> then) {
     ActorRef<Input> self = context.getSelf();
+    submit(
+        () -> {
+          T result = job.get();
+          self.tell(new Done(owner, () -> then.apply(result)));
+        });
+  }
+
+  /** The same for a job without a result. */
+  void submit(Runnable job) {
+    ActorRef<Input> self = context.getSelf();
     lastJob =
         lastJob.thenRunAsync(
             () -> {
@@ -96,8 +109,7 @@ final class Copy {
                 return; // a halt ends a step midway, and no checkpoint may keep that state
               }
               try {
-                T result = job.get();
-                self.tell(new Done(owner, () -> then.apply(result)));
+                job.run();
               } catch (RuntimeException | VirtualMachineError | LinkageError e) {
                 self.tell(new Failed(e));
                 throw e;
@@ -119,7 +131,12 @@ final class Copy {
     cancelWake.run();
     Runnable halt = () -> Optional.ofNullable(vm).ifPresent(Vm::halt);
     halt.run();
-    var unused = lastJob.whenComplete((done, failure) -> halt.run());
+    var unused =
+        lastJob.whenComplete(
+            (done, failure) -> {
+              halt.run();
+              checkpointer.close();
+            });
   }
 
   void sendToCopy(CopyId other, ToCopy message) {
@@ -127,6 +144,14 @@ final class Copy {
   }
 
   void report(Stage stage, String detail, Figures figures) {
-    means.hypervisor().tell(new Report(guest.id(), id, epoch, stage, detail, figures));
+    report(stage, detail, figures, Optional.empty());
+  }
+
+  void report(Stage stage, String detail, Figures figures, Optional<ListenerUse> listener) {
+    means
+        .hypervisor()
+        .tell(
+            new Report(
+                guest.id(), id, epoch, stage, detail, figures, listener, checkpointer.problem()));
   }
 }

@@ -12,6 +12,7 @@ final class Differing extends CopyState {
         "The backup of guest {} differs from its primary, and is replaced: {}",
         copy.guest.name(),
         how);
+    copy.checkpointer.distrust();
     tellArbiter();
   }
 

@@ -1,7 +1,9 @@
 package dev.troupe.vmft;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.vmft.machine.Chance;
+import dev.troupe.vmft.machine.Machine;
 import java.util.List;
 
 /** What the log channel carries (§2.1), and what a checkpoint consists of. */
@@ -13,8 +15,11 @@ sealed interface Entry extends KryoMessage {
    * without inputs is a timer's.
    *
    * @param position the system calls before it
+   * @param revision see {@link Machine#REVISION}
    */
-  record Executed(long position, List<Arrival> arrivals, List<Reading> readings) implements Entry {}
+  @Growing
+  record Executed(long position, List<Arrival> arrivals, List<Reading> readings, int revision)
+      implements Entry {}
 
   /**
    * What has come from one gateway.

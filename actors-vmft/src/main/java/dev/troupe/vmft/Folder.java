@@ -2,6 +2,7 @@ package dev.troupe.vmft;
 
 import dev.troupe.journal.Disk;
 import java.io.BufferedOutputStream;
+import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,12 +18,39 @@ interface Folder {
     void writeTo(OutputStream out) throws IOException;
   }
 
+  interface Action {
+    void run() throws IOException;
+  }
+
+  /** A file that appears whole and durably at its commit. A close before that discards it. */
+  record Draft(OutputStream out, Action onCommit, Action onClose) implements Closeable {
+    void commit() throws IOException {
+      out.flush();
+      onCommit.run();
+    }
+
+    @Override
+    public void close() throws IOException {
+      onClose.run();
+    }
+  }
+
   List<String> list() throws IOException;
 
   InputStream open(String name) throws IOException;
 
+  /** A file's last bytes, or all if it has fewer. */
+  byte[] tail(String name, int count) throws IOException;
+
+  Draft draft(String name) throws IOException;
+
   /** The file appears whole and durably, or not at all. */
-  void write(String name, Content content) throws IOException;
+  default void write(String name, Content content) throws IOException {
+    try (Draft draft = draft(name)) {
+      content.writeTo(draft.out());
+      draft.commit();
+    }
+  }
 
   /** Also succeeds if an earlier call has done it. Durable on return. */
   void rename(String from, String to) throws IOException;
@@ -57,17 +85,28 @@ interface Folder {
     }
 
     @Override
-    public void write(String name, Content content) throws IOException {
-      try (FileOutputStream file = new FileOutputStream(path.resolve(name + UNFINISHED).toFile())) {
-        OutputStream out = new BufferedOutputStream(file, 256 << 10);
-        content.writeTo(out);
-        out.flush();
-        file.getFD().sync();
-      } catch (IOException e) {
-        delete(name + UNFINISHED);
-        throw e;
+    public byte[] tail(String name, int count) throws IOException {
+      try (InputStream in = open(name)) {
+        in.skipNBytes(Files.size(path.resolve(name)) - count);
+        return in.readNBytes(count);
       }
-      rename(name + UNFINISHED, name);
+    }
+
+    @Override
+    public Draft draft(String name) throws IOException {
+      Path unfinished = path.resolve(name + UNFINISHED);
+      FileOutputStream file = new FileOutputStream(unfinished.toFile());
+      return new Draft(
+          new BufferedOutputStream(file, 256 << 10),
+          () -> {
+            file.getFD().sync();
+            file.close();
+            rename(name + UNFINISHED, name);
+          },
+          () -> {
+            file.close();
+            Files.deleteIfExists(unfinished);
+          });
     }
 
     @Override

@@ -127,7 +127,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
 
   private Behavior<Input> onAccepted(Accepted accepted) {
     if (state == State.CLOSED) {
-      accepted.socket().deliver(Packet.of(Kind.CLOSE, accepted.connection()));
+      accepted.socket().deliver(Packet.reset(accepted.connection()));
       return this;
     }
     sockets.put(accepted.connection(), accepted.socket());
@@ -226,7 +226,7 @@ final class Gateway extends AbstractBehavior<Gateway.Input> {
   }
 
   private void beginSession() {
-    sockets.forEach((connection, socket) -> socket.deliver(Packet.of(Kind.CLOSE, connection)));
+    sockets.forEach((connection, socket) -> socket.deliver(Packet.reset(connection)));
     sockets.clear();
     link = new Link(host.random().nextLong(), 0, 0);
   }

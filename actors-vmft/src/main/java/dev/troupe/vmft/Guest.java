@@ -69,9 +69,22 @@ record Guest(long id, GuestSpec spec, String program, Course course, Pair pair)
     return !is(Phase.RUNNING) && !is(Phase.STOPPED);
   }
 
+  static String exitReason(int code) {
+    return "exited with code " + code;
+  }
+
+  /** It has ended, other than by an exit with code 0. */
+  boolean hasFailed() {
+    return hasEnded() && !course.reason.equals(exitReason(0));
+  }
+
   /** A first primary also claims, so until then it can be replaced without loss. */
   boolean hasServed() {
     return pair.epoch > course.boot;
+  }
+
+  boolean beganEmpty() {
+    return course.origin == course.boot;
   }
 
   List<CopyId> copies() {

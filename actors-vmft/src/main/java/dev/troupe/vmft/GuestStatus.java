@@ -1,6 +1,8 @@
 package dev.troupe.vmft;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +18,11 @@ import java.util.Optional;
  * @param gateways those of the nodes that are up
  * @param takeovers how often a backup has become the primary, moves included
  * @param divergences how often a backup was replaced because it differed; should be 0
+ * @param checkpointTime when the newest checkpoint on a node that is up was taken
+ * @param needsAttention it has failed, has exited with a code other than 0, has no copy on a node
+ *     that is up, or has clients and has never asked for one; the detail says which
  */
+@Growing
 public record GuestStatus(
     GuestSpec spec,
     String program,
@@ -28,12 +34,43 @@ public record GuestStatus(
     List<Endpoint> gateways,
     Figures figures,
     long takeovers,
-    long divergences)
+    long divergences,
+    Optional<Instant> checkpointTime,
+    boolean needsAttention)
     implements KryoMessage {
+
+  /** Of a guest without a checkpoint, which needs attention if it has failed. */
+  public GuestStatus(
+      GuestSpec spec,
+      String program,
+      State state,
+      long epoch,
+      Optional<String> primary,
+      Optional<String> backup,
+      String detail,
+      List<Endpoint> gateways,
+      Figures figures,
+      long takeovers,
+      long divergences) {
+    this(
+        spec,
+        program,
+        state,
+        epoch,
+        primary,
+        backup,
+        detail,
+        gateways,
+        figures,
+        takeovers,
+        divergences,
+        Optional.empty(),
+        state == State.FAILED);
+  }
 
   /** What a client of the guest can expect. */
   public enum State {
-    /** Its program is being fetched or compiled, or its checkpoint read. */
+    /** Its program is being fetched, compiled or started, or its checkpoint read. */
     STARTING,
     /** It serves without a backup. */
     ALONE,

@@ -44,14 +44,25 @@ public interface Guests {
    */
   CompletionStage<GuestStatus> move(String name, Optional<String> node);
 
-  /** Closes the guest's ports and connections, and has its copies write a checkpoint. */
+  /** Closes the guest's ports, resets its connections, and has its copies write a checkpoint. */
   CompletionStage<GuestStatus> stop(String name);
 
   /**
-   * Lets a stopped guest go on. One whose copies were lost goes on from its last checkpoint, if it
-   * has one. Its status then says what it has lost. One that has exited or crashed begins anew.
+   * Lets a stopped guest go on. One that has failed, or exited with a code other than 0, goes back
+   * to its last checkpoint if it has one. Any other that has ended begins anew. Its status says
+   * which.
    */
   CompletionStage<GuestStatus> start(String name);
+
+  /** As {@link #start}, but refused if the guest would begin with an empty memory. */
+  default CompletionStage<GuestStatus> startFromCheckpoint(String name) {
+    throw new UnsupportedOperationException("startFromCheckpoint");
+  }
+
+  /** Lets a guest that does not run begin with an empty memory, and gives up its checkpoints. */
+  default CompletionStage<GuestStatus> startEmpty(String name) {
+    throw new UnsupportedOperationException("startEmpty");
+  }
 
   /**
    * Gives up the guest's copies, so that {@link #start} can go back to a checkpoint. Refused unless

@@ -4,6 +4,7 @@ import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import dev.troupe.vmft.VmMessage.ToArbiter;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -42,6 +43,10 @@ record Host(
 
   void sendToArbiter(ToArbiter message) {
     arbiter.get().ifPresent(there -> send(there, Arbiter.NAME, message));
+  }
+
+  Instant timeOfDay() {
+    return Instant.ofEpochMilli(clock.wallMillis());
   }
 
   long now() {

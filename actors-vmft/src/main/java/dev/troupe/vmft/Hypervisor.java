@@ -13,6 +13,7 @@ import dev.troupe.vmft.VmMessage.Records;
 import dev.troupe.vmft.VmMessage.Report;
 import dev.troupe.vmft.VmMessage.Stage;
 import dev.troupe.vmft.VmMessage.ToHypervisor;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -183,7 +184,17 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
       slot.console = Optional.of(console);
       stage = Stage.STARTING;
     }
-    slot.report = Optional.of(new Report(guest.id(), id, id.since(), stage, "", Figures.NONE));
+    slot.report =
+        Optional.of(
+            new Report(
+                guest.id(),
+                id,
+                id.since(),
+                stage,
+                "",
+                Figures.NONE,
+                Optional.empty(),
+                Optional.empty()));
   }
 
   private Behavior<Input> onCopyEnded(CopyEnded ended) {
@@ -238,11 +249,14 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
     List<Report> reports = new ArrayList<>();
     SortedMap<Long, Endpoint> gateways = new TreeMap<>();
     SortedMap<Long, Long> checkpoints = new TreeMap<>();
+    SortedMap<Long, Instant> times = new TreeMap<>();
     slots.forEach(
         (id, slot) -> {
           slot.report.ifPresent(reports::add);
           slot.endpoint.ifPresent(endpoint -> gateways.put(id, endpoint));
-          means.checkpoints().newest(slot.guest).ifPresent(it -> checkpoints.put(id, it.epoch()));
+          Optional<Checkpoint> newest = means.checkpoints().newest(slot.guest);
+          newest.ifPresent(it -> checkpoints.put(id, it.epoch()));
+          newest.flatMap(means.checkpoints()::timeOf).ifPresent(time -> times.put(id, time));
         });
     host.sendToArbiter(
         new Heartbeat(
@@ -252,7 +266,8 @@ final class Hypervisor extends AbstractBehavior<Hypervisor.Input> {
             host.settings().portOffset(),
             reports,
             gateways,
-            checkpoints));
+            checkpoints,
+            times));
   }
 
   private Behavior<Input> onReadLog(ReadLog read) {

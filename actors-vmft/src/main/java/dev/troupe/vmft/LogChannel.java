@@ -4,6 +4,7 @@ import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.VmMessage.Ack;
 import dev.troupe.vmft.VmMessage.Log;
 import dev.troupe.vmft.VmMessage.Stage;
+import dev.troupe.vmft.machine.Machine;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -22,6 +23,7 @@ final class LogChannel {
   private Stage stage = Stage.STARTING;
   private long protectedFrom = Long.MAX_VALUE;
   private long replayed;
+  private int revision;
   private long lagNanos;
   private long silentTicks;
 
@@ -47,6 +49,7 @@ final class LogChannel {
 
   void onAck(Ack ack) {
     silentTicks = 0;
+    revision = Math.min(ack.revision(), Machine.REVISION);
     stage = ack.stage().compareTo(stage) > 0 ? ack.stage() : stage;
     buffer.acknowledge(ack.received());
     replayed = Math.max(replayed, ack.replayed());
@@ -85,6 +88,11 @@ final class LogChannel {
   /** What the buffers of both copies hold together. */
   long unreplayedBytes() {
     return buffer.end() - replayed;
+  }
+
+  /** The newest that both machines know. */
+  int revision() {
+    return revision;
   }
 
   long lagNanos() {

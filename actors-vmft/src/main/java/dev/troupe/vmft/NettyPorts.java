@@ -1,27 +1,21 @@
 package dev.troupe.vmft;
 
 import dev.troupe.vmft.GuestStatus.Endpoint;
-import dev.troupe.vmft.Packet.Kind;
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,15 +36,16 @@ final class NettyPorts implements Ports, AutoCloseable {
   private static final long SOON_MILLIS = 50;
   private static final long LATER_MILLIS = 1_000;
 
-  /** How long a closed connection waits for a client that does not take the last bytes. */
-  private static final long LINGER_SECONDS = 30;
-
   private final VmSettings settings;
   private final String node;
   private final String shownHost;
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("troupe-vm-gateway", true), NioIoHandler.newFactory());
+
+  /** A loop that is shut down while it runs tasks may end without closing its channels. */
+  private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
+
   private long lastConnection;
 
   /** With the host by which others know the node, for ports that listen at all interfaces. */
@@ -63,6 +58,10 @@ final class NettyPorts implements Ports, AutoCloseable {
 
   @Override
   public Runnable listen(GuestSpec spec, ActorRef<Gateway.Input> gateway) {
+    return open(spec, gateway::tell);
+  }
+
+  Runnable open(GuestSpec spec, Consumer<Gateway.Input> gateway) {
     int port = spec.port() == 0 ? 0 : spec.port() + settings.portOffset();
     Listener listener = new Listener(spec.name(), port, gateway);
     onLoop(listener::tryOwnPort);
@@ -79,19 +78,23 @@ final class NettyPorts implements Ports, AutoCloseable {
 
   @Override
   public void close() {
+    onLoop(
+        () -> {
+          var unusedClose = channels.close();
+        });
     var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
   }
 
   private final class Listener extends ChannelInitializer<SocketChannel> {
     private final String guest;
-    private final ActorRef<Gateway.Input> gateway;
+    private final Consumer<Gateway.Input> gateway;
     private final int port;
     private Channel server;
     private boolean isClosed;
     private int failures;
     private int connections;
 
-    Listener(String guest, int port, ActorRef<Gateway.Input> gateway) {
+    Listener(String guest, int port, Consumer<Gateway.Input> gateway) {
       this.guest = guest;
       this.port = port;
       this.gateway = gateway;
@@ -132,6 +135,10 @@ final class NettyPorts implements Ports, AutoCloseable {
               .childOption(ChannelOption.TCP_NODELAY, true)
               .childOption(ChannelOption.SO_KEEPALIVE, true)
               .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+              // A failed write must not discard the client's unread input.
+              .childOption(ChannelOption.AUTO_CLOSE, false)
+              // Each end but the guest's own close is a reset, also when this process is killed.
+              .childOption(ChannelOption.SO_LINGER, 0)
               .childHandler(this)
               .bind(settings.host(), at);
       var unused =
@@ -143,6 +150,7 @@ final class NettyPorts implements Ports, AutoCloseable {
                 }
                 closeServer();
                 server = bound.channel();
+                channels.add(server);
                 if (isClosed) {
                   closeServer();
                 } else {
@@ -155,7 +163,7 @@ final class NettyPorts implements Ports, AutoCloseable {
       if (!problem.isEmpty()) {
         LOG.warn("The gateway of guest {} has port {}: {}", guest, actual, problem);
       }
-      gateway.tell(new Gateway.Listening(new Endpoint(node, shownHost, actual, problem)));
+      gateway.accept(new Gateway.Listening(new Endpoint(node, shownHost, actual, problem)));
     }
 
     void close() {
@@ -180,119 +188,14 @@ final class NettyPorts implements Ports, AutoCloseable {
         return;
       }
       connections++;
-      channel
-          .config()
-          .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, Packet.WINDOW / 2));
+      channels.add(channel);
+      channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(Packet.WINDOW / 2));
       var unused = channel.closeFuture().addListener(closed -> connections--);
-      channel.pipeline().addLast(new Connection(++lastConnection, channel, gateway));
-    }
-  }
-
-  private final class Connection extends SimpleChannelInboundHandler<ByteBuf> implements Socket {
-    private final long number;
-    private final SocketChannel channel;
-    private final ActorRef<Gateway.Input> gateway;
-    private ChannelFuture lastWrite;
-    private boolean isClosing;
-    private boolean isHeld;
-    private int uncredited;
-    private int taken;
-
-    Connection(long number, SocketChannel channel, ActorRef<Gateway.Input> gateway) {
-      this.number = number;
-      this.channel = channel;
-      this.gateway = gateway;
-      this.lastWrite = channel.newSucceededFuture();
-    }
-
-    @Override
-    public void channelActive(ChannelHandlerContext context) {
-      gateway.tell(new Gateway.Accepted(number, this));
-    }
-
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
-      if (!isClosing) {
-        uncredited += bytes.readableBytes();
-        readIfRoom();
-        tell(Packet.data(number, ByteBufUtil.getBytes(bytes)));
-      }
-    }
-
-    @Override
-    public void userEventTriggered(ChannelHandlerContext context, Object event) {
-      if (event instanceof ChannelInputShutdownEvent) {
-        tell(Packet.of(Kind.FINISH, number));
-      }
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-      tell(Packet.of(Kind.CLOSE, number));
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.debug("A client's connection has failed", cause);
-      var unused = channel.close();
-    }
-
-    private void tell(Packet packet) {
-      gateway.tell(new Gateway.FromClient(packet));
-    }
-
-    private void readIfRoom() {
-      channel.config().setAutoRead(isClosing || (!isHeld && uncredited < Packet.WINDOW));
-    }
-
-    @Override
-    public void hold(boolean now) {
-      onLoop(
-          () -> {
-            isHeld = now;
-            readIfRoom();
-          });
-    }
-
-    @Override
-    public void deliver(Packet packet) {
-      onLoop(() -> carryOut(packet));
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure closes the channel
-    private void carryOut(Packet packet) {
-      switch (packet.kind()) {
-        case DATA -> {
-          lastWrite = channel.writeAndFlush(Unpooled.wrappedBuffer(packet.bytes()));
-          lastWrite.addListener(done -> onWritten(done.isSuccess(), packet.bytes().length));
-        }
-        case CREDIT -> {
-          uncredited -= packet.count();
-          readIfRoom();
-        }
-        case FINISH -> lastWrite.addListener(done -> channel.shutdownOutput());
-        case CLOSE -> {
-          isClosing = true;
-          readIfRoom();
-          lastWrite.addListener(done -> channel.close());
-          if (!lastWrite.isDone()) {
-            Future<?> limit =
-                loop.schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
-            channel.closeFuture().addListener(closed -> limit.cancel(false));
-          }
-        }
-        case OPEN -> throw new IllegalArgumentException("guests open no connections");
-      }
-    }
-
-    private void onWritten(boolean isSuccess, int bytes) {
-      taken += bytes;
-      if (!isSuccess) {
-        var unused = channel.close();
-      } else if (taken >= Packet.LEAST_CREDIT) {
-        tell(Packet.credit(number, taken));
-        taken = 0;
-      }
+      channel
+          .pipeline()
+          .addLast(
+              new NettySocket(
+                  ++lastConnection, channel, NettyPorts.this::onLoop, settings.linger(), gateway));
     }
   }
 }

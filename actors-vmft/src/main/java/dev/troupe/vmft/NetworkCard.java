@@ -69,7 +69,7 @@ final class NetworkCard {
     this.maxConnections = maxConnections;
   }
 
-  void receive(Arrival arrival, List<Input> inputs) {
+  void receive(Arrival arrival, int revision, List<Input> inputs) {
     Session session = session(arrival);
     emitted.computeIfAbsent(session.index, any -> new ArrayList<>());
     while (session.acknowledged < arrival.acknowledged()) {
@@ -77,7 +77,7 @@ final class NetworkCard {
     }
     for (Packet packet : arrival.packets()) {
       session.received += packet.size();
-      receive(session, packet, inputs);
+      receive(session, packet, revision, inputs);
     }
     if (arrival.isLast()) {
       session.uncredited.keySet().forEach(at -> inputs.add(new Input.Reset(session.inMachine(at))));
@@ -105,11 +105,11 @@ final class NetworkCard {
     return opened;
   }
 
-  private void receive(Session session, Packet packet, List<Input> inputs) {
+  private void receive(Session session, Packet packet, int revision, List<Input> inputs) {
     long at = packet.connection();
     long connection = session.inMachine(at);
     if (packet.kind() == Kind.OPEN && connections() >= maxConnections) {
-      emit(session, Packet.of(Kind.CLOSE, at));
+      emit(session, revision == 0 ? Packet.of(Kind.CLOSE, at) : Packet.reset(at));
     } else if (packet.kind() == Kind.OPEN || session.uncredited.containsKey(at)) {
       session.uncredited.merge(at, packet.bytes().length, Integer::sum);
       inputs.add(
@@ -117,7 +117,10 @@ final class NetworkCard {
             case OPEN -> new Input.Connected(connection);
             case DATA -> new Input.Received(connection, packet.bytes());
             case FINISH -> new Input.Finished(connection);
-            case CREDIT -> new Input.Taken(connection, packet.count());
+            case CREDIT ->
+                packet.isBroken()
+                    ? new Input.Broken(connection)
+                    : new Input.Taken(connection, packet.count());
             case CLOSE -> {
               session.uncredited.remove(at);
               yield new Input.Reset(connection);
@@ -126,14 +129,16 @@ final class NetworkCard {
     }
   }
 
-  void send(long connection, Kind kind, byte[] bytes) {
+  /** Takes a packet with the machine's number of its connection. */
+  void send(Packet packet) {
+    long connection = packet.connection();
     Session session = byIndex.get(connection >>> NUMBER_BITS);
     long at = connection & ((1L << NUMBER_BITS) - 1);
     if (session == null || !session.uncredited.containsKey(at)) {
       return;
     }
-    emit(session, new Packet(kind, at, 0, bytes));
-    if (kind == Kind.CLOSE) {
+    emit(session, packet.on(at));
+    if (packet.kind() == Kind.CLOSE) {
       session.uncredited.remove(at);
     }
   }

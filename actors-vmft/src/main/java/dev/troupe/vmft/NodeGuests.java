@@ -42,6 +42,7 @@ final class NodeGuests implements Guests {
   private volatile Optional<Hosting> hosting = Optional.empty();
   private volatile List<GuestStatus> lastHeard = List.of();
   private volatile boolean isReady;
+  private volatile boolean hasNewRecords;
   private volatile boolean isClosed;
   private volatile boolean isRefreshing;
   private long ticks;
@@ -59,18 +60,23 @@ final class NodeGuests implements Guests {
     ActorRef<Library.Input> library =
         spawner.spawn(Library.create(host, folder, loader, nodes), Library.NAME);
     Behavior<Hypervisor.Input> hypervisor =
-        Hypervisor.create(host, ports, checkpoints, library, () -> isReady = true);
+        Hypervisor.create(host, ports, checkpoints, library, () -> hasNewRecords = true);
     hosting = Optional.of(new Hosting(library, spawner.spawn(hypervisor, Hypervisor.NAME)));
   }
 
+  /** A node is ready only with a list, or its status would hide a guest that was lost. */
   private void refresh() {
-    if (++ticks % REFRESH_TICKS == 0 && isReady && !isRefreshing) {
+    boolean isChanging = lastHeard.stream().anyMatch(it -> it.state() == State.UNAVAILABLE);
+    boolean isDue = ++ticks % REFRESH_TICKS == 0 && isReady;
+    if ((isDue || hasNewRecords || isChanging) && !isRefreshing) {
+      hasNewRecords = false;
       isRefreshing = true;
       var unused =
           list()
               .whenComplete(
                   (guests, failure) -> {
                     lastHeard = failure == null ? guests : List.of();
+                    isReady = true;
                     isRefreshing = false;
                   });
     }
@@ -176,6 +182,16 @@ final class NodeGuests implements Guests {
   @Override
   public CompletionStage<GuestStatus> start(String name) {
     return one(order(Kind.START, name));
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> startFromCheckpoint(String name) {
+    return one(order(Kind.START_FROM_CHECKPOINT, name));
+  }
+
+  @Override
+  public CompletionStage<GuestStatus> startEmpty(String name) {
+    return one(order(Kind.START_EMPTY, name));
   }
 
   @Override

@@ -5,7 +5,8 @@ import dev.troupe.kryo.KryoMessage;
 /**
  * One event of a client's connection, in either direction.
  *
- * @param count for {@link Kind#CREDIT} only
+ * @param count the bytes of a credit. It also marks a {@link #reset} and a {@link #broken} pipe, as
+ *     a node of an older release would drop a segment with a further kind.
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Packet(Kind kind, long connection, int count, byte[] bytes) implements KryoMessage {
@@ -38,6 +39,28 @@ record Packet(Kind kind, long connection, int count, byte[] bytes) implements Kr
 
   static Packet credit(long connection, int count) {
     return new Packet(Kind.CREDIT, connection, count, NOTHING);
+  }
+
+  /** A close that the client sees as an error, because bytes may be lost. */
+  static Packet reset(long connection) {
+    return new Packet(Kind.CLOSE, connection, 1, NOTHING);
+  }
+
+  /** The client takes no more output, but some of its input may still follow. */
+  static Packet broken(long connection) {
+    return credit(connection, 0);
+  }
+
+  boolean isReset() {
+    return kind == Kind.CLOSE && count == 1;
+  }
+
+  boolean isBroken() {
+    return kind == Kind.CREDIT && count == 0;
+  }
+
+  Packet on(long otherConnection) {
+    return new Packet(kind, otherConnection, count, bytes);
   }
 
   /** The numbers that it takes in its stream. */

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 interface Ports {
   /** A client's socket. It takes no more than {@link Packet#WINDOW} bytes without credit. */
   interface Socket {
-    /** Never blocks. A close comes after the bytes before it. */
+    /** Never blocks. A close comes after the bytes before it, but a reset need not. */
     void deliver(Packet packet);
 
     /** Stops reading the client whatever its credit, or goes on. */

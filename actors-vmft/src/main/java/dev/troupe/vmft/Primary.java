@@ -11,6 +11,7 @@ import dev.troupe.vmft.VmMessage.Detached;
 import dev.troupe.vmft.VmMessage.Ended;
 import dev.troupe.vmft.VmMessage.Segment;
 import dev.troupe.vmft.VmMessage.Stage;
+import dev.troupe.vmft.machine.ListenerUse;
 import dev.troupe.vmft.machine.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ final class Primary extends CopyState {
   private static final int COPY_WINDOW = 2 << 20;
 
   private static final long MILLI = 1_000_000;
+
+  /** For so long a guest that computes, and has not asked for a client, counts as starting. */
+  private static final Duration START_UP = Duration.ofSeconds(10);
 
   /** The machine as a copy finds it when it goes live. */
   record Start(View view, List<Long> endedSessions) {}
@@ -151,6 +155,7 @@ final class Primary extends CopyState {
   private long wakeTimerAt = Long.MAX_VALUE;
   private long unhashedTicks = -1;
   private long endedTicks;
+  private long ticks;
   private Stage reported;
 
   private boolean isPaused;
@@ -245,13 +250,14 @@ final class Primary extends CopyState {
     isStepping = true;
     List<Arrival> arrivals = gateways.takeInput();
     boolean isLogged = state.logs();
+    int revision = isLogged ? log.revision() : Machine.REVISION;
     boolean isHashed = unhashedTicks >= settings.ticks(settings.hashEvery());
     unhashedTicks = isHashed || !isLogged ? -1 : Math.max(0, unhashedTicks);
     Vm vm = copy.vm;
     copy.submit(
         this,
         () -> {
-          Vm.Recorded step = vm.record(arrivals, this::guestTime, host.random());
+          Vm.Recorded step = vm.record(arrivals, revision, this::guestTime, host.random());
           List<byte[]> entries = new ArrayList<>();
           if (isLogged && step.entry().isPresent()) {
             entries.add(step.entry().get().encode());
@@ -286,6 +292,8 @@ final class Primary extends CopyState {
       return new Claiming(copy, true);
     }
     gateways.tick();
+    ticks++;
+    copy.checkpointer.tick();
     if (view.end().isPresent()) {
       reportEnd(view.end().get());
     } else if (unhashedTicks >= 0
@@ -331,6 +339,12 @@ final class Primary extends CopyState {
             memory,
             copiedBytes,
             (pauseNanos + MILLI - 1) / MILLI,
-            view.connections()));
+            view.connections()),
+        Optional.of(listenerUse()));
+  }
+
+  private ListenerUse listenerUse() {
+    boolean isLate = view.listener() == ListenerUse.UNKNOWN && ticks > settings.ticks(START_UP);
+    return isLate ? ListenerUse.IGNORED : view.listener();
   }
 }

@@ -23,7 +23,7 @@ final class Starting extends CopyState {
   private static final int BACKUP_ATTEMPTS = 5;
 
   private final Console console;
-  private final Optional<Checkpoint> checkpoint;
+  private final Optional<Checkpoint> own;
   private final boolean isNewBackup;
   private boolean isBooting;
   private int retryIn;
@@ -33,11 +33,14 @@ final class Starting extends CopyState {
   Starting(Copy copy, Console console) {
     super(copy);
     this.console = console;
-    Checkpoints checkpoints = copy.means.checkpoints();
-    Optional<Checkpoint> own = checkpoints.suspended(copy.guest.id(), copy.id);
+    own = copy.means.checkpoints().suspended(copy.guest.id(), copy.id);
     isNewBackup = own.isEmpty() && !copy.guest.pair().primary().equals(copy.id);
-    checkpoint = own.isPresent() || isNewBackup ? own : checkpoints.newest(copy.guest);
     copy.epoch = own.map(Checkpoint::epoch).orElse(copy.id.since());
+  }
+
+  /** Looked up for each attempt, as an earlier copy's last checkpoint may be synced meanwhile. */
+  private Optional<Checkpoint> checkpoint() {
+    return own.isPresent() || isNewBackup ? own : copy.means.checkpoints().newest(copy.guest);
   }
 
   @Override
@@ -65,15 +68,20 @@ final class Starting extends CopyState {
     } else if (message instanceof Library.Unfit unfit) {
       return cannotBoot(unfit.reason());
     } else if (message instanceof Library.Loaded loaded) {
+      Optional<Checkpoint> checkpoint = checkpoint();
+      if (checkpoint.isEmpty() && !isNewBackup && !copy.guest.beganEmpty()) {
+        return halted("its checkpoint is gone");
+      }
       isBooting = true;
       detail = checkpoint.isPresent() ? "reading the checkpoint" : detail;
       GuestSpec spec = copy.guest.spec();
-      copy.submit(this, () -> boot(loaded.program(), spec), this::onBooted);
+      copy.submit(this, () -> boot(loaded.program(), spec, checkpoint), this::onBooted);
     }
     return this;
   }
 
-  private Optional<Exception> boot(Program program, GuestSpec spec) {
+  private Optional<Exception> boot(
+      Program program, GuestSpec spec, Optional<Checkpoint> checkpoint) {
     List<String> arguments = new ArrayList<>(spec.arguments());
     arguments.add(0, spec.name());
     Vm vm = null;
@@ -82,6 +90,7 @@ final class Starting extends CopyState {
       vm = new Vm(machine, console, host.settings().maxConnections());
       if (checkpoint.isPresent()) {
         copy.means.checkpoints().resume(checkpoint.get(), vm);
+        machine.raiseMemoryLimit();
       }
       copy.vm = vm;
       return Optional.empty();
@@ -108,7 +117,7 @@ final class Starting extends CopyState {
   private Behavior<Input> cannotBoot(String reason) {
     detail = "cannot start: " + reason;
     retryIn = RETRY_TICKS;
-    if (!isNewBackup && checkpoint.isEmpty()) {
+    if (!isNewBackup && checkpoint().isEmpty()) {
       host.sendToArbiter(new Ended(copy.guest.id(), copy.id, copy.epoch, Phase.CRASHED, detail));
     }
     return isNewBackup && ++failures >= BACKUP_ATTEMPTS ? halted(detail) : follow();

@@ -16,6 +16,7 @@ final class StateTransfer {
   private static final int MOST_ROUNDS = 4;
 
   private final Vm vm;
+  private final int mostRounds;
 
   /** Of each page as it was last sent; the machine has no dirty bits. */
   private final List<Long> hashes = new ArrayList<>();
@@ -25,6 +26,11 @@ final class StateTransfer {
   private int rounds;
 
   StateTransfer(Vm vm) {
+    this(vm, MOST_ROUNDS);
+  }
+
+  StateTransfer(Vm vm, int mostRounds) {
+    this.mostRounds = mostRounds;
     this.vm = vm;
   }
 
@@ -38,7 +44,7 @@ final class StateTransfer {
     if (next < vm.pages()) {
       return false;
     }
-    boolean isEnough = sentInRound <= FEW_PAGES || ++rounds == MOST_ROUNDS;
+    boolean isEnough = sentInRound <= FEW_PAGES || ++rounds == mostRounds;
     next = 0;
     sentInRound = 0;
     return isEnough;

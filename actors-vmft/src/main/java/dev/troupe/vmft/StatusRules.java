@@ -8,17 +8,24 @@ import dev.troupe.vmft.GuestStatus.Figures;
 import dev.troupe.vmft.GuestStatus.State;
 import dev.troupe.vmft.VmMessage.Report;
 import dev.troupe.vmft.VmMessage.Stage;
+import dev.troupe.vmft.machine.ListenerUse;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What users are told of a guest. */
+/** Describes a guest to its users. */
 record StatusRules(Nodes nodes) {
+  private static final String NOT_LISTENING =
+      "it accepts no clients: a guest cannot open a port, and must accept on descriptor 3; in Go,"
+          + " replace ListenAndServe by http.Serve with net.FileListener, as in examples/guest-go";
+
   private record Told(State state, String detail) {}
 
   GuestStatus status(Guest guest) {
     Pair pair = guest.pair();
     Optional<Report> primary = nodes.report(guest, pair.primary());
+    Optional<HeldCheckpoint> checkpoint = HeldCheckpoint.newest(nodes, guest);
     Told told =
         switch (guest.course().phase()) {
           case RUNNING -> running(guest, primary);
@@ -38,11 +45,58 @@ record StatusRules(Nodes nodes) {
         pair.epoch(),
         Optional.of(pair.primary().node()).filter(node -> !guest.hasEnded()),
         pair.backup().map(CopyId::node).filter(node -> !guest.hasEnded()),
-        told.detail().isEmpty() ? guest.course().reason() : told.detail(),
+        withRemarks(guest, told, checkpoint),
         gateways,
         primary.filter(report -> runs).map(Report::figures).orElse(Figures.NONE),
         pair.takeovers(),
-        pair.divergences());
+        pair.divergences(),
+        checkpoint.flatMap(HeldCheckpoint::time),
+        needsAttention(guest, primary));
+  }
+
+  /** A takeover needs none, and neither does a guest without a server that nobody calls. */
+  private boolean needsAttention(Guest guest, Optional<Report> primary) {
+    if (!guest.is(Phase.RUNNING)) {
+      return guest.hasFailed();
+    }
+    return guest.copies().stream()
+            .allMatch(copy -> nodes.isSilent(copy.node()) || nodes.isGone(guest, copy))
+        || primary
+            .filter(it -> has(it, ListenerUse.IGNORED) && it.figures().connections() > 0)
+            .isPresent();
+  }
+
+  private static boolean has(Report report, ListenerUse use) {
+    return report.listener().equals(Optional.of(use));
+  }
+
+  private String withRemarks(Guest guest, Told told, Optional<HeldCheckpoint> checkpoint) {
+    Stream<String> remarks =
+        guest.hasEnded()
+            ? Stream.of(nextStart(guest, checkpoint))
+            : guest.copies().stream()
+                .flatMap(copy -> nodes.report(guest, copy).stream())
+                .flatMap(StatusRules::warnings);
+    return Stream.concat(
+            Stream.of(told.detail().isEmpty() ? guest.course().reason() : told.detail()), remarks)
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("; "));
+  }
+
+  private static Stream<String> warnings(Report report) {
+    return Stream.of(
+        has(report, ListenerUse.IGNORED) ? NOT_LISTENING : "",
+        report
+            .checkpointProblem()
+            .map(problem -> report.copy().node() + ": " + problem)
+            .orElse(""));
+  }
+
+  private static String nextStart(Guest guest, Optional<HeldCheckpoint> checkpoint) {
+    String effect = guest.hasFailed() ? "a start goes back to " : "a start gives up ";
+    return checkpoint
+        .map(held -> effect + held.describe())
+        .orElse(guest.is(Phase.LOST) ? "no node that is up has a checkpoint" : "");
   }
 
   private Told running(Guest guest, Optional<Report> reported) {
@@ -59,6 +113,9 @@ record StatusRules(Nodes nodes) {
     boolean serves = stage == Stage.ALONE || stage == Stage.COPYING || stage == Stage.PROTECTED;
     if (!serves || reported.orElseThrow().epoch() != pair.epoch()) {
       return new Told(State.UNAVAILABLE, detail.isEmpty() ? "a copy is going live" : detail);
+    }
+    if (has(reported.orElseThrow(), ListenerUse.UNKNOWN)) {
+      return new Told(State.STARTING, "the program has not asked for a client yet");
     }
     String moving = pair.moveTo().map(target -> "moving to " + target).orElse("");
     if (pair.backup().isEmpty()) {

@@ -29,7 +29,7 @@ final class Suspending extends CopyState {
         this,
         () -> {
           try {
-            copy.means.checkpoints().suspend(checkpoint, vm);
+            copy.means.checkpoints().suspend(checkpoint, vm, host.timeOfDay());
             return "";
           } catch (IOException e) {
             return "cannot write the checkpoint: " + e.getMessage();

@@ -8,6 +8,7 @@ import dev.troupe.vmft.Entry.Rest;
 import dev.troupe.vmft.Guest.Phase;
 import dev.troupe.vmft.NetworkCard.Traffic;
 import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.machine.ListenerUse;
 import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Output;
 import dev.troupe.vmft.machine.Registers;
@@ -50,7 +51,8 @@ final class Vm {
       long wakeAt,
       Optional<End> end,
       int pages,
-      int connections) {}
+      int connections,
+      ListenerUse listener) {}
 
   /** A step of the primary. One that has crashed has no entry, and no output. */
   record Recorded(Optional<Executed> entry, View view) {}
@@ -70,11 +72,12 @@ final class Vm {
   }
 
   /** Executes a step as the primary. */
-  Recorded record(List<Arrival> arrivals, LongSupplier clock, RandomGenerator random) {
+  Recorded record(
+      List<Arrival> arrivals, int revision, LongSupplier clock, RandomGenerator random) {
     long position = machine.position();
     Readings.Recording readings = new Readings.Recording(machine, time, clock, random);
-    List<Traffic> traffic = execute(arrivals, readings);
-    Executed entry = new Executed(position, arrivals, readings.taken);
+    List<Traffic> traffic = execute(arrivals, revision, readings);
+    Executed entry = new Executed(position, arrivals, readings.taken, revision);
     return new Recorded(hasCrashed() ? Optional.empty() : Optional.of(entry), view(traffic));
   }
 
@@ -87,7 +90,7 @@ final class Vm {
     if (entry instanceof Executed step) {
       require(step.position() == machine.position(), "it has made other system calls");
       Readings.Replaying readings = new Readings.Replaying(machine, time, step.readings());
-      var unused = execute(step.arrivals(), readings);
+      var unused = execute(step.arrivals(), step.revision(), readings);
       if (hasCrashed()) {
         throw new Divergence("it alone has crashed: " + end.orElseThrow().reason());
       }
@@ -111,14 +114,15 @@ final class Vm {
     }
   }
 
-  private List<Traffic> execute(List<Arrival> arrivals, Readings readings) {
+  private List<Traffic> execute(List<Arrival> arrivals, int revision, Readings readings) {
     List<Input> inputs = new ArrayList<>();
-    arrivals.forEach(arrival -> card.receive(arrival, inputs));
+    arrivals.forEach(arrival -> card.receive(arrival, revision, inputs));
+    machine.behaveAs(revision);
     Step step = machine.run(inputs, readings);
     time = readings.time;
     wakeAt = step.outcome() instanceof Step.Waiting waiting ? waiting.wakeAt() : Step.Waiting.NEVER;
     if (step.outcome() instanceof Step.Exited exited) {
-      end = Optional.of(new End(Phase.EXITED, "exited with code " + exited.code()));
+      end = Optional.of(new End(Phase.EXITED, Guest.exitReason(exited.code())));
     } else if (step.outcome() instanceof Step.Crashed crashed) {
       String reason = crashed.reason().substring(0, Math.min(500, crashed.reason().length()));
       end = Optional.of(new End(Phase.CRASHED, "crashed: " + reason));
@@ -133,11 +137,13 @@ final class Vm {
     } else if (hasCrashed()) {
       return; // no log leads to this output
     } else if (output instanceof Output.Send send) {
-      card.send(send.connection(), Packet.Kind.DATA, send.bytes());
+      card.send(Packet.data(send.connection(), send.bytes()));
     } else if (output instanceof Output.Shutdown shutdown) {
-      card.send(shutdown.connection(), Packet.Kind.FINISH, NOTHING);
+      card.send(Packet.of(Packet.Kind.FINISH, shutdown.connection()));
     } else if (output instanceof Output.Close close) {
-      card.send(close.connection(), Packet.Kind.CLOSE, NOTHING);
+      card.send(Packet.of(Packet.Kind.CLOSE, close.connection()));
+    } else if (output instanceof Output.Reset reset) {
+      card.send(Packet.reset(reset.connection()));
     }
   }
 
@@ -146,8 +152,29 @@ final class Vm {
     return end.isPresent() && end.get().phase() == Phase.CRASHED;
   }
 
+  boolean hasEnded() {
+    return end.isPresent();
+  }
+
+  long position() {
+    return machine.position();
+  }
+
+  /** A copy that has not run yet makes a step at once, which shows what the guest waits for. */
   View view(List<Traffic> traffic) {
-    return new View(traffic, time, wakeAt, end, pages(), card.connections());
+    ListenerUse listener = machine.listenerUse();
+    long due = listener == ListenerUse.UNKNOWN ? Step.Waiting.AT_ONCE : wakeAt;
+    return new View(
+        traffic, time, due, end.map(this::explained), pages(), card.connections(), listener);
+  }
+
+  /** The cause stays out of the replicated state, as a younger copy may not have seen it. */
+  private End explained(End how) {
+    return machine
+        .memoryShortage()
+        .filter(cause -> !how.reason().equals(Guest.exitReason(0)))
+        .map(cause -> new End(how.phase(), how.reason() + "; " + cause))
+        .orElse(how);
   }
 
   int pages() {

@@ -3,6 +3,7 @@ package dev.troupe.vmft;
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
+import dev.troupe.vmft.machine.ListenerUse;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The numbers of messages, events and stored records, each for life. */
@@ -65,5 +66,6 @@ public final class VmKryo implements KryoModule {
     table.add(70_640, VmMessage.Refused.class);
     table.add(70_641, VmMessage.FetchProgram.class);
     table.add(70_642, VmMessage.ProgramPiece.class);
+    table.add(70_643, ListenerUse.class);
   }
 }

@@ -1,12 +1,17 @@
 package dev.troupe.vmft;
 
+import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Bulk;
 import dev.troupe.vmft.Guest.CopyId;
 import dev.troupe.vmft.Guest.Phase;
 import dev.troupe.vmft.GuestStatus.Endpoint;
 import dev.troupe.vmft.GuestStatus.Figures;
+import dev.troupe.vmft.machine.ListenerUse;
+import dev.troupe.vmft.machine.Machine;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -38,9 +43,19 @@ interface VmMessage extends KryoMessage {
     }
   }
 
-  /** How many bytes of the log the backup has, and how many it has executed. */
-  record Ack(long epoch, Stage stage, long received, long replayed, boolean isHeartbeat)
+  /**
+   * How many bytes of the log the backup has, and how many it has executed.
+   *
+   * @param revision the newest that its machine knows
+   */
+  @Growing
+  record Ack(
+      long epoch, Stage stage, long received, long replayed, boolean isHeartbeat, int revision)
       implements ToCopy, Bulk {
+    Ack(long epoch, Stage stage, long received, long replayed, boolean isHeartbeat) {
+      this(epoch, stage, received, replayed, isHeartbeat, Machine.REVISION);
+    }
+
     @Override
     public boolean carriesData() {
       return !isHeartbeat;
@@ -101,7 +116,22 @@ interface VmMessage extends KryoMessage {
     GONE
   }
 
-  record Report(long guest, CopyId copy, long epoch, Stage stage, String detail, Figures figures)
+  /**
+   * A copy's news for the arbiter.
+   *
+   * @param listener from a primary only
+   * @param checkpointProblem why its last periodic checkpoint has failed
+   */
+  @Growing
+  record Report(
+      long guest,
+      CopyId copy,
+      long epoch,
+      Stage stage,
+      String detail,
+      Figures figures,
+      Optional<ListenerUse> listener,
+      Optional<String> checkpointProblem)
       implements KryoMessage, Hypervisor.Input {}
 
   /**
@@ -110,7 +140,9 @@ interface VmMessage extends KryoMessage {
    * @param version of the records that it has
    * @param gateways by guest
    * @param checkpoints the epoch of its newest one, by guest
+   * @param checkpointTimes when that was taken, where known
    */
+  @Growing
   record Heartbeat(
       String node,
       long life,
@@ -118,7 +150,8 @@ interface VmMessage extends KryoMessage {
       int portOffset,
       List<Report> reports,
       SortedMap<Long, Endpoint> gateways,
-      SortedMap<Long, Long> checkpoints)
+      SortedMap<Long, Long> checkpoints,
+      Map<Long, Instant> checkpointTimes)
       implements ToArbiter {}
 
   /** All guests, for one life of a node. */
@@ -149,7 +182,9 @@ interface VmMessage extends KryoMessage {
       STOP,
       START,
       REMOVE,
-      ABANDON
+      ABANDON,
+      START_EMPTY,
+      START_FROM_CHECKPOINT
     }
   }
 

@@ -6,6 +6,8 @@ import dev.troupe.net.IpNetworks;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.vm}; {@code reference.conf} explains each key. */
@@ -15,6 +17,7 @@ public record VmSettings(
     Duration maxLag,
     long maxLogBytes,
     Duration hashEvery,
+    Optional<Duration> checkpointEvery,
     Duration callTimeout,
     int maxGuests,
     int maxProgramBytes,
@@ -22,7 +25,8 @@ public record VmSettings(
     IpNetworks allowedNetworks,
     int portOffset,
     int maxConnections,
-    Duration gatewayTimeout) {
+    Duration gatewayTimeout,
+    Duration linger) {
 
   private static final long MIB = 1 << 20;
   private static final Duration LONGEST_TICK = Duration.ofMillis(100);
@@ -60,6 +64,9 @@ public record VmSettings(
         config.duration("max-lag"),
         config.bytes("max-log-bytes", 4096, 1024 * MIB),
         config.duration("hash-every"),
+        Set.of("off", "false").contains(config.text("checkpoint-every"))
+            ? Optional.empty()
+            : Optional.of(config.duration("checkpoint-every")),
         config.duration("call-timeout"),
         config.count("max-guests", 1, 64),
         (int) config.bytes("max-program-bytes", 1024, 1024 * MIB),
@@ -67,7 +74,8 @@ public record VmSettings(
         allowed,
         config.count("gateway.port-offset", 0, 65_535),
         config.count("gateway.max-connections", 1, 65_536),
-        config.duration("gateway.timeout"));
+        config.duration("gateway.timeout"),
+        config.duration("gateway.linger"));
   }
 
   /** The pace of heartbeats. */

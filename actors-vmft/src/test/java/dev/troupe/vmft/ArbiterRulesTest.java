@@ -10,6 +10,7 @@ import dev.troupe.vmft.VmMessage.Claim;
 import dev.troupe.vmft.VmMessage.Heartbeat;
 import dev.troupe.vmft.VmMessage.Order;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,9 @@ class ArbiterRulesTest {
   private Table table = Table.EMPTY;
 
   private void hear(String node, int portOffset) {
-    nodes.hear(new Heartbeat(node, 1, 0, portOffset, List.of(), new TreeMap<>(), new TreeMap<>()));
+    nodes.hear(
+        new Heartbeat(
+            node, 1, 0, portOffset, List.of(), new TreeMap<>(), new TreeMap<>(), Map.of()));
   }
 
   private ArbiterRules rules() {
@@ -49,6 +52,24 @@ class ArbiterRulesTest {
     assertThat(
             rules().onPetition(new Claim(guest.id(), guest.pair().primary(), guest.epoch(), true)))
         .isEmpty();
+  }
+
+  @Test
+  void onlyAnExitWithCodeZeroGivesUpTheCheckpointUnasked() {
+    hear("n1", 0);
+    Guest guest = run("a", 80);
+    TreeMap<Long, Long> epochs = new TreeMap<>(Map.of(guest.id(), guest.epoch()));
+    nodes.hear(new Heartbeat("n1", 1, 0, 0, List.of(), new TreeMap<>(), epochs, Map.of()));
+
+    apply(guest.in(Guest.Phase.EXITED, Guest.exitReason(2)));
+    assertThat(beginsEmpty(Order.Kind.START)).isFalse();
+    apply(guest.in(Guest.Phase.EXITED, Guest.exitReason(0)));
+    assertThat(beginsEmpty(Order.Kind.START)).isTrue();
+    assertThat(beginsEmpty(Order.Kind.START_FROM_CHECKPOINT)).isFalse();
+  }
+
+  private boolean beginsEmpty(Order.Kind start) {
+    return rules().onOrder(new Order(1, "n1", start, "a", Optional.empty(), "", 0)).beganEmpty();
   }
 
   @Test

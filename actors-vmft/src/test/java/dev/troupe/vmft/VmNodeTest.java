@@ -12,6 +12,7 @@ import dev.troupe.vmft.wasm.WasmLoader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,13 +64,13 @@ class VmNodeTest {
 
   @Test
   void aGuestKeepsItsMemoryOverAStopAndARestartOfItsNode() throws IOException {
-    start(1, "");
+    start(1, "troupe.vm.checkpoint-every = off");
     join(guests("n1").run(SPEC, WasmLoader.counter()));
     try (Visitor visitor = visitor()) {
       assertThat(visitor.visit()).isEqualTo(1);
       assertThat(join(guests("n1").status(NAME)).detail()).contains("no other node");
       join(guests("n1").stop(NAME));
-      assertThat(visitor.next()).isEqualTo(-1);
+      assertThatThrownBy(visitor::next).isInstanceOf(SocketException.class);
     }
     await("n1", now -> now.state() == State.STOPPED);
     join(guests("n1").start(NAME));
@@ -137,9 +138,7 @@ class VmNodeTest {
 
       try (Visitor first = visitor()) {
         assertThat(first.visit()).isEqualTo(1);
-        try (Visitor second = visitor()) {
-          assertThat(second.next()).isEqualTo(-1);
-        }
+        assertThatThrownBy(this::visitOnce).isInstanceOf(SocketException.class);
       }
       assertThat(join(guests.status(NAME)).gateways().get(0).problem()).contains("port " + port);
     }
@@ -158,7 +157,7 @@ class VmNodeTest {
     try (Visitor spinning = new Visitor(ready.gateways().get(0));
         Visitor visitor = new Visitor(other.gateways().get(0))) {
       assertThat(visitor.visit()).isEqualTo(1);
-      assertThat(spinning.next()).isEqualTo(-1);
+      assertThatThrownBy(spinning::next).isInstanceOf(SocketException.class);
       assertThat(visitor.visit()).isEqualTo(2);
     }
 
@@ -182,7 +181,34 @@ class VmNodeTest {
       assertThat(new String(visitor.socket.getInputStream().readAllBytes(), UTF_8))
           .isEqualTo("bye");
     }
-    assertThat(await("n1", now -> now.state() == State.EXITED).detail()).endsWith("code 3");
+    assertThat(await("n1", now -> now.state() == State.EXITED).detail())
+        .startsWith("exited with code 3");
+  }
+
+  @Test
+  @Tag("slow")
+  void aGuestOutOfMemoryAndOneThatAcceptsNobodyAreToldTheRemedy() throws IOException {
+    start(1, "");
+    join(
+        guests("n1")
+            .run(
+                SPEC,
+                starting("(drop (memory.grow (i32.const 2000))) (call $exit (i32.const 2))")));
+    assertThat(await("n1", now -> now.state() == State.EXITED).detail())
+        .contains("code 2", "64 MiB", "raise troupe.vm.wasm.max-memory");
+    join(guests("n1").remove(NAME));
+
+    String sleep =
+        """
+        (i64.store (i32.const 1024) (i64.const -1))
+        (drop (call $poll (i32.const 1000) (i32.const 2000) (i32.const 1) (i32.const 20)))
+        """;
+    join(guests("n1").run(SPEC, starting(sleep)));
+    GuestStatus serving = await("n1", GuestStatus::isServing);
+    assertThat(serving.detail()).contains("descriptor 3", "ListenAndServe");
+    assertThat(serving.needsAttention()).isFalse();
+    visitor().close();
+    await("n1", GuestStatus::needsAttention);
   }
 
   private static boolean isOpenOnTwo(GuestStatus guest) {
@@ -191,12 +217,22 @@ class VmNodeTest {
 
   /** A guest that waits for a client, whose descriptor is then at 16. "bye" has its vector at 0. */
   private static byte[] afterAccepting(String code) {
+    return starting(
+        """
+        (drop (call $accept (i32.const 3) (i32.const 0) (i32.const 16)))
+        (if (global.get $unwinding) (then (return)))
+        """
+            + code);
+  }
+
+  private static byte[] starting(String code) {
     return Wat2Wasm.parse(
         """
         (module
           (import "wasi_snapshot_preview1" "sock_accept" (func $accept (param i32 i32 i32) (result i32)))
           (import "wasi_snapshot_preview1" "fd_write" (func $write (param i32 i32 i32 i32) (result i32)))
           (import "wasi_snapshot_preview1" "proc_exit" (func $exit (param i32)))
+          (import "wasi_snapshot_preview1" "poll_oneoff" (func $poll (param i32 i32 i32 i32) (result i32)))
           (memory 2)
           (data (i32.const 0) "\\08\\00\\00\\00\\03\\00\\00\\00bye")
           (global $unwinding (mut i32) (i32.const 0))
@@ -205,8 +241,6 @@ class VmNodeTest {
           (func (export "asyncify_start_rewind") (param i32))
           (func (export "asyncify_stop_rewind"))
           (func (export "_start")
-            (drop (call $accept (i32.const 3) (i32.const 0) (i32.const 16)))
-            (if (global.get $unwinding) (then (return)))
         """
             + code
             + "))");

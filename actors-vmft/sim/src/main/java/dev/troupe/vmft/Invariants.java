@@ -18,6 +18,7 @@ import dev.troupe.vmft.VmMessage.Report;
 import dev.troupe.vmft.VmMessage.Segment;
 import dev.troupe.vmft.VmMessage.Stage;
 import dev.troupe.vmft.VmWorld.Sent;
+import dev.troupe.vmft.machine.Machine;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
@@ -110,7 +111,7 @@ final class Invariants {
     } else if (message instanceof Heartbeat beat) {
       beat.reports().forEach(this::onReport);
     } else if (message instanceof Log log) {
-      onLog(log);
+      onLog(log, sent.to());
     } else if (message instanceof Ack ack) {
       onAck(ack);
     } else if (message instanceof Segment segment) {
@@ -137,6 +138,9 @@ final class Invariants {
               || isEndExpected,
           "a guest is lost only with all its copies",
           guest);
+    }
+    if (guest != null && guest.hasEnded() && !now.hasEnded() && !now.beganEmpty()) {
+      world.count("returns to a checkpoint");
     }
     if (guest != null && pair.takeovers() > guest.pair().takeovers()) {
       world.count("takeovers");
@@ -175,7 +179,7 @@ final class Invariants {
     }
   }
 
-  private void onLog(Log log) {
+  private void onLog(Log log, String backup) {
     Epoch epoch = epoch(log.epoch());
     long end = log.from();
     for (byte[] bytes : log.entries()) {
@@ -183,6 +187,10 @@ final class Invariants {
       if (end > epoch.logSeen
           && end > log.protectedFrom()
           && Entry.decode(bytes) instanceof Executed step) {
+        world.require(
+            step.revision() == (world.older.contains(backup) ? 0 : Machine.REVISION),
+            "a step has the newest revision that its backup knows",
+            backup);
         for (Reading reading : step.readings()) {
           if (reading.kind() == Reading.Kind.RANDOM) {
             int drawn = ByteBuffer.wrap(reading.bytes()).order(ByteOrder.LITTLE_ENDIAN).getInt();

@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.List;
 
 /** A node's files on its simulated disk. */
@@ -20,10 +21,19 @@ record SimFolder(SimFiles files) implements Folder {
   }
 
   @Override
-  public void write(String name, Content content) throws IOException {
+  public byte[] tail(String name, int count) throws IOException {
+    byte[] all = files.read(name);
+    return Arrays.copyOfRange(all, Math.max(0, all.length - count), all.length);
+  }
+
+  @Override
+  public Draft draft(String name) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    content.writeTo(bytes);
-    files.write(name + ".new", bytes.toByteArray());
+    return new Draft(bytes, () -> commit(name, bytes.toByteArray()), () -> {});
+  }
+
+  private void commit(String name, byte[] bytes) throws IOException {
+    files.write(name + ".new", bytes);
     files.sync(name + ".new");
     rename(name + ".new", name);
   }

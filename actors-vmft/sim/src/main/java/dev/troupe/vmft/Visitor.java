@@ -88,6 +88,10 @@ final class Visitor implements Ports.Socket {
     if (packet.kind() == Kind.CLOSE) {
       isClosed = true;
       wasClosedByGateway = !isFinished || !unanswered.isEmpty();
+      world.require(
+          packet.isReset() || !wasClosedByGateway,
+          "a clean end comes only after all answers",
+          number);
     }
     text.append(new String(packet.bytes(), UTF_8));
     for (int end = text.indexOf("\n"); end >= 0; end = text.indexOf("\n")) {

@@ -20,7 +20,8 @@ import org.apache.pekko.annotation.InternalApi;
 /**
  * Whole runs of one guest on three nodes, each decided by a seed. Even seeds have the usual faults
  * and an operator. Odd ones have bad links, and faults that are aimed at the copies. In multiples
- * of 3 the log's buffer is small, and in multiples of 8 silent gateways are soon given up.
+ * of 3 the log's buffer is small, and in multiples of 8 silent gateways are soon given up. In
+ * multiples of 5 one node has an older machine.
  *
  * @param replay as {@link SimSettings#withReplayHint} takes it
  */
@@ -59,6 +60,9 @@ public record VmSimulation(String replay, Optional<Consumer<String>> trace)
     try (VmWorld world = new VmWorld(seed, replay, settings)) {
       Sim sim = world.sim;
       trace.ifPresent(sim::traceTo);
+      if (seed % 5 == 0) {
+        world.older.add("n2");
+      }
       world.runGuest();
       Load load = new Load(world);
       Cases cases = new Cases(world);
@@ -82,10 +86,21 @@ public record VmSimulation(String replay, Optional<Consumer<String>> trace)
       world.awaitProtected();
       clients.cancel();
       load.finish();
+      requireSoundCheckpoints(world);
       if (seed % 2 != 0 && world.guest().course().boot() == 1) {
         world.require(load.broken() == 0, "no connection breaks", load.broken());
       }
       return CountedReport.of(sim, load.asked(), load.answered(), "load"::equals, world.counts());
+    }
+  }
+
+  private static void requireSoundCheckpoints(VmWorld world) {
+    for (String node : VmWorld.HOSTS) {
+      List<String> files = world.sim.node(node).files().list();
+      world.require(
+          files.stream().noneMatch(file -> file.endsWith(".damaged")),
+          "a checkpoint holds one state of the guest",
+          files);
     }
   }
 

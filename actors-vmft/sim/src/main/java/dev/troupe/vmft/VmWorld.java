@@ -11,6 +11,7 @@ import dev.troupe.testkit.sim.SimNode;
 import dev.troupe.testkit.sim.SimNodeContext;
 import dev.troupe.testkit.sim.SimSettings;
 import dev.troupe.vmft.GuestStatus.Endpoint;
+import dev.troupe.vmft.VmMessage.Ack;
 import dev.troupe.vmft.machine.Input;
 import dev.troupe.vmft.machine.Loader;
 import dev.troupe.vmft.machine.Machine;
@@ -49,7 +50,7 @@ final class VmWorld implements AutoCloseable {
   private static final String SMALL =
       """
       troupe.vm { failure-timeout = 300ms, hash-every = 200ms, max-lag = 100ms, call-timeout = 20s }
-      troupe.vm.gateway.timeout = 60s
+      troupe.vm { checkpoint-every = 500ms, gateway.timeout = 60s }
       vm-machines = ${pekko.actor.default-dispatcher} { simulated-delay-min = 20us, simulated-delay-max = 3ms }
       """;
 
@@ -74,6 +75,9 @@ final class VmWorld implements AutoCloseable {
 
   /** The nodes that refuse to compile the program. */
   final Set<String> tooSmall = new HashSet<>();
+
+  /** The nodes whose backups say that they know only the first revision of the machine. */
+  final Set<String> older = new HashSet<>();
 
   private final Map<String, NodeGuests> guests = new HashMap<>();
   private final Map<String, ActorRef<Gateway.Input>> gateways = new HashMap<>();
@@ -120,7 +124,7 @@ final class VmWorld implements AutoCloseable {
             VmSettings.of(system.settings().config()),
             new WatchedNetwork(
                 new FilteredNetwork(network, leftToCarry -> false),
-                (to, message) -> carry(network, to, (VmMessage) message)),
+                (to, message) -> carry(network, to, asSentBy(name, (VmMessage) message))),
             network,
             (delay, ring) ->
                 system.scheduler().scheduleOnce(delay, ring, system.executionContext())::cancel,
@@ -180,6 +184,12 @@ final class VmWorld implements AutoCloseable {
 
   private String life(String node) {
     return node + " " + sim.node(node).lives();
+  }
+
+  private VmMessage asSentBy(String node, VmMessage message) {
+    return message instanceof Ack ack && older.contains(node)
+        ? new Ack(ack.epoch(), ack.stage(), ack.received(), ack.replayed(), ack.isHeartbeat(), 0)
+        : message;
   }
 
   private void carry(SimulatedNetwork network, Address to, VmMessage message) {

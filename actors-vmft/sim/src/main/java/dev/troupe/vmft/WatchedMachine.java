@@ -2,10 +2,12 @@ package dev.troupe.vmft;
 
 import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.machine.ListenerUse;
 import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Step;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A real machine that tells whether it was halted, and crashes on demand. */
@@ -33,6 +35,26 @@ final class WatchedMachine implements Machine {
     return inputs.stream().anyMatch(crashesAt)
         ? new Step(step.outputs(), new Step.Crashed("a trap"))
         : step;
+  }
+
+  @Override
+  public void behaveAs(int revision) {
+    machine.behaveAs(revision);
+  }
+
+  @Override
+  public ListenerUse listenerUse() {
+    return machine.listenerUse();
+  }
+
+  @Override
+  public Optional<String> memoryShortage() {
+    return machine.memoryShortage();
+  }
+
+  @Override
+  public void raiseMemoryLimit() {
+    machine.raiseMemoryLimit();
   }
 
   @Override

@@ -254,7 +254,7 @@ class NamedCasesTest {
 
   @Test
   void aSlowBackupSlowsItsPrimaryAndStays_3_2() {
-    begin();
+    begin(1, "troupe.vm.checkpoint-every = off"); // each job of the backup adds to its lag
     int unhindered = visitsInASecond();
     sim.node(backup.node()).slowDown(VmWorld.MACHINES, Duration.ofMillis(400));
     visitsInASecond();
@@ -297,14 +297,15 @@ class NamedCasesTest {
 
     GuestStatus status = world.status();
     assertThat(status.state()).isEqualTo(State.FAILED);
-    assertThat(status.detail()).isEqualTo("crashed: a trap");
+    assertThat(status.detail())
+        .startsWith("crashed: a trap; a start goes back to the checkpoint of ");
     assertThat(status.takeovers()).isZero();
     assertThat(world.call("n3", it -> it.logs(VmWorld.GUEST, 0)).text()).isEqualTo("counting\n");
 
     world.crashesGuestAt = input -> false;
     world.call("n3", it -> it.start(VmWorld.GUEST));
     world.awaitProtected();
-    assertThat(load.visit(load.connect("n1"))).isOne();
+    assertThat(load.visit(load.connect("n1"))).isEqualTo(2);
   }
 
   @Test

@@ -29,6 +29,7 @@ class VmSimulationTest {
                 "log channels cut",
                 "primaries frozen",
                 "suspended copies",
+                "returns to a checkpoint",
                 "stretches of the log sent again",
                 "guests lost with all copies"))
         .allMatch(part -> all.of(part) > 0);

@@ -18,7 +18,10 @@ public sealed interface Input {
   /** The client sends no more, but may still read. */
   record Finished(long connection) implements Input {}
 
-  /** The connection is gone, in both directions. */
+  /** The client takes no more output, but some of its input may still follow. */
+  record Broken(long connection) implements Input {}
+
+  /** The connection is gone, in both directions. The guest can still read what has arrived. */
   record Reset(long connection) implements Input {}
 
   /** So many more bytes of the output have left, which makes room for further writes. */

@@ -2,6 +2,7 @@ package dev.troupe.vmft.machine;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -13,6 +14,15 @@ import org.apache.pekko.annotation.InternalApi;
 public interface Machine {
   /** The size of a page. */
   int PAGE_BYTES = 64 << 10;
+
+  /**
+   * The newest behaviour of the system calls. Copies of two releases must execute a step alike, so
+   * each change needs a new number. Since 1, connections end as on Linux.
+   */
+  int REVISION = 1;
+
+  /** Sets the revision of the following runs. At first it is the newest. */
+  void behaveAs(int revision);
 
   /**
    * Takes the inputs, and runs until the guest would block, has ended or has had its share of
@@ -27,6 +37,15 @@ public interface Machine {
 
   /** The received bytes that the guest has not read; 0 for a connection that it does not have. */
   int unread(long connection);
+
+  /** Whether the guest takes clients, as far as this copy has seen. */
+  ListenerUse listenerUse();
+
+  /** The limit that the guest's memory has met on this copy, if any, with the remedy. */
+  Optional<String> memoryShortage();
+
+  /** Takes this node's limit of memory, if that is higher. Only for a copy without a partner. */
+  void raiseMemoryLimit();
 
   /** The size of the memory. It never shrinks. */
   int pages();

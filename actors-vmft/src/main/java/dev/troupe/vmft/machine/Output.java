@@ -15,6 +15,9 @@ public sealed interface Output {
   /** The guest neither sends nor reads any more. */
   record Close(long connection) implements Output {}
 
+  /** The connection ends without the guest having read all of its input. */
+  record Reset(long connection) implements Output {}
+
   /** Bytes of the standard output or of the standard error. */
   @SuppressWarnings("ArrayRecordComponent")
   record Console(byte[] bytes) implements Output {}

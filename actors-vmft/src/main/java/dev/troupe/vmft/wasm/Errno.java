@@ -11,6 +11,7 @@ final class Errno {
   static final int CONNRESET = 15;
   static final int INVAL = 28;
   static final int MFILE = 33;
+  static final int NOBUFS = 42;
   static final int NOTCONN = 53;
   static final int NOTSOCK = 57;
   static final int NOTSUP = 58;

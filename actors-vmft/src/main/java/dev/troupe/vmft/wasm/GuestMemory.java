@@ -40,6 +40,7 @@ public final class GuestMemory implements Memory {
   private int reservedPages;
   private int pages;
   private int end;
+  private boolean wasRefused;
 
   GuestMemory(int initialPages, int maximumPages, long[] globals, HeapShare share) {
     this.globals = globals;
@@ -66,6 +67,7 @@ public final class GuestMemory implements Memory {
   public int grow(int more) {
     int before = pages;
     if (more < 0 || more > maximumPages - before) {
+      wasRefused = true;
       return -1;
     }
     growTo(before + more);
@@ -88,6 +90,15 @@ public final class GuestMemory implements Memory {
       pages = wanted;
       end = pages * PAGE_SIZE;
     }
+  }
+
+  boolean wasRefused() {
+    return wasRefused;
+  }
+
+  /** The reservation is the higher of this node's limit and the guest's own. */
+  void raiseLimit() {
+    maximumPages = reservedPages;
   }
 
   void limitTo(int most) {

@@ -19,7 +19,7 @@ final class Socket {
   /** No more bytes will arrive. */
   boolean finished;
 
-  /** The guest sends no more. */
+  /** The guest sends no more, or the client takes no more. */
   boolean shutDown;
 
   boolean reset;
@@ -35,6 +35,10 @@ final class Socket {
 
   int unread() {
     return to - from;
+  }
+
+  boolean mayReceive() {
+    return !finished && !reset;
   }
 
   int room() {

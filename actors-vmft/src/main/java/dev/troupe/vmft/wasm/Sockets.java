@@ -6,6 +6,7 @@ import static dev.troupe.vmft.wasm.Errno.NOTCONN;
 import static dev.troupe.vmft.wasm.Errno.SUCCESS;
 
 import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Output;
 import dev.troupe.vmft.machine.Step;
 import java.io.DataInputStream;
@@ -26,6 +27,12 @@ import java.util.Map;
 final class Sockets {
   static final int MOST_DESCRIPTORS = 4096;
   static final int NOT_READY = -1;
+
+  /** Reset connections that wait to be accepted. No gateway counts them any longer. */
+  private static final int MOST_RESET_WAITING = 512;
+
+  /** A gateway sends at least so much before the guest must read. */
+  private static final int MOST_PEEKED = 16 << 10;
 
   private static final int LISTENER = 3;
   private static final int MOST_VECTORS = 1024;
@@ -51,6 +58,11 @@ final class Sockets {
   /** The bytes that the present read or write had moved when it blocked. */
   private int progress;
 
+  /** False in steps of {@link Machine#REVISION} 0. */
+  private boolean isLikeLinux = true;
+
+  private boolean wasListenerAsked;
+
   Sockets(GuestMemory memory) {
     this.memory = memory;
     for (int fd = 0; fd <= LISTENER; fd++) {
@@ -59,23 +71,52 @@ final class Sockets {
     }
   }
 
-  void take(Input input) {
+  void behaveAs(int revision) {
+    isLikeLinux = revision > 0;
+  }
+
+  /**
+   * The table of descriptors never shrinks, so it also tells of clients before a state transfer.
+   */
+  boolean hasListened() {
+    return wasListenerAsked || descriptors.size() > LISTENER + 1;
+  }
+
+  void take(Input input, Turn turn) {
     Socket socket = connections.get(input.connection());
     if (input instanceof Input.Connected) {
-      backlog.add(new Socket(input.connection()));
-      connections.put(input.connection(), backlog.getLast());
+      connect(input.connection(), turn);
     } else if (socket == null) {
       return; // the guest has closed it
-    } else if (input instanceof Input.Received received && !socket.finished) {
+    } else if (input instanceof Input.Received received && (isLikeLinux || !socket.finished)) {
       socket.append(received.bytes());
     } else if (input instanceof Input.Taken taken) {
       socket.untaken -= taken.bytes();
     } else if (input instanceof Input.Finished) {
       socket.finished = true;
+    } else if (input instanceof Input.Broken) {
+      socket.shutDown |= isLikeLinux;
     } else if (input instanceof Input.Reset) {
-      socket.reset = true;
+      reset(socket);
+    }
+  }
+
+  private void connect(long connection, Turn turn) {
+    if (isLikeLinux
+        && backlog.size() >= MOST_RESET_WAITING
+        && backlog.stream().filter(waiting -> waiting.reset).count() >= MOST_RESET_WAITING) {
+      turn.outputs.add(new Output.Reset(connection));
+    } else {
+      backlog.add(new Socket(connection));
+      connections.put(connection, backlog.getLast());
+    }
+  }
+
+  private void reset(Socket socket) {
+    socket.reset = true;
+    connections.remove(socket.connection);
+    if (!isLikeLinux) {
       socket.consume(socket.unread());
-      connections.remove(input.connection());
       backlog.remove(socket);
     }
   }
@@ -100,11 +141,15 @@ final class Sockets {
 
   /** How many bytes a read or a write would move, or {@link #NOT_READY} if it would block. */
   int ready(int fd, boolean toRead) {
-    if (!isOpen(fd) || hasHungUp(fd)) {
+    if (!isOpen(fd)) {
       return 0;
     }
     Socket socket = descriptors.get(fd);
+    if (socket.reset) {
+      return toRead && isLikeLinux ? socket.unread() : 0;
+    }
     if (fd == LISTENER) {
+      wasListenerAsked = true;
       return toRead && !backlog.isEmpty() ? backlog.size() : NOT_READY;
     }
     int bytes = toRead ? socket.unread() : socket.room();
@@ -115,6 +160,7 @@ final class Sockets {
     if (fd != LISTENER) {
       return isOpen(fd) ? INVAL : BADF;
     }
+    wasListenerAsked = true;
     if (backlog.isEmpty()) {
       return blocked(descriptors.get(fd), turn);
     }
@@ -138,8 +184,11 @@ final class Sockets {
       return refusal(fd);
     }
     Socket socket = descriptors.get(fd);
-    if (socket.reset) {
+    if (socket.reset && (!isLikeLinux || (socket.unread() == 0 && !socket.finished))) {
       return failed(Errno.CONNRESET, resultAt);
+    }
+    if (flags == (PEEK | WAIT_FOR_ALL) && mustPeekLater(socket, wanted)) {
+      return wanted > MOST_PEEKED ? Errno.NOBUFS : blocked(socket, turn);
     }
     int length = Math.min(wanted - progress, socket.unread());
     eachPart(vectors, length, (address, done, part) -> socket.peek(done, memory, address, part));
@@ -148,9 +197,13 @@ final class Sockets {
     }
     progress += length;
     boolean wantsMore = progress == 0 || (flags == WAIT_FOR_ALL && !socket.nonBlocking);
-    return wantsMore && progress < wanted && !socket.finished
+    return wantsMore && progress < wanted && socket.mayReceive()
         ? blocked(socket, turn)
         : done(resultAt);
+  }
+
+  private boolean mustPeekLater(Socket socket, int wanted) {
+    return isLikeLinux && !socket.nonBlocking && socket.mayReceive() && socket.unread() < wanted;
   }
 
   int send(int fd, int vectors, int count, int resultAt, Turn turn) {
@@ -242,6 +295,9 @@ final class Sockets {
     if (how < SHUT_READING || how > (SHUT_READING | SHUT_WRITING)) {
       return INVAL;
     }
+    if (socket.reset && isLikeLinux) {
+      return NOTCONN;
+    }
     socket.finished |= (how & SHUT_READING) != 0;
     if ((how & SHUT_WRITING) != 0 && !socket.shutDown && !socket.reset) {
       socket.shutDown = true;
@@ -259,12 +315,26 @@ final class Sockets {
     }
     if (fd > LISTENER) {
       Socket socket = descriptors.set(fd, null);
-      if (!socket.reset) {
-        connections.remove(socket.connection);
-        turn.outputs.add(new Output.Close(socket.connection));
-      }
+      end(socket, isLikeLinux && socket.unread() > 0, turn);
     }
     return SUCCESS;
+  }
+
+  /** At an exit. A gateway resets the connections whose end it has not been sent. */
+  void closeAll(Turn turn) {
+    if (isLikeLinux) {
+      for (int fd = LISTENER + 1; fd < descriptors.size(); fd++) {
+        close(fd, turn);
+      }
+    }
+  }
+
+  private void end(Socket socket, boolean losesInput, Turn turn) {
+    if (!socket.reset) {
+      connections.remove(socket.connection);
+      turn.outputs.add(
+          losesInput ? new Output.Reset(socket.connection) : new Output.Close(socket.connection));
+    }
   }
 
   int setFlags(int fd, int flags) {
@@ -330,7 +400,9 @@ final class Sockets {
     }
     for (int left = in.readInt(); left > 0; left--) {
       backlog.add(Socket.read(in));
-      connections.put(backlog.getLast().connection, backlog.getLast());
+      if (!backlog.getLast().reset) {
+        connections.put(backlog.getLast().connection, backlog.getLast());
+      }
     }
   }
 }

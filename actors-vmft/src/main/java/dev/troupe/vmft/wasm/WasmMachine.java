@@ -2,6 +2,7 @@ package dev.troupe.vmft.wasm;
 
 import dev.troupe.vmft.machine.Chance;
 import dev.troupe.vmft.machine.Input;
+import dev.troupe.vmft.machine.ListenerUse;
 import dev.troupe.vmft.machine.Machine;
 import dev.troupe.vmft.machine.Registers;
 import dev.troupe.vmft.machine.Step;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import run.endive.runtime.Instance;
 import run.endive.runtime.WasmInterruptedException;
 
@@ -33,6 +35,7 @@ final class WasmMachine implements Machine {
   private long position;
   private Turn turn;
   private Step.Outcome end;
+  private boolean hasWaited;
 
   WasmMachine(
       WasmProgram program, List<String> arguments, List<String> environment, Watchdog watchdog) {
@@ -50,8 +53,12 @@ final class WasmMachine implements Machine {
       return new Step(List.of(), end);
     }
     turn = new Turn(chance);
-    inputs.forEach(sockets::take);
+    inputs.forEach(input -> sockets.take(input, turn));
     Step.Outcome outcome = execute();
+    hasWaited |= turn.wakeAt != Step.Waiting.AT_ONCE;
+    if (outcome instanceof Step.Exited) {
+      sockets.closeAll(turn);
+    }
     if (!(outcome instanceof Step.Waiting)) {
       end = outcome;
     }
@@ -95,6 +102,41 @@ final class WasmMachine implements Machine {
       stack.pause(function);
     }
     return call == SystemCall.PROC_EXIT ? null : new long[] {errno};
+  }
+
+  @Override
+  public void behaveAs(int revision) {
+    sockets.behaveAs(revision);
+  }
+
+  @Override
+  public ListenerUse listenerUse() {
+    if (sockets.hasListened()) {
+      return ListenerUse.USED;
+    }
+    return hasWaited ? ListenerUse.IGNORED : ListenerUse.UNKNOWN;
+  }
+
+  @Override
+  public Optional<String> memoryShortage() {
+    if (!memory.wasRefused()) {
+      return Optional.empty();
+    }
+    String hint =
+        stack instanceof GoStack
+            ? "Go needs up to twice the size of its data"
+            : "the module may also declare a maximum";
+    return Optional.of(
+        "it ran out of memory at its limit of %s MiB: raise %s.max-memory and restart the nodes (%s)"
+            .formatted(
+                Math.round(memory.maximumPages() * (double) PAGE_BYTES / (1 << 20)),
+                WasmSettings.SECTION,
+                hint));
+  }
+
+  @Override
+  public void raiseMemoryLimit() {
+    memory.raiseLimit();
   }
 
   @Override

@@ -28,6 +28,7 @@ final class Driven {
   Machine machine;
   long now = 1_000_000_000_000L;
   long randomBytes;
+  int revision = Machine.REVISION;
 
   private final Program program;
   private final Random random = new Random(1);
@@ -60,6 +61,8 @@ final class Driven {
 
   Step.Outcome run(Input... inputs) {
     Machine backup = copy(machine, program);
+    machine.behaveAs(revision);
+    backup.behaveAs(revision);
     Deque<Result> log = new ArrayDeque<>();
     Step step = machine.run(List.of(inputs), recording(log));
     Step replayed = backup.run(List.of(inputs), replaying(backup, log));
@@ -139,6 +142,8 @@ final class Driven {
       return "console>" + new String(console.bytes(), ISO_8859_1);
     } else if (output instanceof Output.Close close) {
       return close.connection() + " closed";
+    } else if (output instanceof Output.Reset reset) {
+      return reset.connection() + " reset";
     }
     return ((Output.Shutdown) output).connection() + " shut down";
   }

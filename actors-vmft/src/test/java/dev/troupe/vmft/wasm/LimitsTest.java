@@ -138,6 +138,17 @@ class LimitsTest {
   }
 
   @Test
+  void aCopyFromACheckpointCanTakeAHigherLimit() {
+    byte[] file = starting(GROW_TO_THE_LIMIT);
+    Program tight =
+        new WasmLoader(new WasmSettings(9, Duration.ofMinutes(5), 60), 64 << 20).load(file);
+    Driven guest = new Driven(tight);
+    guest.machine = Driven.copy(guest.machine, Texts.loader().load(file));
+    guest.machine.raiseMemoryLimit();
+    assertEquals(new Step.Exited(64), guest.run());
+  }
+
+  @Test
   void aFullNodeRefusesTheNewcomerAndLetsTheOthersGrowToTheirLimits() {
     Program program = new WasmLoader(Texts.SETTINGS, 10 << 20).load(starting(GROW_TO_THE_LIMIT));
     Driven first = new Driven(program);

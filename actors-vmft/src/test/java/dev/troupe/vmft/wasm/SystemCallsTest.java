@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SystemCallsTest {
@@ -139,7 +140,44 @@ class SystemCallsTest {
   }
 
   @Test
-  void aResetWakesAReadAndAResetClientIsNeverAccepted() {
+  void theInputBeforeAResetCanBeAcceptedAndRead() {
+    guest =
+        new Driven(
+            script(
+                words(0, 200, 9),
+                ACCEPT,
+                "fd_read 4 0 1 104",
+                ACCEPT,
+                "fd_write 5 0 1 104",
+                "fd_read 5 0 1 104",
+                "fd_read 5 0 1 104"));
+    guest.run(CLIENT, new Input.Connected(8), text(8, "kept"), new Input.Reset(8));
+    guest.run(new Input.Finished(7), new Input.Reset(7));
+    assertErrnos(0, 0, 0, Errno.PIPE, 0, Errno.CONNRESET);
+    assertEquals("kept", string(200, 4));
+  }
+
+  @Test
+  void resetClientsThatNobodyAcceptsDoNotPileUp() {
+    guest = new Driven(script(""));
+    guest.run(
+        IntStream.rangeClosed(1, 513)
+            .boxed()
+            .flatMap(
+                number -> Stream.<Input>of(new Input.Connected(number), new Input.Reset(number)))
+            .toArray(Input[]::new));
+    assertEquals(List.of("513 reset"), guest.take());
+  }
+
+  @Test
+  void aPeekCannotWaitForMoreThanAGatewaySends() {
+    guest = new Driven(script(words(0, 1000, 70_000), ACCEPT, "sock_recv 4 0 1 3 104 400"));
+    guest.run(CLIENT, text(7, "few"));
+    assertErrnos(0, Errno.NOBUFS);
+  }
+
+  @Test
+  void besideAnOlderCopyAResetClientIsNeverAccepted() {
     guest =
         new Driven(
             script(
@@ -149,6 +187,7 @@ class SystemCallsTest {
                 "fd_write 4 0 1 104",
                 "fd_close 4",
                 "fd_close 4"));
+    guest.revision = 0;
     guest.run(new Input.Connected(6), text(6, "lost"), new Input.Reset(6), CLIENT);
     guest.run(new Input.Reset(7));
     assertErrnos(0, Errno.CONNRESET, Errno.PIPE, 0, Errno.BADF);

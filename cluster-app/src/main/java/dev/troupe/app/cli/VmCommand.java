@@ -167,9 +167,26 @@ final class VmCommand implements Callable<Integer> {
     return describe(client().change("stop", name, Optional.empty()));
   }
 
-  @Command(name = "start", description = "Lets a stopped guest go on, or an ended one begin anew.")
-  int start(@Parameters(paramLabel = "GUEST", description = NAME) String name) throws IOException {
-    return describe(client().change("start", name, Optional.empty()));
+  @Command(
+      name = "start",
+      description = {
+        "Lets a guest go on from its last checkpoint.",
+        "It begins with an empty memory if it has none, or has exited with code 0. `vm list` shows the checkpoint's age."
+      })
+  int start(
+      @Parameters(paramLabel = "GUEST", description = NAME) String name,
+      @Option(
+              names = "--from-checkpoint",
+              description = "Use the checkpoint, and fail if there is none.")
+          boolean fromCheckpoint,
+      @Option(names = "--empty", description = "Begin anew, and give up the checkpoint.")
+          boolean empty)
+      throws IOException {
+    if (fromCheckpoint && empty) {
+      throw CommandFailure.usage("give either --from-checkpoint or --empty");
+    }
+    String change = empty ? "start-empty" : fromCheckpoint ? "start-from-checkpoint" : "start";
+    return describe(client().change(change, name, Optional.empty()));
   }
 
   @Command(

@@ -59,7 +59,7 @@ public record GuestClient(ServiceClient service, Screen screen, Duration limit) 
   /**
    * Gives the guest's status after a change.
    *
-   * @param change move, stop, start or rm
+   * @param change the last part of its route, such as move or stop
    * @param node where to move it
    */
   public JsonNode change(String change, String name, Optional<String> node) throws IOException {

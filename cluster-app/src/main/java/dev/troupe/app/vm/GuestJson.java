@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.Json;
 import dev.troupe.vmft.GuestStatus;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
@@ -33,6 +35,11 @@ final class GuestJson {
             .put("port", guest.spec().port())
             .put("takeovers", guest.takeovers())
             .put("divergences", guest.divergences())
+            .put("needsAttention", guest.needsAttention())
+            .put("checkpointTime", guest.checkpointTime().map(Instant::toString).orElse(null))
+            .put(
+                "checkpointAgeSeconds",
+                guest.checkpointTime().map(GuestJson::secondsSince).orElse(null))
             .put("lagMillis", figures.lagMillis())
             .put("logBytesPerSecond", figures.logBytesPerSecond())
             .put("logBytes", figures.logBytes())
@@ -51,6 +58,10 @@ final class GuestJson {
           .put("problem", gateway.problem());
     }
     return json;
+  }
+
+  private static long secondsSince(Instant time) {
+    return Math.max(0, Duration.between(time, Instant.now()).toSeconds());
   }
 
   static String state(GuestStatus guest) {

@@ -3,6 +3,7 @@ package dev.troupe.app.vm;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.ops.TextTable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,16 @@ public final class GuestText {
     List<List<String>> rows = new ArrayList<>();
     rows.add(
         List.of(
-            "GUEST", "PRIMARY", "BACKUP", "LAG", "LOG", "MEMORY", "CONNECTIONS", "PORTS", "STATE"));
+            "GUEST",
+            "PRIMARY",
+            "BACKUP",
+            "LAG",
+            "LOG",
+            "MEMORY",
+            "CONNECTIONS",
+            "PORTS",
+            "CHECKPOINT",
+            "STATE"));
     for (JsonNode guest : list.path("guests")) {
       StringJoiner ports = new StringJoiner(",").setEmptyValue("-");
       guest
@@ -35,9 +45,21 @@ public final class GuestText {
               String.format(Locale.ROOT, "%,.1f MB", guest.path("memoryBytes").asLong() / 1e6),
               guest.path("connections").asText(),
               ports.toString(),
+              age(guest.path("checkpointAgeSeconds")),
               state(guest)));
     }
     return TextTable.of(rows);
+  }
+
+  private static String age(JsonNode seconds) {
+    if (!seconds.isNumber()) {
+      return "-";
+    }
+    Duration age = Duration.ofSeconds(seconds.asLong());
+    if (age.toHours() >= 2) {
+      return age.toHours() + " h old";
+    }
+    return age.toMinutes() >= 2 ? age.toMinutes() + " min old" : age.toSeconds() + " s old";
   }
 
   /** Where a guest runs, and where its clients connect. */

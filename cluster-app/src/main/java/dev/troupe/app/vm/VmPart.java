@@ -32,12 +32,13 @@ final class VmPart implements NodeService.Running {
 
   @Override
   public CompletionStage<ServiceStatus> status(List<RaftStatus> groups, Duration limit) {
+    boolean isReady = vm.isReady();
     List<GuestStatus> known = vm.local();
     List<GuestStatus> primaries = known.stream().filter(it -> it.primary().equals(self)).toList();
     List<GuestStatus> backups = known.stream().filter(it -> it.backup().equals(self)).toList();
     meters.ifPresent(it -> it.show(known));
     ServiceStatus status =
-        vm.isReady() ? ServiceStatus.ready() : ServiceStatus.unready("does not hear the arbiter");
+        isReady ? ServiceStatus.ready() : ServiceStatus.unready("does not hear the arbiter");
     status
         .details()
         .put("arbiter", vm.arbiterNode().orElse(null))
@@ -45,6 +46,11 @@ final class VmPart implements NodeService.Running {
         .put("backups", listed(backups, GuestStatus::name))
         .put("failing", listed(known.stream().filter(VmPart::isFailing).toList(), VmPart::describe))
         .setAll(GuestJson.of(primaries));
+    known.stream()
+        .filter(GuestStatus::needsAttention)
+        .map(guest -> "guest " + guest.name() + " (" + guest.detail() + ")")
+        .reduce((some, next) -> some + ", " + next)
+        .ifPresent(status::degrade);
     return CompletableFuture.completedFuture(status);
   }
 

@@ -86,6 +86,11 @@ class VmServiceTest {
     assertThat(ask(troupe.json("vm", "start", "counter"), "n1")).isEqualTo(2);
     assertThat(troupe.json("vm", "list").toString()).contains("counter").doesNotContain("hush");
 
+    assertThat(troupe.run(OK, "vm")).containsPattern("\\d (s|min) old");
+    troupe.run(USAGE, "vm", "start", "counter", "--empty", "--from-checkpoint");
+    troupe.run(OK, "vm", "stop", "counter");
+    assertThat(ask(troupe.json("vm", "start", "counter", "--empty"), "n1")).isEqualTo(1);
+
     Place node = nodes.places().get(0);
     assertThat(send(node, "POST", "/vm/rm?name=counter").statusCode()).isEqualTo(403);
     assertThat(troupe.run(OK, "vm")).containsPattern("counter +n1 +- ");
