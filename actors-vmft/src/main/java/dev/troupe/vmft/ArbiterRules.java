@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 
 /** Every change of a guest's record. */
 record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
+  private static final String ABANDONED = "its copies were given up";
 
   /** The test-and-set (§2.3): of all petitions of an epoch only the first counts. */
   Optional<Guest> onPetition(Petition petition) {
@@ -166,16 +167,25 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
     if (!guest.hasFailed()) {
       return startEmpty(guest, caller);
     }
-    Optional<Guest> restored = goBack(guest);
-    String last = guest.pair().primary().node();
-    boolean isUnheard = nodes.up(last).filter(node -> node.version() >= 0).isEmpty();
-    if (restored.isEmpty() && isUnheard && !guest.is(Phase.LOST)) {
+    boolean isRecent =
+        HeldCheckpoint.newest(nodes, guest)
+            .filter(held -> held.epoch() == guest.epoch())
+            .isPresent();
+    if (!isRecent && !guest.course().reason().startsWith(ABANDONED)) {
+      requireHeard(guest.pair().primary());
+      guest.pair().backup().ifPresent(this::requireHeard);
+    }
+    return goBack(guest).orElseGet(() -> startEmpty(guest, caller));
+  }
+
+  /** A node names its checkpoints only once it has the records. */
+  private void requireHeard(CopyId copy) {
+    if (nodes.up(copy.node()).filter(node -> node.version() >= 0).isEmpty()) {
       throw refusal(
           "the node "
-              + last
-              + " is away, and may have a checkpoint; wait for it, or start the guest empty");
+              + copy.node()
+              + " is away, and may have a checkpoint that no other has; wait for it, or choose --from-checkpoint or --empty");
     }
-    return restored.orElseGet(() -> startEmpty(guest, caller));
   }
 
   private static Guest resume(Guest guest) {
@@ -208,7 +218,7 @@ record ArbiterRules(VmSettings settings, Table table, Nodes nodes) {
         throw refusal("the node " + copy.node() + " has a copy, and is up or was so a moment ago");
       }
     }
-    return guest.hasEnded() ? guest : guest.in(Phase.LOST, "its copies were given up");
+    return guest.hasEnded() ? guest : guest.in(Phase.LOST, ABANDONED);
   }
 
   /** Nodes with different offsets share a machine. */

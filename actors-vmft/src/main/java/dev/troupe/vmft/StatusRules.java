@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /** Describes a guest to its users. */
 record StatusRules(Nodes nodes) {
-  private static final String NOT_LISTENING =
-      "it accepts no clients: a guest cannot open a port, and must accept on descriptor 3; in Go,"
+  static final String NOT_LISTENING =
+      "it has never asked for a client: a guest cannot open a port, and must accept on descriptor 3; in Go,"
           + " replace ListenAndServe by http.Serve with net.FileListener, as in examples/guest-go";
 
   private record Told(State state, String detail) {}

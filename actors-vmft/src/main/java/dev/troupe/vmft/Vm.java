@@ -170,8 +170,12 @@ final class Vm {
 
   /** The cause stays out of the replicated state, as a younger copy may not have seen it. */
   private End explained(End how) {
+    // Go ends with a deadlock if it only waits at a port of its own.
+    boolean exitedUnasked =
+        how.phase() == Phase.EXITED && machine.listenerUse() != ListenerUse.USED;
     return machine
         .memoryShortage()
+        .or(() -> exitedUnasked ? Optional.of(StatusRules.NOT_LISTENING) : Optional.empty())
         .filter(cause -> !how.reason().equals(Guest.exitReason(0)))
         .map(cause -> new End(how.phase(), how.reason() + "; " + cause))
         .orElse(how);

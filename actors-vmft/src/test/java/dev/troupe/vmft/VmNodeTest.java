@@ -198,6 +198,10 @@ class VmNodeTest {
         .contains("code 2", "64 MiB", "raise troupe.vm.wasm.max-memory");
     join(guests("n1").remove(NAME));
 
+    join(guests("n1").run(SPEC, starting("(call $exit (i32.const 2))")));
+    assertThat(await("n1", now -> now.state() == State.EXITED).detail()).contains("descriptor 3");
+    join(guests("n1").remove(NAME));
+
     String sleep =
         """
         (i64.store (i32.const 1024) (i64.const -1))

@@ -81,7 +81,8 @@ public record VmSimulation(String replay, Optional<Consumer<String>> trace)
         withCases(world, cases);
       }
       sim.runFor(Duration.ofMillis(500)); // until orderly stops have begun
-      world.call(VmWorld.ARBITER, it -> it.start(VmWorld.GUEST));
+      // The start of a lost guest is refused while its nodes are away, and startIfLost repeats it.
+      world.call(VmWorld.ARBITER, it -> it.start(VmWorld.GUEST).handle((done, refusal) -> true));
       sim.runUntil("all nodes come back", () -> areAllBack(world), VmWorld.LIMIT);
       world.awaitProtected();
       clients.cancel();

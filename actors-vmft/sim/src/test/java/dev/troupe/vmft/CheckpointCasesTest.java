@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -67,13 +68,28 @@ class CheckpointCasesTest {
   void onlyAnExplicitStartPassesOverNodesThatAreAway() {
     begin("2s");
     assertThat(refusal(it -> it.startEmpty(GUEST))).hasMessageContaining("stop it first");
-    crashGuest();
+    killAll();
     world.sim.node(world.primary()).crash();
     world.sim.node(world.backup()).crash();
     pass(1);
     assertThat(refusal(it -> it.start(GUEST))).hasMessageContaining("may have a checkpoint");
     world.call("n3", it -> it.startEmpty(GUEST));
     assertThat(count()).isOne();
+  }
+
+  @Test
+  void anEarlierCopysCheckpointIsUsedOnlyByChoice() {
+    begin("2s");
+    world.call("n3", it -> it.move(GUEST, Optional.of("n3")));
+    pass(4);
+    crashGuest();
+    world.sim.node(world.primary()).crash();
+    world.sim.node(world.backup()).crash();
+    pass(1);
+    assertThat(world.status().checkpointTime()).isPresent();
+    assertThat(refusal(it -> it.start(GUEST))).hasMessageContaining("may have a checkpoint");
+    assertThat(world.call(VmWorld.ARBITER, it -> it.startFromCheckpoint(GUEST)).detail())
+        .startsWith("went back");
   }
 
   @Test
@@ -169,7 +185,7 @@ class CheckpointCasesTest {
   }
 
   private Throwable refusal(Function<Guests, CompletionStage<GuestStatus>> call) {
-    return world.call("n3", it -> call.apply(it).handle((done, failure) -> failure));
+    return world.call(VmWorld.ARBITER, it -> call.apply(it).handle((done, failure) -> failure));
   }
 
   private long count() {
