@@ -1,6 +1,9 @@
 package dev.troupe.cluster;
 
+import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.DataHolders;
 import dev.troupe.cluster.voters.VoterGroups;
+import dev.troupe.cluster.voters.Voters;
 import dev.troupe.journal.DiskJobs;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
@@ -38,12 +41,18 @@ public final class ClusterNode implements Extension {
   private final ClusterSettings settings;
   private final OrderlyStop stop;
   private final VoterGroups groups;
+  private final DataHolders holders = new DataHolders(this::directory);
   private final Supplier<DataLane> lane;
   private final Supplier<Remoting> remoting;
   private final Supplier<MemberDirectory> directory;
   private final Supplier<Network> network;
   private final Supplier<Masters> masters;
   private final Supplier<ReplicatedGroup> group = new Once<>(this::startGroup);
+
+  /** False in a program that manages the voters itself. */
+  private volatile boolean keepsVoters;
+
+  private volatile int configuredVoters;
 
   private ClusterNode(
       ActorSystem<?> system,
@@ -97,6 +106,36 @@ public final class ClusterNode implements Extension {
   @InternalApi
   public ClusterSettings settings() {
     return settings;
+  }
+
+  /**
+   * Shows and changes the cluster's voters, and retires members.
+   *
+   * @throws IllegalStateException on a node of {@code troupe}, which has {@code troupe members} for
+   *     that
+   */
+  public Voters voters() {
+    if (!keepsVoters) {
+      throw new IllegalStateException("change this cluster's voters with `troupe members`");
+    }
+    return groups.admin();
+  }
+
+  /** Lets a program that manages the voters itself say how many its settings name. */
+  @InternalApi
+  public void expectVoters(int count) {
+    configuredVoters = count;
+  }
+
+  /** Known before the cluster has formed. */
+  int expectedVoters() {
+    return keepsVoters ? groups.voters().size() : configuredVoters;
+  }
+
+  /** Includes a system's data in {@link Voters#retire}. */
+  @InternalApi
+  public void holdsData(String role, DataHolder holder) {
+    holders.add(role, holder);
   }
 
   /** Starts Raft groups on the voters. */
@@ -191,7 +230,8 @@ public final class ClusterNode implements Extension {
   }
 
   private ClusterNode serveVoters() {
-    atStop(groups.serve());
+    keepsVoters = true;
+    atStop(groups.serve(holders));
     ReplicatedGroup.whenStarted(system, this::keepOnVoters);
     return this;
   }
@@ -210,7 +250,7 @@ public final class ClusterNode implements Extension {
   private ReplicatedGroup startGroup() {
     Optional<String> self = settings.isVoter() ? Optional.of(name()) : Optional.empty();
     ReplicatedSettings configured = ReplicatedSettings.of(system);
-    if (settings.voters().isEmpty()) { // the program manages them itself
+    if (!keepsVoters) {
       return ReplicatedGroup.get(system);
     }
     ReplicatedSettings onVoters = configured.withMembers(self, settings.voters(), settings.joins());

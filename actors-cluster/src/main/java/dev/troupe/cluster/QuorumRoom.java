@@ -105,7 +105,7 @@ public final class QuorumRoom {
       timers.startSingleTimer(told.node(), new Shortage(told.node(), "", false), FORGOTTEN_AFTER);
     }
     boolean forming = node.system().uptime() - startedAtSecond < FORMING.toSeconds();
-    int expected = forming ? node.settings().voters().size() : 0;
+    int expected = forming ? node.expectedVoters() : 0;
     refusal =
         groups.get().stream()
             .map(member -> node.directory().nodes().values().stream().filter(member).toList())

@@ -79,6 +79,7 @@ public final class CraqNode implements Extension {
                 return system.systemActorOf(behavior, name, props);
               }
             });
+    node.holdsData(ROLE, new ChainHandover(client));
     node.announce(ROLE);
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.voters.Voters;
 import dev.troupe.testkit.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +62,7 @@ final class Application implements AutoCloseable {
     return "127.0.0.1-" + port(member);
   }
 
-  private int port(char member) {
+  int port(char member) {
     return ports.get(member - 'A');
   }
 
@@ -68,19 +70,25 @@ final class Application implements AutoCloseable {
     return running.get(member);
   }
 
+  Voters voters(char member) {
+    return ClusterNode.get(system(member)).voters();
+  }
+
   void startPlain(char member, String seeds) {
-    start(member, seeds, "");
+    launch(member, seeds, "");
   }
 
   /** Starts or restarts a member with the store. */
-  void start(char member, String seeds) {
-    start(
+  void start(char member, String seeds, String... settings) {
+    launch(
         member,
         seeds,
-        TROUPE.formatted(ConfigUtil.quoteString(folder.resolve(name(member)).toString())));
+        String.join("\n", settings)
+            + "\n"
+            + TROUPE.formatted(ConfigUtil.quoteString(folder.resolve(name(member)).toString())));
   }
 
-  private void start(char member, String seeds, String troupe) {
+  private void launch(char member, String seeds, String troupe) {
     stop(member);
     String addresses =
         seeds

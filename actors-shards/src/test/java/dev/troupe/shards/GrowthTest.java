@@ -1,8 +1,12 @@
 package dev.troupe.shards;
 
+import static dev.troupe.shards.Application.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.kv.KvCommand;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +24,7 @@ class GrowthTest {
   }
 
   @Test
-  void membersWithMoreSeedsServeTheStoreThatExists() {
+  void membersWithMoreSeedsServeTheStoreThatExistsAndTakeItOver() {
     try (Application shop = new Application(folder)) {
       shop.start('A', "A");
       shop.redis('A', it -> it.set("seat", "ada"));
@@ -30,6 +34,67 @@ class GrowthTest {
       assertSeat(shop, 'C', "ada");
       shop.redis('C', it -> it.set("seat", "bob"));
       assertSeat(shop, 'A', "bob");
+
+      assertThat(shop.voters('B').remove(shop.name('A'), LIMIT))
+          .failsWithin(LIMIT)
+          .withThrowableThat()
+          .withMessageContaining("cannot be without voters");
+      assertThat(shop.voters('B').current()).containsOnlyKeys(shop.name('A'));
+      assertThat(shop.voters('B').retire("mistyped", LIMIT))
+          .failsWithin(LIMIT)
+          .withThrowableThat()
+          .withMessageContaining("none of the members");
+      await(shop.voters('A').add(shop.name('B'), LIMIT));
+      await(shop.voters('C').add(shop.name('C'), LIMIT));
+      shop.stop('A');
+      assertSeat(shop, 'C', "bob");
+    }
+  }
+
+  private static void await(CompletionStage<?> stage) {
+    stage.toCompletableFuture().join();
+  }
+
+  @Test
+  @Tag("soak")
+  void aRunningApplicationAdoptsTheStoreByARollingRestartAndGrowsToThreeVoters() {
+    try (Application shop = new Application(folder)) {
+      "ABC".chars().forEach(member -> shop.startPlain((char) member, "A"));
+      String first = "troupe.cluster.voters.first = \"127.0.0.1:" + shop.port('A') + "\"";
+      String learns = "troupe.replicated.joins = on";
+      shop.start('A', "BC", first);
+      shop.redis('A', it -> it.set("seat", "ada"));
+      shop.start('B', "AC", first, learns);
+      shop.start('C', "AB"); // its seeds are not the voters
+      assertSeat(shop, 'C', "ada");
+      await(StoreNode.get(shop.system('A')).join(List.of("kv2")));
+      shop.redis('B', it -> it.mset("a", "1", "b", "2"));
+
+      await(shop.voters('C').add(shop.name('B'), LIMIT));
+      shop.start('C', "AB", learns);
+      await(shop.voters('C').add(shop.name('C'), LIMIT));
+      assertThat(shop.voters('C').current())
+          .containsOnlyKeys("first", shop.name('B'), shop.name('C'));
+
+      shop.stop('A');
+      shop.start('D', "BD");
+      await(shop.voters('D').replace("first", shop.name('D'), LIMIT));
+      shop.start('C', "BD"); // its folder knows of its vote
+      shop.stop('B');
+      List<String> all = shop.redis('D', it -> it.mget("seat", "a", "b"));
+      assertThat(all).containsExactly("ada", "1", "2");
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void aMajorityOfEqualSeedsFoundsTheStore() {
+    try (Application shop = new Application(folder)) {
+      shop.start('A', "ABC");
+      shop.start('B', "ABC");
+      shop.redis('B', it -> it.set("seat", "ada"));
+      assertThat(StoreNode.get(shop.system('B')).version().used()).isEqualTo(KvCommand.REVISION);
+      assertThat(StoreNode.get(shop.system('B')).members().voters()).hasSize(3);
     }
   }
 }

@@ -123,6 +123,13 @@ public final class VmNode implements Extension {
             CoordinatedShutdown.PhaseServiceStop(),
             "troupe-vm-checkpoints",
             this::writeCheckpoints);
+    node.holdsData(
+        ROLE,
+        new GuestHandover(
+            guests,
+            name ->
+                node.directory().playing(ROLE).stream()
+                    .anyMatch(it -> it.name().equals(name) && it.reachable())));
     node.announce(ROLE);
   }
 

@@ -90,6 +90,7 @@ public final class VolumeNode {
             host(node, settings, node.network()), room::openStore, system::systemActorOf);
     started.pool.limitGrowth(room::refusal);
     started.actors.addAll(manager);
+    node.holdsData(ROLE, new VolumeHandover(admin(system)));
     node.announce(ROLE);
     return started;
   }

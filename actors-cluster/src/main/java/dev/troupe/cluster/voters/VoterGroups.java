@@ -4,6 +4,7 @@ import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Edit;
 import dev.troupe.cluster.voters.VoterProtocol.GroupReport;
+import dev.troupe.cluster.voters.VoterProtocol.HandOver;
 import dev.troupe.cluster.voters.VoterProtocol.Request;
 import dev.troupe.cluster.voters.VoterProtocol.Stage;
 import dev.troupe.raft.GroupClient;
@@ -56,18 +57,21 @@ public final class VoterGroups {
   }
 
   /** Begins to answer the other nodes, and asks them until the result is closed. */
-  public AutoCloseable serve() {
+  public AutoCloseable serve(DataHolders holders) {
     system.systemActorOf(
-        Behaviors.supervise(Behaviors.receiveMessage(this::onRequest))
+        Behaviors.supervise(
+                Behaviors.<Request>receiveMessage(request -> onRequest(request, holders)))
             .onFailure(SupervisorStrategy.resume()),
         VoterProtocol.ACTOR,
         Props.empty());
     return watch.start()::cancel;
   }
 
-  private Behavior<Request> onRequest(Request request) {
+  private Behavior<Request> onRequest(Request request, DataHolders holders) {
     if (request instanceof Ask ask) {
       watch.answer(ask);
+    } else if (request instanceof HandOver ask) {
+      holders.answer(ask);
     } else if (request instanceof Edit edit) {
       Raft.get(system)
           .control(edit.group())
@@ -140,8 +144,9 @@ public final class VoterGroups {
     listeners.forEach(listener -> listener.accept(voters()));
   }
 
-  VoterWatch watch() {
-    return watch;
+  /** The calls for applications. */
+  public Voters admin() {
+    return new Voters(system, watch);
   }
 
   CompletionStage<Map<String, GroupReport>> report(Duration limit) {

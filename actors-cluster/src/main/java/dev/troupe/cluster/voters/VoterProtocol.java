@@ -37,6 +37,10 @@ public final class VoterProtocol {
       ActorRef<GroupAdmin.Reply> replyTo)
       implements Request {}
 
+  /** Asks a node's systems to move their data off a member, or to let it take data again. */
+  @Growing
+  record HandOver(String member, boolean leaves, ActorRef<Handover> replyTo) implements Request {}
+
   /**
    * A node's answer to a survey.
    *
@@ -97,5 +101,8 @@ public final class VoterProtocol {
     table.add(994, Stage.class);
     table.add(995, GroupReport.class);
     table.add(996, KnownVoters.class);
+    table.add(997, HandOver.class);
+    table.add(998, Handover.class);
+    table.add(999, Handover.State.class);
   }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.app.aurora;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.ClusterView;
@@ -11,20 +10,19 @@ import dev.troupe.aurora.hrana.HranaPort;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.postgres.PostgresPort;
 import dev.troupe.aurora.session.SqlSettings;
+import dev.troupe.aurora.volume.VolumeHandover;
 import dev.troupe.aurora.volume.VolumeSettings;
-import dev.troupe.aurora.volume.VolumeStatus;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Aurora: segments, the writer or a replica, and two client ports on each node with the role. */
 @InternalApi
 public final class AuroraService implements NodeService {
-  private static final int LIMIT_SECONDS = 3;
 
   @Override
   public String name() {
@@ -74,24 +72,8 @@ public final class AuroraService implements NodeService {
 
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    if (cluster.isAloneWith(name(), leaving)) {
-      return CompletableFuture.completedFuture(
-          Handover.refused(leaving + " is the only node that can hold the database"));
-    }
-    return AuroraNode.admin(here.system())
-        .drain(leaving)
-        .thenApply(status -> handover(status, leaving))
-        .toCompletableFuture()
-        .completeOnTimeout(
-            Handover.waiting("the manager does not answer"), LIMIT_SECONDS, TimeUnit.SECONDS);
-  }
-
-  private static Handover handover(VolumeStatus status, String leaving) {
-    int left = status.segmentsOn(leaving);
-    if (left > 0) {
-      return Handover.moving(left + " segments to move");
-    }
-    return status.writer().equals(leaving) ? Handover.moving("the writer to move") : Handover.DONE;
+    return new VolumeHandover(AuroraNode.admin(here.system()))
+        .retire(leaving, cluster.isAloneWith(name(), leaving));
   }
 
   @Override
@@ -99,9 +81,6 @@ public final class AuroraService implements NodeService {
     if (here.cluster().playing(name()).isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    return AuroraNode.admin(here.system())
-        .undrain(staying)
-        .toCompletableFuture()
-        .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS);
+    return new VolumeHandover(AuroraNode.admin(here.system())).keep(staying);
   }
 }

@@ -2,28 +2,26 @@ package dev.troupe.app.craq;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.cluster.voters.Handover;
+import dev.troupe.craq.ChainHandover;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqSettings;
-import dev.troupe.craq.CraqStatus;
 import dev.troupe.craq.memcached.MemcachedPort;
 import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Chain replication: members of chains and a memcached port on each node that has the role. */
 @InternalApi
 public final class CraqService implements NodeService {
-  private static final int LIMIT_SECONDS = 3;
 
   @Override
   public String name() {
@@ -76,22 +74,8 @@ public final class CraqService implements NodeService {
 
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    if (cluster.isAloneWith(name(), leaving)) {
-      return CompletableFuture.completedFuture(
-          Handover.refused(leaving + " is the only node that can hold chains"));
-    }
-    return CraqNode.get(here.system())
-        .admin()
-        .drain(leaving)
-        .thenApply(status -> handover(status, leaving))
-        .toCompletableFuture()
-        .completeOnTimeout(
-            Handover.waiting("the manager does not answer"), LIMIT_SECONDS, TimeUnit.SECONDS);
-  }
-
-  private static Handover handover(CraqStatus status, String leaving) {
-    int left = status.chainsOn(leaving);
-    return left == 0 ? Handover.DONE : Handover.moving(left + " chains to move");
+    return new ChainHandover(CraqNode.get(here.system()).admin())
+        .retire(leaving, cluster.isAloneWith(name(), leaving));
   }
 
   @Override
@@ -99,10 +83,6 @@ public final class CraqService implements NodeService {
     if (here.cluster().playing(name()).isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    return CraqNode.get(here.system())
-        .admin()
-        .undrain(staying)
-        .toCompletableFuture()
-        .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS);
+    return new ChainHandover(CraqNode.get(here.system()).admin()).keep(staying);
   }
 }

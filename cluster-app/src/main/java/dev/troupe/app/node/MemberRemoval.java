@@ -1,6 +1,8 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.cluster.voters.Handover;
+import dev.troupe.cluster.voters.Handovers.Progress;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
@@ -37,7 +39,7 @@ final class MemberRemoval {
   }
 
   /** See {@link Retirement#advance}. */
-  CompletionStage<Retirement.Progress> retire(String member) {
+  CompletionStage<Progress> retire(String member) {
     return cluster.get().thenCompose(now -> retirement.advance(member, now));
   }
 
@@ -90,7 +92,7 @@ final class MemberRemoval {
             + " has left the store's group, but still votes in another: let it run, and ask again");
   }
 
-  static GroupAdmin.Reply notRemoved(String member, Retirement.Progress progress) {
+  static GroupAdmin.Reply notRemoved(String member, Progress progress) {
     String why = member + " is not removed: " + progress.words();
     if (progress.has(Handover.State.REFUSED)) {
       return new GroupAdmin.Refused(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.MembersClient;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
@@ -170,7 +171,7 @@ final class MembersHttp {
             progress ->
                 progress.has(Handover.State.REFUSED)
                     ? response(MemberRemoval.notRemoved(member, progress))
-                    : json(StatusCodes.OK, progress.json()));
+                    : json(StatusCodes.OK, Retirement.json(progress)));
   }
 
   private CompletionStage<HttpResponse> keep(String member) {

@@ -48,6 +48,7 @@ final class PlayedServices implements NodeServices {
     // The store's log names the voters, and each service starts its own member.
     var own = new ClusterSettings(settings.name(), settings.data(), new TreeMap<>(), false);
     this.member = ClusterNode.start(system, own, lane(settings), node -> masters(node, settings));
+    member.expectVoters(settings.members().size());
     this.lane = openLane(settings);
     this.parts = new PartWatch(system);
     this.disks = new DiskReport(DiskBudget.of(system));

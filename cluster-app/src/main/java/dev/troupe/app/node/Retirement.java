@@ -3,16 +3,15 @@ package dev.troupe.app.node;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.ClusterView;
-import java.util.ArrayList;
+import dev.troupe.cluster.voters.Handovers;
+import dev.troupe.cluster.voters.Handovers.Progress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 
@@ -22,52 +21,6 @@ import org.apache.pekko.cluster.Cluster;
  * journals say which nodes retire.
  */
 final class Retirement {
-
-  /** Asked before the services, whatever the node plays. */
-  private static final String VOTES = "votes";
-
-  /** The answers, in the order in which they were asked; none for a name that nobody knows. */
-  record Progress(Map<String, Handover> services) {
-
-    boolean mayLeave() {
-      return services.values().stream().allMatch(it -> it.state() == Handover.State.DONE);
-    }
-
-    boolean has(Handover.State state) {
-      return services.values().stream().anyMatch(it -> it.state() == state);
-    }
-
-    /** False if the votes hold everything up. */
-    boolean hasBegun() {
-      return services.keySet().stream().anyMatch(name -> !name.equals(VOTES));
-    }
-
-    String words() {
-      return services.entrySet().stream()
-          .filter(it -> it.getValue().state() != Handover.State.DONE)
-          .map(it -> it.getKey() + ": " + it.getValue().words())
-          .collect(Collectors.joining("; "));
-    }
-
-    ObjectNode json() {
-      ObjectNode json = JsonNodeFactory.instance.objectNode();
-      json.put("mayLeave", mayLeave()).put("known", !services.isEmpty());
-      json.put("begun", hasBegun()).put("progress", words());
-      ObjectNode each = json.putObject("services");
-      services.forEach(
-          (name, handover) ->
-              each.putObject(name)
-                  .put("state", handover.state().name().toLowerCase(Locale.ROOT))
-                  .put("progress", handover.words()));
-      return json;
-    }
-
-    private Progress with(String service, Handover handover) {
-      Map<String, Handover> more = new LinkedHashMap<>(services);
-      more.put(service, handover);
-      return new Progress(more);
-    }
-  }
 
   private final NodeSettings settings;
   private final Optional<NodeContext> here;
@@ -86,60 +39,41 @@ final class Retirement {
     this.services = List.of();
   }
 
-  /**
-   * Begins the retirement, or looks how far it is. The first service that waits or refuses spares
-   * the later ones their work, and a refusal ends what the earlier ones have begun.
-   */
+  /** See {@link Handovers#advance}; no answers for a name that nobody knows. */
   CompletionStage<Progress> advance(String node, ClusterView cluster) {
     if (!isKnown(node, cluster)) {
       return CompletableFuture.completedFuture(new Progress(Map.of()));
     }
-    Handover votes = VoterHandover.of(node, playsStore(node), cluster);
-    CompletionStage<Progress> all =
-        CompletableFuture.completedFuture(new Progress(Map.of(VOTES, votes)));
-    for (NodeService service : servicesOf(node, cluster)) {
-      all = all.thenCompose(sofar -> next(sofar, service, node, cluster));
-    }
-    return all.thenCompose(
-        progress ->
-            progress.has(Handover.State.REFUSED) && progress.hasBegun()
-                ? cancel(node, cluster).thenApply(failures -> progress)
-                : CompletableFuture.completedFuture(progress));
+    return handovers(node, cluster).advance(VoterHandover.of(node, playsStore(node), cluster));
   }
 
-  private CompletionStage<Progress> next(
-      Progress sofar, NodeService service, String node, ClusterView cluster) {
-    if (sofar.has(Handover.State.WAITING) || sofar.has(Handover.State.REFUSED)) {
-      return CompletableFuture.completedFuture(sofar);
-    }
-    return service
-        .retire(here.orElseThrow(), node, cluster)
-        .exceptionally(failure -> Handover.waiting(reason(failure)))
-        .thenApply(handover -> sofar.with(service.name(), handover));
-  }
-
-  /**
-   * Lets the node take data again.
-   *
-   * @return for each service that could not be told, its name and the reason
-   */
+  /** See {@link Handovers#cancel}. */
   CompletionStage<List<String>> cancel(String node, ClusterView cluster) {
-    CompletionStage<List<String>> all = CompletableFuture.completedFuture(new ArrayList<>());
-    for (NodeService service : servicesOf(node, cluster)) {
-      all =
-          all.thenCompose(
-              failures ->
-                  service
-                      .keep(here.orElseThrow(), node)
-                      .handle(
-                          (done, failure) -> {
-                            if (failure != null) {
-                              failures.add(service.name() + ": " + reason(failure));
-                            }
-                            return failures;
-                          }));
-    }
-    return all;
+    return handovers(node, cluster).cancel();
+  }
+
+  private Handovers handovers(String node, ClusterView cluster) {
+    Map<String, NodeService> own = new LinkedHashMap<>();
+    servicesOf(node, cluster).forEach(service -> own.put(service.name(), service));
+    return new Handovers(
+        List.copyOf(own.keySet()),
+        name -> own.get(name).retire(here.orElseThrow(), node, cluster),
+        name -> own.get(name).keep(here.orElseThrow(), node));
+  }
+
+  static ObjectNode json(Progress progress) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("mayLeave", progress.mayLeave()).put("known", !progress.services().isEmpty());
+    json.put("begun", progress.hasBegun()).put("progress", progress.words());
+    ObjectNode each = json.putObject("services");
+    progress
+        .services()
+        .forEach(
+            (name, handover) ->
+                each.putObject(name)
+                    .put("state", handover.state().name().toLowerCase(Locale.ROOT))
+                    .put("progress", handover.words()));
+    return json;
   }
 
   /** The statuses have each member of the store's group, whether it answers or not. */
@@ -189,10 +123,5 @@ final class Retirement {
 
   private Map<String, ClusterDirectory.Node> seen() {
     return here.isPresent() ? here.get().cluster().nodes() : Map.of();
-  }
-
-  private static String reason(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return String.valueOf(cause.getMessage());
   }
 }

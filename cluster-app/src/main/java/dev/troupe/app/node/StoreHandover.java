@@ -2,10 +2,10 @@ package dev.troupe.app.node;
 
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.ShardsClient;
-import dev.troupe.shards.Hosting;
+import dev.troupe.cluster.voters.Handover;
+import dev.troupe.shards.GroupHandover;
 import dev.troupe.shards.ShardedStore;
 import dev.troupe.shards.StoreNode;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,13 +27,8 @@ final class StoreHandover {
   }
 
   static CompletionStage<Handover> of(ActorSystem<?> system, String leaving, ClusterView cluster) {
-    Optional<ShardedStore> own = ifSpread(system);
-    if (own.isPresent()) {
-      var admin = own.get().admin();
-      return admin
-          .retire(leaving)
-          .thenCompose(groups -> admin.hosting())
-          .thenApply(now -> of(now, leaving));
+    if (ifSpread(system).isPresent()) {
+      return new GroupHandover(StoreNode.get(system)).retire(leaving, false);
     }
     boolean spread =
         cluster.nodes().stream()
@@ -41,16 +36,5 @@ final class StoreHandover {
                 it -> it.services().path(StoreService.NAME).path(ShardsClient.SPREAD).asBoolean());
     return CompletableFuture.completedFuture(
         spread ? Handover.waiting("this node does not know where the groups are") : Handover.DONE);
-  }
-
-  private static Handover of(Hosting now, String leaving) {
-    List<String> groups = now.groupsOn(leaving);
-    String names = String.join(", ", groups);
-    if (groups.isEmpty()) {
-      return Handover.DONE;
-    }
-    return groups.stream().anyMatch(now.moving()::contains)
-        ? Handover.moving("its members of " + names + " move")
-        : Handover.waiting("too few other nodes are up to take its members of " + names);
   }
 }

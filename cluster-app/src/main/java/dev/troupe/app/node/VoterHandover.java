@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Majority;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.cluster.voters.Handover;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

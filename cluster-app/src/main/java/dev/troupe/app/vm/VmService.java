@@ -3,31 +3,26 @@ package dev.troupe.app.vm;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.node.ClusterDirectory;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.HugeMethods;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.cluster.GfsNode;
-import dev.troupe.vmft.GuestStatus;
+import dev.troupe.vmft.GuestHandover;
 import dev.troupe.vmft.Guests;
 import dev.troupe.vmft.VmNode;
 import dev.troupe.vmft.VmSettings;
 import dev.troupe.vmft.wasm.WasmLoader;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.annotation.InternalApi;
 
 /** VMware FT: copies of guests, and a gateway to all guests, on each node that has the role. */
 @InternalApi
 public final class VmService implements NodeService {
-  private static final int LIMIT_SECONDS = 3;
   private static final String HEAP_PERCENT = "troupe.vm.wasm.heap-percent";
 
   @Override
@@ -87,48 +82,7 @@ public final class VmService implements NodeService {
         Optional.ofNullable(here.cluster().nodes().get(leaving))
             .filter(ClusterDirectory.Node::reachable)
             .isPresent();
-    if (!answers && !lives) { // nothing can be moved off it
-      return CompletableFuture.completedFuture(Handover.DONE);
-    }
-    return guests
-        .list()
-        .thenCompose(all -> handover(guests, all, leaving, cluster.isAloneWith(name(), leaving)))
-        .toCompletableFuture()
-        .completeOnTimeout(
-            Handover.waiting("the arbiter does not answer"), LIMIT_SECONDS, TimeUnit.SECONDS);
-  }
-
-  /** Moves one primary at a time. A backup is replaced by itself when its node has gone. */
-  private static CompletionStage<Handover> handover(
-      Guests guests, List<GuestStatus> all, String leaving, boolean isAlone) {
-    Optional<String> node = Optional.of(leaving);
-    List<GuestStatus> primaries = new ArrayList<>();
-    for (GuestStatus guest : all) {
-      boolean isPrimary = guest.primary().equals(node);
-      if (guest.state() == GuestStatus.State.STOPPED) {
-        if (isPrimary || guest.backup().equals(node)) {
-          return refused(
-              "has a checkpoint of the stopped guest " + guest.name() + ": start or remove it",
-              leaving);
-        }
-      } else if (isPrimary && !GuestJson.hasEnded(guest)) {
-        primaries.add(guest);
-      }
-    }
-    if (primaries.isEmpty()) {
-      return CompletableFuture.completedFuture(Handover.DONE);
-    } else if (isAlone) {
-      return refused("is the only node that can run guests", leaving);
-    }
-    GuestStatus next = primaries.get(0);
-    Handover moving = Handover.moving(primaries.size() + " guests to move");
-    // A second order could arrive after the first move, and would bring the guest back.
-    return next.isReady() && !next.detail().startsWith("moving")
-        ? guests.move(next.name(), Optional.empty()).thenApply(begun -> moving)
-        : CompletableFuture.completedFuture(moving);
-  }
-
-  private static CompletionStage<Handover> refused(String why, String leaving) {
-    return CompletableFuture.completedFuture(Handover.refused(leaving + " " + why));
+    return new GuestHandover(guests, node -> answers || lives)
+        .retire(leaving, cluster.isAloneWith(name(), leaving));
   }
 }

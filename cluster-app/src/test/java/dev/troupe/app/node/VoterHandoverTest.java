@@ -7,6 +7,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
+import dev.troupe.cluster.voters.Handover;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

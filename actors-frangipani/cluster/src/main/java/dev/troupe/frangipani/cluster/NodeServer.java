@@ -3,6 +3,8 @@ package dev.troupe.frangipani.cluster;
 import com.typesafe.config.Config;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.frangipani.petal.FolderStore;
 import dev.troupe.frangipani.petal.Hints;
 import dev.troupe.frangipani.petal.PetalManager;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** A node's Petal server, and its retirement. */
-final class NodeServer {
+final class NodeServer implements DataHolder {
   private static final int FEW = 3;
   private static final String OF_ARTERY = "pekko.remote.artery.advanced.use-dispatcher";
   private static final String CALLER_RUNS = "troupe.raft.remoting-dispatcher";
@@ -39,6 +41,7 @@ final class NodeServer {
   private final Hints hints;
   private final Consumer<PetalStatus> watcher;
   private final Queue<CompletableFuture<Void>> awaitingEmpty = new ConcurrentLinkedQueue<>();
+  private volatile boolean retiring;
   private volatile PetalStatus status = PetalStatus.STARTING;
 
   NodeServer(ClusterNode node, FrangipaniNode.Setup setup, Hints hints) {
@@ -58,6 +61,7 @@ final class NodeServer {
                 this::onStatus),
             PetalServer.NAME,
             dispatcher(node.system().settings().config()));
+    node.holdsData(FrangipaniNode.ROLE, this);
     node.announce(FrangipaniNode.ROLE);
   }
 
@@ -93,7 +97,9 @@ final class NodeServer {
   private void onStatus(PetalStatus now) {
     watcher.accept(now);
     status = now;
-    if (!awaitingEmpty.isEmpty() && now.map().epoch() > 0 && partitions(now.map()) == 0) {
+    if (!awaitingEmpty.isEmpty()
+        && now.map().epoch() > 0
+        && partitions(now.map(), node.name()) == 0) {
       awaitingEmpty.forEach(it -> it.completeAsync(() -> null, node.system().executionContext()));
     }
   }
@@ -105,31 +111,61 @@ final class NodeServer {
   CompletionStage<Void> retire(Duration limit) {
     CompletableFuture<Void> empty = new CompletableFuture<>();
     awaitingEmpty.add(empty);
-    node.announce(AnnouncedRoster.RETIRING);
+    beginRetiring();
     return empty
         .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((done, late) -> awaitingEmpty.removeIf(CompletableFuture::isDone))
         .exceptionallyCompose(
-            late -> CompletableFuture.failedFuture(new TimeoutException(progress())));
+            late -> CompletableFuture.failedFuture(new TimeoutException(progress(node.name()))));
   }
 
-  private String progress() {
+  private void beginRetiring() {
+    retiring = true;
+    node.announce(AnnouncedRoster.RETIRING);
+  }
+
+  /** Another node is asked only for a dead one, whose partitions the manager moves by itself. */
+  @Override
+  public CompletionStage<Handover> retire(String leaving, boolean isAlone) {
+    if (isAlone) {
+      return CompletableFuture.completedFuture(
+          Handover.refused(leaving + " has the only Petal server"));
+    }
+    if (leaving.equals(node.name())) {
+      beginRetiring();
+    }
+    PetalMap map = status.map();
+    return CompletableFuture.completedFuture(
+        map.epoch() > 0 && partitions(map, leaving) == 0
+            ? Handover.DONE
+            : Handover.moving(progress(leaving)));
+  }
+
+  @Override
+  public CompletionStage<?> keep(String staying) {
+    return retiring && staying.equals(node.name())
+        ? CompletableFuture.failedFuture(
+            new IllegalStateException(staying + " takes partitions again only after a restart"))
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private String progress(String name) {
     PetalMap map = status.map();
     return map.epoch() == 0
         ? node.name() + " has no map of Petal"
         : "%s still has %s partitions; %s servers are up, and %s must stay"
             .formatted(
-                node.name(),
-                partitions(map),
+                name,
+                partitions(map, name),
                 map.servers().stream().filter(Server::up).count(),
                 map.leastCopies());
   }
 
-  /** Those that this node has, or is to get. */
-  private long partitions(PetalMap map) {
+  /** Those that a node has, or is to get. */
+  private static long partitions(PetalMap map, String name) {
     List<Long> own =
         map.servers().stream()
-            .filter(server -> server.address().node().equals(node.name()))
+            .filter(server -> server.address().node().equals(name))
             .map(Server::disk)
             .toList();
     return map.partitions().stream()

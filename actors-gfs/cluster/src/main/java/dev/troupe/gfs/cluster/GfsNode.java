@@ -67,6 +67,7 @@ public final class GfsNode implements Extension {
             .scheduler()
             .scheduleWithFixedDelay(Duration.ZERO, HINTS, this::hint, system.executionContext());
     node.masters().onChange(this::hint);
+    node.holdsData(ROLE, new ChunkHandover(() -> connect(node.network())));
     node.atStop(this::stop);
   }
 

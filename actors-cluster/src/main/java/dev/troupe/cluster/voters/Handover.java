@@ -1,14 +1,17 @@
-package dev.troupe.app.node;
+package dev.troupe.cluster.voters;
 
+import dev.troupe.kryo.KryoMessage;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * What a service says of a node that is to leave the cluster: whether the node may be switched off.
+ * A system's progress in doing without a node that is to leave the cluster.
  *
  * @param words the progress, or the reason, for the operator. They change when the move advances
  */
 @InternalApi
-public record Handover(State state, String words) {
+public record Handover(State state, String words) implements KryoMessage {
 
   /** The service needs the node no more. */
   public static final Handover DONE = new Handover(State.DONE, "");
@@ -22,6 +25,14 @@ public record Handover(State state, String words) {
     WAITING,
     /** It cannot let the node go, and waiting does not help. */
     REFUSED
+  }
+
+  /** Waits for an answer no longer than an operator's display should. */
+  public static CompletionStage<Handover> askedOf(String whom, CompletionStage<Handover> answer) {
+    return answer
+        .toCompletableFuture()
+        .completeOnTimeout(
+            waiting(whom + " does not answer"), DataHolder.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   public static Handover moving(String progress) {

@@ -1,0 +1,52 @@
+package dev.troupe.cluster.voters;
+
+import dev.troupe.cluster.Directory;
+import dev.troupe.cluster.voters.VoterProtocol.HandOver;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The systems of this node that keep data on members. */
+@InternalApi
+public final class DataHolders {
+  private final Map<String, DataHolder> byRole = new ConcurrentSkipListMap<>();
+  private final Supplier<Directory> directory;
+
+  public DataHolders(Supplier<Directory> directory) {
+    this.directory = directory;
+  }
+
+  public void add(String role, DataHolder holder) {
+    byRole.put(role, holder);
+  }
+
+  void answer(HandOver ask) {
+    String member = ask.member();
+    Handovers all =
+        new Handovers(
+            List.copyOf(byRole.keySet()),
+            role -> byRole.get(role).retire(member, isAlone(member, role)),
+            role -> byRole.get(role).keep(member));
+    CompletionStage<Handover> answer =
+        ask.leaves()
+            ? all.advance(Handover.DONE).thenApply(Handovers.Progress::summary)
+            : all.cancel()
+                .thenApply(
+                    failures ->
+                        failures.isEmpty()
+                            ? Handover.DONE
+                            : Handover.refused(String.join("; ", failures)));
+    answer.thenAccept(ask.replyTo()::tell);
+  }
+
+  private boolean isAlone(String member, String role) {
+    return !directory.get().awaitsAnnouncements()
+        && directory.get().playing(role).stream()
+            .map(Directory.Node::name)
+            .toList()
+            .equals(List.of(member));
+  }
+}

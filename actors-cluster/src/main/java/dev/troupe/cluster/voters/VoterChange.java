@@ -1,0 +1,77 @@
+package dev.troupe.cluster.voters;
+
+import dev.troupe.cluster.voters.VoterProtocol.GroupReport;
+import dev.troupe.cluster.voters.VoterProtocol.Report;
+import dev.troupe.cluster.voters.VoterProtocol.Stage;
+import dev.troupe.raft.Configuration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** A change of the voters, with the pure rules for when it may begin. */
+record VoterChange(Set<String> added, Set<String> removed) {
+  /**
+   * Catches a mistyped name, after which an operator would switch off a node that is still needed.
+   */
+  Handover namesMembers(Survey survey) {
+    Set<String> names = new TreeSet<>(survey.addresses().keySet());
+    survey.led().values().forEach(group -> names.addAll(group.members().members().keySet()));
+    if (names.containsAll(removed)) {
+      return Handover.DONE;
+    }
+    String why = removed + " is none of the members " + names;
+    boolean isCertain =
+        survey.silent().isEmpty()
+            && !survey.led().isEmpty()
+            && survey.led().keySet().equals(survey.groups());
+    return isCertain ? Handover.refused(why) : Handover.waiting(why);
+  }
+
+  /** Done if every group can make the change, so that it begins in all or in none. */
+  Handover mayBegin(Survey survey) {
+    if (survey.groups().isEmpty()) {
+      return Handover.waiting("no voter that runs a system answers");
+    }
+    return survey.groups().stream()
+        .map(group -> mayBegin(group, survey))
+        .filter(it -> !it.equals(Handover.DONE))
+        .findFirst()
+        .orElse(Handover.DONE);
+  }
+
+  private Handover mayBegin(String group, Survey survey) {
+    GroupReport led = survey.led().get(group);
+    if (led == null) {
+      return Handover.waiting(
+          "the group " + group + " has no leader, or one of an earlier release");
+    }
+    Set<String> there =
+        survey
+            .running(group)
+            .filter(it -> it.has(group, Stage.LOGGED) && led.members().isMember(it.name()))
+            .map(Report::name)
+            .collect(Collectors.toSet());
+    if (!there.containsAll(added)) {
+      return Handover.waiting(
+          "%s is no learner of the group %s. It must run all systems, and be a seed node or have troupe.replicated.joins = on; the members are %s"
+              .formatted(added, group, survey.addresses().keySet()));
+    }
+    Configuration after = VoterRules.edited(led.members(), addresses(survey), removed);
+    if (after.voters().isEmpty()) {
+      return Handover.refused("a group cannot be without voters");
+    }
+    // A leader would append the change all the same, and could commit nothing after it.
+    return after.isQuorum(there::contains)
+        ? Handover.DONE
+        : Handover.waiting(
+            "no majority of %s runs the group %s".formatted(after.voters().keySet(), group));
+  }
+
+  /** Those of the new voters. */
+  Map<String, String> addresses(Survey survey) {
+    Map<String, String> all = survey.addresses();
+    all.keySet().retainAll(added);
+    return all;
+  }
+}
