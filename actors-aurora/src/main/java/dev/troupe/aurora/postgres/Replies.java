@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.SqlColumn;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import java.util.Arrays;
 import java.util.List;
 
 /** Writes the server's messages, and gathers them until the client needs them. */
@@ -21,7 +19,7 @@ final class Replies {
   private long copiesIn;
 
   /** Null unless a result is being sent as the data of COPY. */
-  private CopyRows.Format copyOut;
+  private CopyOut copyOut;
 
   Replies(Channel channel) {
     this.channel = channel;
@@ -103,7 +101,7 @@ final class Replies {
 
   void row(List<Object> values, ColumnType[] types, Formats formats) {
     if (copyOut != null) {
-      copyRow(values, types);
+      copyLine(copyOut.row(values, types));
       return;
     }
     begin('D').writeShort(types.length);
@@ -119,32 +117,18 @@ final class Replies {
   }
 
   /** Sends the next result as the data of COPY. */
-  void copyOut(CopyRows.Format format) {
-    copyOut = format;
+  void copyOut(CopyOut lines) {
+    copyOut = lines;
   }
 
   private void beginCopyOut(List<SqlColumn> columns) {
     begin('H').writeByte(0).writeShort(columns.size()).writeZero(Short.BYTES * columns.size());
     end();
-    if (copyOut.header()) {
-      copyLine(columns.stream().map(SqlColumn::name).toList());
-    }
+    copyOut.begin(columns).ifPresent(this::copyLine);
   }
 
-  private void copyRow(List<Object> values, ColumnType[] types) {
-    String[] fields = new String[types.length];
-    ByteBuf field = Unpooled.buffer();
-    for (int i = 0; i < types.length; i++) {
-      if (values.get(i) != null) {
-        types[i].write(field.clear(), values.get(i), false);
-        fields[i] = field.toString(UTF_8);
-      }
-    }
-    copyLine(Arrays.asList(fields));
-  }
-
-  private void copyLine(List<String> fields) {
-    begin('d').writeCharSequence(CopyOut.line(fields, copyOut), UTF_8);
+  private void copyLine(String line) {
+    begin('d').writeCharSequence(line, UTF_8);
     end();
   }
 

@@ -190,12 +190,12 @@ final class Runner {
 
   private void beginCopy(Command command, boolean last) {
     if (command instanceof Command.CopyQuery wanted) {
-      copyOut(wanted.query(), wanted.format(), last);
+      copyOut(wanted.query(), new CopyOut(wanted.format(), false), last);
     } else if (command instanceof Command.Copy wanted) {
       Consumer<String> begin =
           wanted.inward()
               ? query -> copyIn(query, wanted)
-              : query -> copyOut(query, wanted.format(), last);
+              : query -> copyOut(query, new CopyOut(wanted.format(), true), last);
       steps.next(() -> steps.await(queryOf(wanted), begin));
       transaction.enter(wanted.inward() ? Kind.WRITE : Kind.QUERY, false);
     }
@@ -230,11 +230,11 @@ final class Runner {
         });
   }
 
-  private void copyOut(String query, CopyRows.Format format, boolean last) {
+  private void copyOut(String query, CopyOut lines, boolean last) {
     Statement statement = Statement.untyped(query);
     Portal portal = new Portal(statement, List.of(), Formats.TEXT, 0);
     prepared.add("", portal);
-    replies.copyOut(format);
+    replies.copyOut(lines);
     run(portal, Describe.ROWS, 0, last);
   }
 

@@ -17,8 +17,16 @@ final class Variables {
   private static final Pattern LOGIN = Pattern.compile("user|database|options|_pq_\\..*");
 
   private static final String TYPES = "postgres_types";
+
+  /** Pools send these at each login. They change no answer, so they only get a warning. */
+  private static final Pattern TUNING =
+      Pattern.compile(
+          "(lock|transaction|idle_.*)_timeout|jit|geqo|.*work_mem|synchronous_commit|plan_cache_mode|(enable|tcp|log)_.*");
+
   private static final String TIMEOUT = "statement_timeout";
-  private static final Pattern UTC = Pattern.compile("(?i)(Etc/)?(UTC|GMT)|LOCAL|[+-]?0+(:00)?");
+  private static final Pattern UTC =
+      Pattern.compile(
+          "(?i)Z|LOCAL|(Etc/)?(UTC|GMT)([+-]?0+)?|(INTERVAL)?[+-]?0+(:00)?(HOURTOMINUTE)?");
   private static final int MAX_LENGTH = 256;
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,9}) ?(ms|s|min|)");
 
@@ -79,7 +87,9 @@ final class Variables {
   void start(Map<String, String> wanted) {
     wanted.forEach(
         (name, value) -> {
-          if (!LOGIN.matcher(name).matches()) {
+          if (TUNING.matcher(name).matches()) {
+            replies.warning("01000", "parameter \"" + name + "\" has no effect here");
+          } else if (!LOGIN.matcher(name).matches()) {
             values.put(name, checked(known(name), value));
           }
         });

@@ -213,6 +213,24 @@ class SchemaAndCopyTest {
   }
 
   @Test
+  void aLongCopyTakesMixedValuesButNoBlobThatWouldReturnAsText() throws Exception {
+    String script =
+        """
+        BEGIN;
+        CREATE TABLE long (a INTEGER, b TEXT);
+        INSERT INTO long SELECT i, hex(zeroblob(5000)) FROM mixed UNION ALL SELECT 'x', '';
+        \\copy long to all
+        UPDATE long SET a = x'ff' WHERE rowid = 2;
+        \\copy long to all
+        ROLLBACK;
+        SELECT count(*) FROM mixed;
+        """;
+
+    assertThat(psql(ours, script))
+        .containsSubsequence("COPY 301\n", "\"a\" holds a blob", "ROLLBACK\ncount(*)\n300\n");
+  }
+
+  @Test
   void whatOnlySqliteHasIsShownToo() throws Exception {
     String script =
         """

@@ -89,7 +89,7 @@ class SettingsTest {
       assertState("22023", () -> sql.execute("SET search_path = tenant"));
       assertState("22023", () -> sql.execute("SET extra_float_digits = -3"));
       assertState("22023", () -> sql.execute("SET TIME ZONE 'Asia/Tokyo'"));
-      sql.execute("SET TIME ZONE 'UTC'");
+      sql.execute("SET TIME ZONE 'UTC'; SET TIME ZONE INTERVAL '+00:00' HOUR TO MINUTE");
       sql.execute("SET search_path = \"$user\", public; SET client_min_messages = error; COMMIT");
 
       assertThat((Throwable) sql.getWarnings()).isNull();
@@ -100,7 +100,9 @@ class SettingsTest {
   void soDoTheSettingsOfALogin() throws SQLException {
     assertState("42704", () -> connect(port, "db?options=-c%20role=reader"));
     assertState("22023", () -> connect(port, "db?currentSchema=tenant"));
-    try (Connection db = connect(port, "db?options=--default-transaction-read-only=on")) {
+    try (Connection db =
+        connect(port, "db?options=--default-transaction-read-only=on%20-c%20jit=off")) {
+      assertThat((Throwable) db.getWarnings()).hasMessageContaining("\"jit\" has no effect");
       assertState("25006", () -> db.createStatement().execute("DELETE FROM child"));
     }
   }
