@@ -22,6 +22,7 @@ final class VolumeRoom {
   private final QuorumRoom quorum;
   private final Executor blocking;
   private volatile RocksStore store;
+  private long erasedAtLastCount;
   private CompletableFuture<Void> compaction = CompletableFuture.completedFuture(null);
 
   VolumeRoom(ClusterNode node, String role, VolumeSettings settings) {
@@ -61,7 +62,11 @@ final class VolumeRoom {
   /** RocksDB drops old rows only in the course of further writes, which may never come. */
   private void reclaim() {
     long worthwhile = account.isShort() ? 0 : Math.max(account.usedBytes() / 4, 16 << 20);
-    if (store != null && store.erasedBytes() > worthwhile && compaction.isDone()) {
+    long erased = store == null ? 0 : store.erasedBytes();
+    // A large commit erases pages for a while, and each compaction rewrites the whole store.
+    boolean isDue = erased == erasedAtLastCount || account.isShort();
+    erasedAtLastCount = erased;
+    if (isDue && erased > worthwhile && compaction.isDone()) {
       compaction = CompletableFuture.runAsync(this::compact, blocking);
     }
   }

@@ -119,7 +119,7 @@ final class ShadowCommits {
               if (plan.isDone()) {
                 world.count(
                     "large commits that " + (plan.switched().isPresent() ? "ended" : "gave up"));
-                return step.durable();
+                return step.durable().thenRun(() -> world.invariants.onReadPoint(step.lsn()));
               }
               return random.nextInt(3) > 0
                   ? proceed(volume, plan, mayAbandon)
