@@ -80,7 +80,7 @@ public final class VolumeFile implements DatabaseFile {
   }
 
   /** Whether what was written may be too much for one mini-transaction. */
-  boolean isLarge() {
+  public boolean isLarge() {
     if (!isDirty()) {
       return false;
     }

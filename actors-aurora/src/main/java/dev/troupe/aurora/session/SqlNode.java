@@ -25,6 +25,9 @@ import org.apache.pekko.annotation.InternalApi;
 /** The sessions and engines of one node. */
 @InternalApi
 public final class SqlNode {
+  /** The role in the directory of a node that can read what a large transaction has written. */
+  public static final String SHADOW_PAGES = "aurora-shadow-pages";
+
   private final Database database;
   private final SqlClient client;
 
@@ -35,13 +38,15 @@ public final class SqlNode {
       Path scratch,
       Network network,
       Address self,
+      Supplier<List<String>> olderNodes,
       Supplier<List<Address>> reachable) {
     SecureRandom random = new SecureRandom();
     NodeClock clock = NodeClock.system();
     ScratchDisk disk = new ScratchDisk(DiskBudget.of(system), scratch);
     Spools spools = new Spools(disk, KryoCodec.of(system), clock, random);
     database =
-        new Database(volume, SqlSettings.of(system.settings().config()), clock, disk, spools);
+        new Database(
+            volume, SqlSettings.of(system.settings().config()), clock, disk, spools, olderNodes);
     Peers peers = new Peers(network, self, KryoCodec.of(system), new ConcurrentHashMap<>());
     Router router = new Router(database, peers, reachable, random);
     router.start(
@@ -55,17 +60,26 @@ public final class SqlNode {
   /** Starts them on a member of a cluster, above its part of the volume. */
   public static SqlNode start(ActorSystem<?> system, Volume volume) {
     ClusterNode node = ClusterNode.get(system);
+    node.announce(SHADOW_PAGES);
     return new SqlNode(
         system,
         volume,
         node.folder(ScratchDisk.NAME),
         node.network(),
         node.address(SqlHost.NAME),
+        () -> olderNodes(node),
         () ->
             node.directory().playing(VolumeNode.ROLE).stream()
                 .filter(Directory.Node::reachable)
                 .map(other -> other.address(SqlHost.NAME))
                 .toList());
+  }
+
+  private static List<String> olderNodes(ClusterNode node) {
+    return node.directory().playing(VolumeNode.ROLE).stream()
+        .filter(other -> !other.roles().contains(SHADOW_PAGES))
+        .map(Directory.Node::name)
+        .toList();
   }
 
   /** The database, from this node. */

@@ -17,12 +17,14 @@ import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +53,7 @@ class LargeTransactionsTest {
 
   @BeforeEach
   void fill() {
+    aurora.olderNodes = List.of();
     aurora.volume.beforeAppend = () -> {};
     aurora.volume.noRoom = Optional.empty();
     run(sql, "DROP TABLE IF EXISTS t; VACUUM; CREATE TABLE t(n, text, more)");
@@ -111,6 +114,14 @@ class LargeTransactionsTest {
   }
 
   @Test
+  void anOlderNodeAllowsOnlySmallTransactions() {
+    aurora.olderNodes = List.of("n3");
+    fails(sql.execute("UPDATE t SET n = 1"), Reason.TOO_LARGE, "upgrade n3");
+    run(sql, "UPDATE t SET n = 2 WHERE rowid = 1");
+    assertWholeWith(2);
+  }
+
+  @Test
   void segmentsThatFillUpGetTheirRoomBack() {
     beforeStep(new AtomicInteger(3), () -> aurora.volume.noRoom = Optional.of("the cap"));
     fails(sql.execute("UPDATE t SET n = 1"), Reason.SQL, "disk is full: the cap");
@@ -130,6 +141,7 @@ class LargeTransactionsTest {
   }
 
   @Test
+  @Tag("slow")
   void sortsSpillWithinTheBudget() {
     String sorted =
         "SELECT sum(octet_length(b) / 100000) FROM (SELECT i || zeroblob(100000) AS b FROM c GROUP BY 1)";

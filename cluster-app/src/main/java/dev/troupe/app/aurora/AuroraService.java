@@ -3,17 +3,20 @@ package dev.troupe.app.aurora;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.HranaPort;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.postgres.PostgresPort;
+import dev.troupe.aurora.session.SqlNode;
 import dev.troupe.aurora.session.SqlSettings;
 import dev.troupe.aurora.volume.VolumeHandover;
 import dev.troupe.aurora.volume.VolumeSettings;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.cluster.GfsNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +48,11 @@ public final class AuroraService implements NodeService {
     VolumeSettings.of(config);
     SqlSettings.of(config);
     PortSettings.of(config);
+  }
+
+  @Override
+  public List<String> announcements(Config config, NodeSettings node) {
+    return List.of(SqlNode.SHADOW_PAGES);
   }
 
   @Override

@@ -49,7 +49,7 @@ class AuroraServiceTest {
       """
       troupe.aurora.volume { groups = 2, kept-free = 16 MiB, writer-timeout = 10s, call-timeout = 60s }
       troupe.aurora.sql { unavailable-after = 60s, replica-reads-after = 60s, silent-after = 10s }
-      troupe.aurora.sql.max-result-bytes = 2 MiB
+      troupe.aurora { sql.max-result-bytes = 2 MiB, volume.max-transaction-bytes = 2 MiB }
       pekko.http.server.linger-timeout = 1ms
       """;
 
@@ -79,6 +79,7 @@ class AuroraServiceTest {
             .formatted(password));
     statements();
     largeResult();
+    largeTransaction();
     assertThat(troupe.run(FAILED, "sql", "accept-loss", "--lost", "n1"))
         .contains("no loss to accept");
     files();
@@ -115,6 +116,13 @@ class AuroraServiceTest {
     URI uri = URI.create("http://127.0.0.1:" + nodes.places().get(0).http() + path);
     return HttpClient.newHttpClient()
         .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  private void largeTransaction() {
+    troupe.run(
+        OK, "sql", "CREATE TABLE wide AS SELECT zeroblob(900000) FROM (VALUES (1), (2), (3))");
+    assertThat(troupe.run(OK, "sql", "PRAGMA integrity_check; DROP TABLE wide; VACUUM"))
+        .contains("\nok\n");
   }
 
   private void largeResult() {
