@@ -160,7 +160,7 @@ class CheckpointCasesTest {
     world.call("n3", it -> it.start(GUEST));
     pass(1);
     assertThat(world.status().state()).isEqualTo(State.FAILED);
-    world.call("n3", it -> it.start(GUEST));
+    world.call("n3", it -> it.startFromCheckpoint(GUEST));
     assertThat(count()).isEqualTo(2);
   }
 
