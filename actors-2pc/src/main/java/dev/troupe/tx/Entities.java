@@ -61,10 +61,15 @@ public final class Entities<S, C> {
     if (state != null && change == null) {
       return state;
     }
-    S before = state == null ? initial.apply(entityId) : state.open(serialization);
+    // A copy of the first state too: it may be a shared object, and the rule may change it.
+    S before = (state == null ? write(initial.apply(entityId)) : state).open(serialization);
     S next = change == null ? before : rule.apply(before, change.open(serialization));
-    Payload written = Payload.of(serialization, Objects.requireNonNull(next, "a state is null"));
+    Payload written = write(next);
     written.open(serialization); // a state that cannot be read again would end the entity for good
     return written;
+  }
+
+  private Payload write(S state) {
+    return Payload.of(serialization, Objects.requireNonNull(state, "a state is null"));
   }
 }
