@@ -29,6 +29,12 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-remote_${scala.binary.version}</artifactId>
     </dependency>
+    <!-- For its failure detector, where the application has a cluster. -->
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster_${scala.binary.version}</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>

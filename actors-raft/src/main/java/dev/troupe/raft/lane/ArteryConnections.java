@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -13,21 +14,19 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.remote.RemoteActorRefProvider;
 import org.apache.pekko.remote.artery.Association;
+import org.apache.pekko.remote.artery.AssociationState;
 import org.apache.pekko.remote.artery.tcp.ArteryTcpTransport;
 import org.apache.pekko.stream.SharedKillSwitch;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * The TCP connections of Pekko's remoting from this node to others. Artery ends them by itself when
  * they were idle for minutes, and lets nobody else do so; this does what Artery does then, and the
  * next message opens a new one. Of what is under way system messages are sent again, others are
- * lost.
+ * lost. Of the control stream only the socket ends: Artery quarantines the peer if the stream does.
  */
 final class ArteryConnections implements RemotingWatch.Connections {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ArteryConnections.class);
   private static final Association.StopSignal IDLE =
       Association.OutboundStreamStopIdleSignal$.MODULE$;
 
@@ -36,6 +35,7 @@ final class ArteryConnections implements RemotingWatch.Connections {
 
   private final ActorRefResolver resolver;
   private final ArteryTcpTransport transport;
+  private final Function<Address, Reachability> detector;
 
   // Artery keeps these to itself.
   private final Field streams;
@@ -45,30 +45,47 @@ final class ArteryConnections implements RemotingWatch.Connections {
       throws ReflectiveOperationException {
     this.resolver = ActorRefResolver.get(system);
     this.transport = transport;
+    this.detector = Reachability.in(system);
     this.streams = Association.class.getDeclaredField("streamMatValues");
     this.setStopReason =
         Association.class.getDeclaredMethod(
             "setStopReason", int.class, Association.StopSignal.class);
     streams.setAccessible(true);
     setStopReason.setAccessible(true);
+    checkMethods();
+  }
+
+  /** A missing method would else show only during an outage, as an error that ends the JVM. */
+  private static void checkMethods() throws ReflectiveOperationException {
+    check(ArteryTcpTransport.class, "association", Association.class, Address.class);
+    check(Association.class, "associationState", AssociationState.class);
+    check(Association.class, "isStreamActive", boolean.class, int.class);
+    check(Association.class, "setControlIdleKillSwitch", void.class, SharedKillSwitch.class);
+    check(Association.class, "ControlQueueIndex", int.class);
+    check(AssociationState.class, "isQuarantined", boolean.class);
+    check(AssociationState.class, "controlIdleKillSwitch", SharedKillSwitch.class);
+    check(Association.OutboundStreamMatValues.class, "stopping", Association.StopSignal.class);
+    check(Association.OutboundStreamMatValues.class, "streamKillSwitch", SharedKillSwitch.class);
+  }
+
+  private static void check(Class<?> owner, String name, Class<?> result, Class<?>... parameters)
+      throws NoSuchMethodException {
+    if (owner.getMethod(name, parameters).getReturnType() != result) {
+      throw new NoSuchMethodException(owner.getName() + "." + name + " returns no " + result);
+    }
   }
 
   /** Empty if the system speaks to no others, or not over TCP. */
-  static Optional<ArteryConnections> of(ActorSystem<?> system) {
+  static Optional<ArteryConnections> of(ActorSystem<?> system) throws ReflectiveOperationException {
     return system.classicSystem().provider() instanceof RemoteActorRefProvider remoting
             && remoting.transport() instanceof ArteryTcpTransport tcp
-        ? ofVersion(system, tcp)
+        ? Optional.of(new ArteryConnections(system, tcp))
         : Optional.empty();
   }
 
-  private static Optional<ArteryConnections> ofVersion(
-      ActorSystem<?> system, ArteryTcpTransport transport) {
-    try {
-      return Optional.of(new ArteryConnections(system, transport));
-    } catch (ReflectiveOperationException otherVersion) {
-      LOG.warn("dead connections of this version of Pekko are left to TCP", otherVersion);
-      return Optional.empty();
-    }
+  @Override
+  public Reachability reachability(Address peer) {
+    return detector.apply(peer);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.troupe.raft.lane;
 
 import dev.troupe.raft.RaftSettings;
+import java.lang.reflect.InaccessibleObjectException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,13 +22,16 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.slf4j.LoggerFactory;
 
 /**
- * Finds dead connections of Pekko's remoting by missing answers, and replaces them. While packets
+ * Replaces dead connections of Pekko's remoting to the nodes of this node's groups. While packets
  * are lost TCP repeats them ever more seldom: after 40 seconds without a network it may take
- * another 25 until it notices that there is one, while a new connection would be up at once. So the
- * nodes of this node's groups are asked whether they are there, by a message that every ActorSystem
- * answers. One that is silent is asked several times within {@code troupe.raft.lane.dead-after}.
+ * another 25 until it notices that there is one, while a new connection would be up at once.
+ *
+ * <p>The connections are the application's too. So they end only if Pekko Cluster finds the peer
+ * unreachable, and it answers no probe either. A peer that the cluster does not monitor gets the
+ * pause that Pekko's remote death watch accepts.
  */
 public final class RemotingWatch implements Extension {
 
@@ -42,23 +46,33 @@ public final class RemotingWatch implements Extension {
   }
 
   private static final String NAME = "raft-remoting-watch";
-  private static final int QUESTIONS = 8; // within dead-after; a power of two
-
-  /** Ticks between the questions to a node that answers; each costs both sides a wake-up. */
-  private static final int WHILE_ANSWERING = 4;
+  private static final String PAUSE =
+      "pekko.remote.watch-failure-detector.acceptable-heartbeat-pause";
 
   private final Optional<ActorRef<Object>> watcher;
 
   private RemotingWatch(ActorSystem<?> system) {
     Duration deadAfter = RaftSettings.of(system.settings().config()).lane().deadAfter();
+    Duration tick = deadAfter.dividedBy(Silence.DEAD_AFTER);
+    Duration pause = system.settings().config().getDuration(PAUSE);
     watcher =
-        ArteryConnections.of(system)
+        connectionsOf(system)
             .map(
                 connections ->
                     system.systemActorOf(
-                        Watcher.create(connections, deadAfter.dividedBy(QUESTIONS)),
+                        Watcher.create(connections, tick, pause),
                         NAME,
                         DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher")));
+  }
+
+  private static Optional<ArteryConnections> connectionsOf(ActorSystem<?> system) {
+    try {
+      return ArteryConnections.of(system);
+    } catch (ReflectiveOperationException | LinkageError | InaccessibleObjectException e) {
+      LoggerFactory.getLogger(RemotingWatch.class)
+          .warn("Dead connections are left to TCP, as this Pekko has other internals", e);
+      return Optional.empty();
+    }
   }
 
   /** The one of this system. Does nothing if that speaks to no others, or not over TCP. */
@@ -83,6 +97,8 @@ public final class RemotingWatch implements Extension {
     /** This node speaks to that one no more, until it has started anew. */
     boolean isOver(Address peer);
 
+    Reachability reachability(Address peer);
+
     /** Asks whether it is there; it answers with its address as {@link ActorIdentity}. */
     void ask(Address peer, ActorRef<Object> replyTo);
 
@@ -101,25 +117,23 @@ public final class RemotingWatch implements Extension {
 
     private final Connections connections;
     private final Map<String, Set<Address>> groups = new HashMap<>();
-    private Set<Address> peers = Set.of();
-    private long ticks;
+    private final Map<Address, Silence> peers = new HashMap<>();
+    private final long pauseTicks;
 
-    /** Questions since the last answer of those that have ever given one. */
-    private final Map<Address, Integer> unanswered = new HashMap<>();
-
-    private Watcher(ActorContext<Object> context, Connections connections) {
+    private Watcher(ActorContext<Object> context, Connections connections, long pauseTicks) {
       super(context);
       context.setLoggerName(RemotingWatch.class);
       this.connections = connections;
+      this.pauseTicks = pauseTicks;
     }
 
-    static Behavior<Object> create(Connections connections, Duration interval) {
+    static Behavior<Object> create(Connections connections, Duration interval, Duration pause) {
       return Behaviors.setup(
           context ->
               Behaviors.withTimers(
                   timers -> {
                     timers.startTimerWithFixedDelay(Tick.INSTANCE, interval);
-                    return new Watcher(context, connections);
+                    return new Watcher(context, connections, pause.dividedBy(interval));
                   }));
     }
 
@@ -134,44 +148,45 @@ public final class RemotingWatch implements Extension {
 
     private Behavior<Object> onWatch(Watch message) {
       groups.put(message.group(), message.peers());
-      peers = groups.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
-      unanswered.keySet().retainAll(peers);
+      Set<Address> all = groups.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+      peers.keySet().retainAll(all);
+      all.forEach(peer -> peers.putIfAbsent(peer, new Silence(pauseTicks)));
       return this;
     }
 
     private Behavior<Object> onTick() {
-      boolean all = ticks++ % WHILE_ANSWERING == 0;
-      for (Address peer : peers) {
-        boolean answers = unanswered.getOrDefault(peer, 1) == 0;
-        if ((all || !answers) && !connections.isOver(peer)) {
-          ask(peer);
-        }
-      }
+      peers.forEach(this::check);
       return this;
     }
 
-    private void ask(Address peer) {
-      int questions = unanswered.getOrDefault(peer, 0);
-      if (questions == QUESTIONS) {
-        getContext().getLog().info("{} does not answer: it is connected anew", peer);
+    private void check(Address peer, Silence silence) {
+      if (connections.isOver(peer)) {
+        return;
       }
-      if (isDead(questions)) {
+      Reachability verdict = connections.reachability(peer);
+      silence.tick(verdict);
+      if (silence.shouldReconnect()) {
+        String why =
+            verdict == Reachability.UNREACHABLE
+                ? "Pekko Cluster finds it unreachable"
+                : "it is silent for longer than " + PAUSE;
+        getContext().getLog().warn("Replacing Artery's connections to {}: {}", peer, why);
         connections.end(peer);
+        silence.reconnected();
       }
-      unanswered.computeIfPresent(peer, (known, asked) -> asked + 1);
-      connections.ask(peer, getContext().getSelf());
-    }
-
-    /** Each new connection is given twice as long: on a busy machine it takes its time. */
-    private static boolean isDead(int questions) {
-      return questions >= QUESTIONS && Integer.bitCount(questions) == 1;
+      if (silence.shouldProbe()) {
+        connections.ask(peer, getContext().getSelf());
+      }
     }
 
     private Behavior<Object> onAnswer(ActorIdentity answer) {
       Address peer = (Address) answer.correlationId();
-      Integer questions = peers.contains(peer) ? unanswered.put(peer, 0) : null;
-      if (questions != null && questions > QUESTIONS) {
-        getContext().getLog().info("{} answers again", peer);
+      Silence silence = peers.get(peer);
+      if (silence != null) {
+        if (silence.wasReconnected()) {
+          getContext().getLog().info("{} answers again", peer);
+        }
+        silence.answered();
       }
       return this;
     }

@@ -154,7 +154,8 @@ public class CallerRunsTest {
 
   /** Artery then builds its streams anew, and waits for that, on the sender's thread. */
   @Test
-  void aMemberReachesItsPeerAgainAfterTheConnectionsWereEnded() {
+  void aMemberReachesItsPeerAgainAfterTheConnectionsWereEnded()
+      throws ReflectiveOperationException {
     ActorTestKit a = node();
     ActorTestKit b = node();
     ArteryConnections connections = ArteryConnections.of(a.system()).orElseThrow();

@@ -21,6 +21,12 @@ class RemotingWatchTest {
   private static final class Recorded implements RemotingWatch.Connections {
     private final List<String> calls = new ArrayList<>();
     private boolean over;
+    private Reachability verdict = Reachability.UNREACHABLE;
+
+    @Override
+    public Reachability reachability(Address peer) {
+      return verdict;
+    }
 
     @Override
     public boolean isOver(Address peer) {
@@ -41,7 +47,8 @@ class RemotingWatchTest {
   private final Recorded connections = new Recorded();
   private final BehaviorTestKit<Object> watcher =
       BehaviorTestKit.create(
-          RemotingWatch.Watcher.create(connections, Duration.ofSeconds(1)), "watcher");
+          RemotingWatch.Watcher.create(connections, Duration.ofSeconds(1), Duration.ofSeconds(40)),
+          "watcher");
 
   private void watch(Address... peers) {
     watcher.run(new RemotingWatch.Watch("kv", Set.of(peers)));
@@ -64,7 +71,7 @@ class RemotingWatchTest {
     turns(1);
     answer();
     turns(3 + 8);
-    assertThat(connections.calls).hasSize(8).containsOnly("ask 7");
+    assertThat(connections.calls).hasSize(2).containsOnly("ask 7");
     turns(1);
     assertThat(connections.calls).containsExactly("end 7", "ask 7");
     answer();
@@ -78,7 +85,7 @@ class RemotingWatchTest {
     for (int tick = 0; tick < 12; tick++) {
       turns(1);
       assertThat(connections.calls).hasSize(tick % 4 == 0 ? 1 : 0);
-      answer();
+      connections.calls.forEach(probe -> answer());
     }
   }
 
@@ -86,10 +93,50 @@ class RemotingWatchTest {
   void aNewConnectionIsGivenTwiceAsLong() {
     watch(PEER);
     answer();
-    turns(33);
-    assertThat(connections.calls.stream().filter("end 7"::equals)).hasSize(3);
-    assertThat(connections.calls.subList(8, 10)).containsExactly("end 7", "ask 7");
-    assertThat(connections.calls.subList(17, 19)).containsExactly("end 7", "ask 7");
+    assertThat(ticksThatEnd(40)).containsExactly(8, 16, 32);
+  }
+
+  /** Counted from the first probe after an answer. */
+  private List<Integer> ticksThatEnd(int count) {
+    turns(3);
+    List<Integer> ticks = new ArrayList<>();
+    for (int tick = 0; tick < count; tick++) {
+      turns(1);
+      if (connections.calls.contains("end 7")) {
+        ticks.add(tick);
+      }
+    }
+    return ticks;
+  }
+
+  @Test
+  void aSilentMemberKeepsItsConnectionsUntilTheClusterFindsItUnreachable() {
+    connections.verdict = Reachability.REACHABLE;
+    watch(PEER);
+    answer();
+    assertThat(ticksThatEnd(1000)).isEmpty();
+    connections.verdict = Reachability.UNREACHABLE;
+    turns(1);
+    assertThat(connections.calls).contains("end 7");
+    assertThat(watcher.getAllLogEntries())
+        .singleElement()
+        .matches(entry -> entry.message().endsWith(PEER + ": Pekko Cluster finds it unreachable"));
+  }
+
+  @Test
+  void anUnmonitoredPeerGetsThePauseOfPekkosDeathWatch() {
+    connections.verdict = Reachability.UNMONITORED;
+    watch(PEER);
+    answer();
+    assertThat(ticksThatEnd(100)).containsExactly(40, 80);
+  }
+
+  @Test
+  void probesOfAnAbsentPeerBecomeRare() {
+    watch(PEER);
+    answer();
+    turns(20_000);
+    assertThat(connections.calls).hasSizeBetween(150, 250);
   }
 
   /** Its connection is not dead; it may not have been started yet. */
@@ -97,7 +144,7 @@ class RemotingWatchTest {
   void whoHasNeverAnsweredIsLeftAlone() {
     watch(PEER);
     turns(100);
-    assertThat(connections.calls).hasSize(100).containsOnly("ask 7");
+    assertThat(connections.calls).hasSize(25).containsOnly("ask 7");
   }
 
   @Test

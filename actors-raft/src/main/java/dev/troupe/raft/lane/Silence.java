@@ -1,0 +1,69 @@
+package dev.troupe.raft.lane;
+
+/** Counts a peer's silence in ticks, and decides when to probe it and when to reconnect. */
+final class Silence {
+  /** Ticks in {@code troupe.raft.lane.dead-after}. */
+  static final int DEAD_AFTER = 8;
+
+  /** Each probe costs both sides a wake-up. */
+  private static final int PROBE_EVERY = 4;
+
+  /**
+   * Probes of an absent peer wait in Artery's control queue, whose overflow quarantines it. So
+   * after this many ticks there is only one in as many, fewer than its attempts to connect take
+   * away.
+   */
+  private static final int SELDOM = 128;
+
+  private final long unmonitoredLimit;
+  private boolean hasAnswered;
+
+  /** Since the first unanswered probe; negative while the next probe is not due. */
+  private long ticks = -1;
+
+  private long reconnectAt = DEAD_AFTER;
+  private Reachability verdict = Reachability.UNMONITORED;
+
+  Silence(long unmonitoredLimit) {
+    this.unmonitoredLimit = unmonitoredLimit;
+  }
+
+  void answered() {
+    hasAnswered = true;
+    ticks = -PROBE_EVERY;
+    reconnectAt = DEAD_AFTER;
+  }
+
+  void tick(Reachability now) {
+    ticks++;
+    verdict = now;
+  }
+
+  boolean shouldProbe() {
+    boolean beforeReconnect = ticks < reconnectAt && reconnectAt - ticks <= DEAD_AFTER;
+    boolean often = ticks < SELDOM || beforeReconnect || verdict == Reachability.REACHABLE;
+    return ticks % (often ? PROBE_EVERY : SELDOM) == 0;
+  }
+
+  /**
+   * The verdict alone is too little: a restarted node answers while its old member is unreachable.
+   */
+  boolean shouldReconnect() {
+    return hasAnswered
+        && ticks >= reconnectAt
+        && switch (verdict) {
+          case REACHABLE -> false;
+          case UNREACHABLE -> true;
+          case UNMONITORED -> ticks >= unmonitoredLimit;
+        };
+  }
+
+  /** Each new connection is given twice as long: on a busy machine it takes its time. */
+  void reconnected() {
+    reconnectAt = 2 * ticks;
+  }
+
+  boolean wasReconnected() {
+    return reconnectAt > DEAD_AFTER;
+  }
+}
