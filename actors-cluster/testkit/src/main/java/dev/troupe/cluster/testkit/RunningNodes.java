@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +66,7 @@ final class RunningNodes {
     Config kit = application.getConfig("troupe.testkit.cluster");
     limit = kit.getDuration("limit");
     boolean many = names.size() > MOST_RELAYED;
-    relayed = !many && hasSecondLoopbackAddress();
+    relayed = !many;
     folder = temporaryFolder();
     RealCluster.Builder builder =
         RealCluster.of(folder, names.toArray(String[]::new))
@@ -93,14 +92,6 @@ final class RunningNodes {
     return configs.of(name);
   }
 
-  private static boolean hasSecondLoopbackAddress() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getAllByName("127.0.0.2")[0])) {
-      return socket.isBound();
-    } catch (IOException none) {
-      return false;
-    }
-  }
-
   private static Path temporaryFolder() {
     try {
       return Files.createTempDirectory("troupe-cluster-");
@@ -116,8 +107,7 @@ final class RunningNodes {
   RealCluster relayed() {
     if (!relayed) {
       throw new IllegalStateException(
-          "slow and lossy links need at most %s nodes, and the loopback addresses from 127.0.0.2 on"
-              .formatted(MOST_RELAYED));
+          "slow and lossy links need at most %s nodes".formatted(MOST_RELAYED));
     }
     return cluster;
   }
@@ -128,7 +118,11 @@ final class RunningNodes {
   }
 
   private void start(String name) {
-    cluster.start(name);
+    if (cuts.isEmpty()) {
+      cluster.startThroughOneMember(name);
+    } else {
+      cluster.start(name);
+    }
     applyCuts(name);
     systems.forEach(system -> system.accept(cluster.node(name).system()));
   }

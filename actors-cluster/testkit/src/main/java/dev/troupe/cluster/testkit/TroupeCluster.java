@@ -170,8 +170,7 @@ public final class TroupeCluster
   /**
    * Holds back each message from one node to the other for a time drawn between the two.
    *
-   * @throws IllegalStateException with more than seven nodes, or without the addresses 127.0.0.2
-   *     and following, which Linux has
+   * @throws IllegalStateException with more than seven nodes
    */
   public void delay(String from, String to, Duration min, Duration max) {
     nodes().relayed().delay(from, to, min, max);

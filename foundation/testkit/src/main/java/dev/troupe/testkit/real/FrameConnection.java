@@ -9,10 +9,12 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -23,6 +25,9 @@ import java.util.random.RandomGenerator;
 final class FrameConnection {
   private static final int HEADER = 5;
   private static final int MAX_FRAME = 64 * 1024 * 1024;
+
+  /** The place of the sender's UID: behind the length, the version, and three bytes of options. */
+  private static final int UID_OFFSET = 8;
 
   /** As many frames may wait; then the sender's socket fills, as it does on a slow line. */
   private static final int MAX_WAITING = 4_096;
@@ -38,16 +43,23 @@ final class FrameConnection {
 
   private final Socket from;
   private final Socket to;
-  private final LinkFaults faults;
+  private final LongFunction<Optional<LinkFaults>> links;
   private final Consumer<FrameConnection> onClose;
   private final BlockingQueue<Frame> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
   private final RandomGenerator random = new SplittableRandom();
   private volatile Thread writer;
 
-  FrameConnection(Socket from, Socket to, LinkFaults faults, Consumer<FrameConnection> onClose) {
+  /** Faultless until a frame names a known sender. */
+  private volatile LinkFaults faults = new LinkFaults();
+
+  FrameConnection(
+      Socket from,
+      Socket to,
+      LongFunction<Optional<LinkFaults>> links,
+      Consumer<FrameConnection> onClose) {
     this.from = from;
     this.to = to;
-    this.faults = faults;
+    this.links = links;
     this.onClose = onClose;
   }
 
@@ -75,7 +87,10 @@ final class FrameConnection {
     in.readFully(header);
     waiting.put(Frame.now(header));
     while (true) {
-      Frame next = new Frame(frame(in), faults.draw(random));
+      byte[] bytes = frame(in);
+      long sender = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(UID_OFFSET);
+      faults = links.apply(sender).orElse(faults);
+      Frame next = new Frame(bytes, faults.draw(random));
       if (!next.fate.dropped()) {
         waiting.put(next);
       }
@@ -86,7 +101,7 @@ final class FrameConnection {
     byte[] length = new byte[Integer.BYTES];
     in.readFully(length);
     int size = ByteBuffer.wrap(length).order(ByteOrder.LITTLE_ENDIAN).getInt();
-    if (size < 0 || size > MAX_FRAME) {
+    if (size < UID_OFFSET + Long.BYTES || size > MAX_FRAME) {
       throw new IOException("no frame of Artery has " + size + " bytes");
     }
     byte[] whole = Arrays.copyOf(length, Integer.BYTES + size);

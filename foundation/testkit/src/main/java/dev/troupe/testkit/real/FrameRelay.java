@@ -9,26 +9,25 @@ import java.net.Socket;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
  * Stands where others connect to a node, for as long as the cluster is open, and passes on what
- * they send to the port where the node listens. Who connects is told by the address that it comes
- * from, so each link has faults of its own.
+ * they send to the port where the node listens. Each link has faults of its own.
  */
 final class FrameRelay implements AutoCloseable {
   private final ServerSocket server;
   private final InetSocketAddress target;
-  private final Function<InetAddress, Optional<LinkFaults>> links;
+  private final LongFunction<Optional<LinkFaults>> links;
   private final Set<FrameConnection> open = ConcurrentHashMap.newKeySet();
 
   /**
    * @param port where others connect
    * @param targetPort where the node listens
-   * @param links the faults of the link from an address; empty for one that is no node's
+   * @param links the faults of the link from a UID; empty for one that is no node's
    * @throws UncheckedIOException if the port is taken
    */
-  FrameRelay(int port, int targetPort, Function<InetAddress, Optional<LinkFaults>> links) {
+  FrameRelay(int port, int targetPort, LongFunction<Optional<LinkFaults>> links) {
     try {
       InetAddress here = InetAddress.getByName("127.0.0.1");
       this.server = new ServerSocket(port, 50, here);
@@ -58,8 +57,7 @@ final class FrameRelay implements AutoCloseable {
       FrameConnection.reset(from);
       throw down;
     }
-    LinkFaults faults = links.apply(from.getInetAddress()).orElseGet(LinkFaults::new);
-    FrameConnection connection = new FrameConnection(from, to, faults, open::remove);
+    FrameConnection connection = new FrameConnection(from, to, links, open::remove);
     open.add(connection);
     connection.start();
     if (server.isClosed()) {

@@ -15,6 +15,11 @@ import org.apache.pekko.remote.transport.ThrottlerTransportAdapter.Direction;
 final class Links {
   private Links() {}
 
+  /** Fails at a cluster's start, and not at its first cut, if this Pekko has another test mode. */
+  static void check() {
+    send();
+  }
+
   /** Drops what the system sends to the address, before it gets to the socket. */
   static void cutSending(ActorSystem<?> from, Address to) {
     command(
@@ -41,7 +46,7 @@ final class Links {
     try {
       return (Direction)
           Class.forName(Direction.class.getName() + "$Send$").getField("MODULE$").get(null);
-    } catch (ReflectiveOperationException changed) {
+    } catch (ReflectiveOperationException | LinkageError changed) {
       throw new IllegalStateException("this version of Pekko has another test mode", changed);
     }
   }

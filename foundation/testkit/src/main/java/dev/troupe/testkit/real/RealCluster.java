@@ -20,8 +20,13 @@ import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.ClusterCommand;
+import org.apache.pekko.cluster.typed.Join;
+import org.apache.pekko.cluster.typed.JoinSeedNodes;
 
 /**
  * A few real nodes in one JVM: ActorSystems with Artery TCP and Pekko Cluster on free ports of the
@@ -38,6 +43,7 @@ public final class RealCluster implements AutoCloseable {
   private final List<Integer> all;
 
   private RealCluster(Builder builder) {
+    Links.check();
     int count = builder.names.size();
     all = FreePorts.find(builder.relayed ? 2 * count : count);
     List<Integer> ports = all.subList(0, count);
@@ -105,9 +111,28 @@ public final class RealCluster implements AutoCloseable {
 
   /** Starts a node, for the first time or again, with its folder and port, and lets it join. */
   public void start(String name) {
+    start(name, new JoinSeedNodes(seeds(name)));
+  }
+
+  /**
+   * Starts a node that joins through one member, which must stay in reach. A seed node filters its
+   * whole configuration for each attempt to join, and on a busy machine that delays its gossip.
+   */
+  @InternalApi
+  public void startThroughOneMember(String name) {
+    nodes.values().stream()
+        .filter(RealNode::isUp)
+        .map(node -> Cluster.get(node.system()).selfMember())
+        .filter(member -> member.status().equals(MemberStatus.up()))
+        .findFirst()
+        .ifPresentOrElse(member -> start(name, new Join(member.address())), () -> start(name));
+  }
+
+  private void start(String name, ClusterCommand join) {
     RealNode node = node(name);
     if (!node.isUp()) {
-      node.start(seeds(name), lanes.begin(node));
+      node.start(
+          join, lanes.begin(node), system -> relays.ifPresent(some -> some.register(name, system)));
     }
   }
 
@@ -283,7 +308,7 @@ public final class RealCluster implements AutoCloseable {
 
     /**
      * Puts a relay before each node, so that links can be slow and lose messages. It costs three
-     * threads a connection, and needs addresses from 127.0.0.2 on, as Linux has them.
+     * threads a connection.
      */
     public Builder relayed() {
       relayed = true;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
@@ -18,8 +19,10 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.ClusterCommand;
 
 /**
  * One node of a {@link RealCluster}: an ActorSystem with Artery and Pekko Cluster, a port and a
@@ -92,7 +95,8 @@ public final class RealNode {
     return system;
   }
 
-  void start(Iterable<Address> seeds, LinkConditions lanes) {
+  @SuppressWarnings("unchecked")
+  void start(ClusterCommand join, LinkConditions lanes, Consumer<ActorSystem<?>> beforeSending) {
     lives++;
     RealNodeContext context = new RealNodeContext(name, lives, dataFolder);
     Config own =
@@ -104,11 +108,17 @@ public final class RealNode {
             .withFallback(configOfNode.apply(context))
             .withFallback(config)
             .resolve(); // only now, as settings may follow from the node's folder
-    Behavior<Object> behavior = root.apply(context).unsafeCast();
-    system = ActorSystem.create(behavior, systemName, BootstrapSetup.create(own).and(lanes));
-    java.util.List<Address> nodes = new java.util.ArrayList<>();
-    seeds.forEach(nodes::add);
-    Cluster.get(system).manager().tell(new org.apache.pekko.cluster.typed.JoinSeedNodes(nodes));
+    Behavior<Object> behavior = (Behavior<Object>) root.apply(context);
+    // The root and the caller both send, and either may be first.
+    Behavior<Object> announced =
+        Behaviors.setup(
+            actor -> {
+              beforeSending.accept(actor.getSystem());
+              return behavior;
+            });
+    system = ActorSystem.create(announced, systemName, BootstrapSetup.create(own).and(lanes));
+    beforeSending.accept(system);
+    Cluster.get(system).manager().tell(join);
   }
 
   /**

@@ -2,21 +2,23 @@ package dev.troupe.testkit.real;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * A relay before each node of a cluster, and the faults of each link. Each node connects from an
- * address of its own, 127.0.0.2 and following ones, by which the relays know it.
+ * A relay before each node of a cluster, and the faults of each link. The relays know a sender by
+ * the UID of its ActorSystem, which Artery writes into each frame.
  */
 final class Relays implements AutoCloseable {
-  private static final int FIRST_ADDRESS = 2;
 
   private final List<String> names;
+  private final Map<Long, String> nodeOfUid = new ConcurrentHashMap<>();
   private final Map<String, Map<String, LinkFaults>> links = new TreeMap<>();
   private final List<FrameRelay> relays = new ArrayList<>();
   private final List<Integer> targets;
@@ -37,8 +39,7 @@ final class Relays implements AutoCloseable {
       for (int i = 0; i < names.size(); i++) {
         String to = names.get(i);
         relays.add(
-            new FrameRelay(
-                ports.get(i), targets.get(i), from -> nodeAt(from).map(n -> link(n, to))));
+            new FrameRelay(ports.get(i), targets.get(i), uid -> nodeOf(uid).map(n -> link(n, to))));
       }
     } catch (RuntimeException taken) {
       close();
@@ -46,16 +47,19 @@ final class Relays implements AutoCloseable {
     }
   }
 
-  private Optional<String> nodeAt(InetAddress address) {
-    int place = (address.getAddress()[3] & 0xff) - FIRST_ADDRESS;
-    return place >= 0 && place < names.size() ? Optional.of(names.get(place)) : Optional.empty();
+  void register(String name, ActorSystem<?> system) {
+    nodeOfUid.put(((ExtendedActorSystem) system.classicSystem()).uid(), name);
+  }
+
+  private Optional<String> nodeOf(long uid) {
+    return Optional.ofNullable(nodeOfUid.get(uid));
   }
 
   LinkFaults link(String from, String to) {
     return links.get(from).get(to);
   }
 
-  /** Where a node listens, and from which address it connects. */
+  /** Where a node listens. */
   Config configOf(String name) {
     int place = names.indexOf(name);
     return ConfigFactory.parseString(
@@ -63,10 +67,9 @@ final class Relays implements AutoCloseable {
         pekko.remote.artery {
           bind.hostname = "127.0.0.1"
           bind.port = %s
-          advanced.tcp.outbound-client-hostname = "127.0.0.%s"
         }
         """
-            .formatted(targets.get(place), FIRST_ADDRESS + place));
+            .formatted(targets.get(place)));
   }
 
   void heal() {
