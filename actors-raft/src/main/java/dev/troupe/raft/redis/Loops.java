@@ -1,15 +1,12 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.raft.lane.EventLoops;
 import dev.troupe.raft.lane.NodeLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,10 +20,7 @@ record Loops(EventLoopGroup group, Class<? extends ServerChannel> channel, boole
   static Loops own(RedisSettings settings) {
     boolean epoll = settings.nativeTransport() && Epoll.isAvailable();
     EventLoopGroup group =
-        new MultiThreadIoEventLoopGroup(
-            Math.max(1, settings.eventLoopThreads()),
-            new DefaultThreadFactory("troupe-redis", true),
-            epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        EventLoops.create("troupe-redis", Math.max(1, settings.eventLoopThreads()), epoll);
     return new Loops(
         group, epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class, true);
   }

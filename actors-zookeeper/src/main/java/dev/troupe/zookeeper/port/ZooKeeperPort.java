@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper.port;
 
+import dev.troupe.raft.lane.EventLoops;
 import dev.troupe.raft.lane.NodeLoop;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.ZooKeeperMember;
@@ -11,13 +12,9 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -135,10 +132,7 @@ public final class ZooKeeperPort implements AutoCloseable {
   }
 
   private static EventLoopGroup newLoops(int threads) {
-    return new MultiThreadIoEventLoopGroup(
-        threads,
-        new DefaultThreadFactory("troupe-zookeeper-port", true),
-        Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    return EventLoops.create("troupe-zookeeper-port", threads, Epoll.isAvailable());
   }
 
   private final class Admission extends ChannelInitializer<Channel> {

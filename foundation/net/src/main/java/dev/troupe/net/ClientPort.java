@@ -6,10 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -35,9 +32,7 @@ public final class ClientPort implements AutoCloseable {
   /** Listens, and hands each new connection to {@code serve} before anything is read from it. */
   public ClientPort(String name, InetSocketAddress address, Consumer<Channel> serve)
       throws IOException {
-    loops =
-        new MultiThreadIoEventLoopGroup(
-            THREADS, new DefaultThreadFactory("troupe-" + name, true), NioIoHandler.newFactory());
+    loops = NioLoops.create("troupe-" + name, THREADS);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)

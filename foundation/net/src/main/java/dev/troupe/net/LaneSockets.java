@@ -8,14 +8,11 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -49,11 +46,7 @@ final class LaneSockets {
     this.limits = limits;
     this.tls = tls;
     this.connections = connections;
-    this.loops =
-        new MultiThreadIoEventLoopGroup(
-            limits.threads(),
-            new DefaultThreadFactory("troupe-net", true),
-            NioIoHandler.newFactory());
+    this.loops = NioLoops.create("troupe-net", limits.threads());
   }
 
   /**
