@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -194,7 +195,13 @@ final class CheckpointFiles implements SnapshotFiles {
   }
 
   static void sync(Path fileOrFolder) throws IOException {
-    try (FileChannel channel = FileChannel.open(fileOrFolder)) {
+    if (Files.isDirectory(fileOrFolder)) {
+      Disk.real().syncFolder(fileOrFolder);
+      return;
+    }
+    // Windows syncs only a file that is open for writing.
+    var mode = Files.isWritable(fileOrFolder) ? StandardOpenOption.WRITE : StandardOpenOption.READ;
+    try (FileChannel channel = FileChannel.open(fileOrFolder, mode)) {
       channel.force(true);
     }
   }

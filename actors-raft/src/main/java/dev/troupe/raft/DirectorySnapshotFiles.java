@@ -1,5 +1,6 @@
 package dev.troupe.raft;
 
+import dev.troupe.journal.Disk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -92,7 +93,7 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
    */
   @Override
   public synchronized Draft draft(String purpose) throws IOException {
-    createFolder(dir);
+    Disk.real().createFolders(dir);
     deleteLeftovers(purpose);
     Path path = dir.resolve(purpose + "-" + drafts++ + DRAFT);
     FileChannel channel =
@@ -115,17 +116,6 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
         }
       }
     }
-  }
-
-  /** A folder that is not synced into the one above it may be gone after a power failure. */
-  private static void createFolder(Path folder) throws IOException {
-    if (Files.isDirectory(folder)) {
-      return;
-    }
-    Path above = folder.toAbsolutePath().getParent();
-    createFolder(above);
-    Files.createDirectories(folder);
-    sync(above);
   }
 
   private final class FileDraft implements Draft {
@@ -156,7 +146,7 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
       channel.force(true);
       channel.close();
       Files.move(path, file(snapshot), StandardCopyOption.ATOMIC_MOVE);
-      sync(dir);
+      Disk.real().syncFolder(dir);
     }
 
     @Override
@@ -167,12 +157,6 @@ final class DirectorySnapshotFiles implements SnapshotFiles {
       } finally {
         openDrafts.remove(path); // what is still there goes when the next draft begins
       }
-    }
-  }
-
-  private static void sync(Path dir) throws IOException {
-    try (FileChannel folder = FileChannel.open(dir, StandardOpenOption.READ)) {
-      folder.force(true);
     }
   }
 

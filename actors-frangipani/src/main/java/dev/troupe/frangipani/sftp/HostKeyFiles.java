@@ -2,10 +2,10 @@ package dev.troupe.frangipani.sftp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.journal.Disk;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -64,10 +64,10 @@ final class HostKeyFiles {
         keys.stream().map(key -> PublicKeyEntry.toString(key.getPublic())).toList());
     // Only its owner can read such a file.
     Path draft = Files.createTempFile(folder, file.getFileName().toString(), ".new");
-    try (FileChannel names = FileChannel.open(folder)) {
+    try {
       Files.writeString(draft, text(keys), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-      names.force(true);
+      Disk.real().syncFolder(folder);
     } finally {
       Files.deleteIfExists(draft);
     }

@@ -133,6 +133,9 @@ public final class FolderFiles implements ChunkFiles {
   }
 
   private static void force(Path folder) throws IOException {
+    if (folder.getFileSystem().getSeparator().equals("\\")) {
+      return; // Java cannot open a folder on Windows.
+    }
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);
     }

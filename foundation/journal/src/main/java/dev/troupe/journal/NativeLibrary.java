@@ -24,7 +24,11 @@ public final class NativeLibrary {
     if (loaded) {
       return;
     }
-    Path own = dataFolder.resolve("native");
+    // Windows cannot delete a loaded library, so a test could not delete its data folder.
+    Path own =
+        RealDisk.isOnWindows(dataFolder)
+            ? Files.createTempDirectory("troupe-rocksdb")
+            : dataFolder.resolve("native");
     try {
       loadFrom(own, Files.exists(own));
     } catch (IOException | UnsatisfiedLinkError first) {

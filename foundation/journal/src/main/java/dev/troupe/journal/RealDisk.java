@@ -44,9 +44,16 @@ enum RealDisk implements Disk {
 
   @Override
   public void syncFolder(Path folder) throws IOException {
+    if (isOnWindows(folder) && Files.isDirectory(folder)) {
+      return; // Java cannot open a folder there, so the names are left to the journal of NTFS.
+    }
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);
     }
+  }
+
+  static boolean isOnWindows(Path path) {
+    return path.getFileSystem().getSeparator().equals("\\");
   }
 
   @Override
