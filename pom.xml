@@ -66,6 +66,7 @@
     <!-- Tests end before the better compiler pays for itself; -Dtest.compiler= (empty) for long runs.
          With that flag the code cache has 48 MB, which the tests of cluster-app fill. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.compiler>
+    <test.java-options />
 
     <!-- Every version stands here, once, with the reason why the library is there. -->
     <scala.binary.version>2.13</scala.binary.version>
@@ -840,7 +841,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${test.limit-seconds}</forkedProcessTimeoutInSeconds>
             <!-- Huge pages save a short JVM many page faults. Only Linux knows the option. -->
-            <argLine>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.compiler} -Djava.awt.headless=true --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
+            <argLine>-Xms512m -Xmx2g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.compiler} ${test.java-options} -Djava.awt.headless=true --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</argLine>
           </configuration>
         </plugin>
       </plugins>
@@ -1004,6 +1005,17 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <!-- Tests block in asynchronous stages. On two processors Java 17 gives each a thread, and Java 25
+         one to all. The other options silence the warnings about RocksDB and Pekko. -->
+    <profile>
+      <id>java-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <test.java-options>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.java-options>
+      </properties>
     </profile>
     <!-- -Dquick makes the jars alone: no tests, linters, Javadoc, archive or Debian package. -->
     <profile>

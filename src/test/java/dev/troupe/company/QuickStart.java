@@ -98,6 +98,8 @@ public final class QuickStart {
     List<String> command = new ArrayList<>(List.of(JAVA));
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
     command.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive(), "-Xlog:disable"));
+    command.addAll(
+        List.of("--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow"));
     command.addAll(List.of(options));
     command.addAll(List.of("-cp", classPath(), "dev.troupe.app.Main"));
     return command;

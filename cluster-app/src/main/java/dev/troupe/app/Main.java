@@ -13,11 +13,14 @@ public final class Main {
   private static final List<String> ASKING = List.of("list", "status", "logs", "kill");
 
   private static final String SELECTORS = "java.nio.channels.spi.SelectorProvider";
+  private static final String EPOLL = "sun.nio.ch.EPollSelectorProvider";
+  private static final String POOL_SIZE = "java.util.concurrent.ForkJoinPool.common.parallelism";
 
   private Main() {}
 
   /** Runs one command and ends the JVM with its exit status. */
   public static void main(String[] args) {
+    widenCommonPool();
     refuseGarbled(args);
     // The terminal belongs to the user: libraries of client commands log nowhere. A node names its
     // own configuration before the first logger is made.
@@ -34,14 +37,27 @@ public final class Main {
       }
     }
     // Or the first socket opens every jar to look for another provider.
-    if (System.getProperty("os.name").equals("Linux") && System.getProperty(SELECTORS) == null) {
-      System.setProperty(SELECTORS, "sun.nio.ch.EPollSelectorProvider");
+    if (System.getProperty("os.name").equals("Linux")
+        && System.getProperty(SELECTORS) == null
+        && Class.forName(Object.class.getModule(), EPOLL) != null) {
+      System.setProperty(SELECTORS, EPOLL);
     }
     // Or picocli opens every jar to look for Groovy.
     System.setProperty("picocli.disable.closures", "true");
     int status = TroupeCommand.commandLineFor(args).execute(args);
     System.out.flush();
     System.exit(status);
+  }
+
+  /**
+   * On two processors Java 25 runs all callbacks of futures on one thread, where Java 17 starts a
+   * thread for each. A callback that waits for a disk or a process would hold up the others.
+   */
+  private static void widenCommonPool() {
+    if (Runtime.version().feature() >= 25 && System.getProperty(POOL_SIZE) == null) {
+      int threads = Math.max(8, Runtime.getRuntime().availableProcessors());
+      System.setProperty(POOL_SIZE, Integer.toString(threads));
+    }
   }
 
   /** Bytes that the JVM cannot decode all become one character, so two keys would become one. */

@@ -61,12 +61,14 @@ public final class NodeLauncher {
   private static final List<String> LESS_INLINING =
       List.of("-XX:FreqInlineSize=120", "-XX:InlineSmallCode=800", "-XX:MaxInlineLevel=8");
 
-  /** What Artery and Netty use for direct buffers. */
+  /** Permits the direct buffers of Artery and Netty, native libraries, and Pekko's Unsafe. */
   private static final List<String> OPENED =
       List.of(
           "--add-opens=java.base/java.nio=ALL-UNNAMED",
           "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
           "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+          "--enable-native-access=ALL-UNNAMED",
+          "-Dsun.misc.unsafe.memory.access=allow",
           "-Dio.netty.tryReflectionSetAccessible=true");
 
   private static final Path SETSID = Path.of("/usr/bin/setsid");

@@ -62,7 +62,15 @@ class ZkTlsCommandsTest {
     String classes = System.getProperty("java.class.path");
     List<String> words =
         new ArrayList<>(
-            List.of(java, "-XX:TieredStopAtLevel=1", "-cp", classes, Main.class.getName(), "zk"));
+            List.of(
+                java,
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dsun.misc.unsafe.memory.access=allow",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classes,
+                Main.class.getName(),
+                "zk"));
     for (String word : line.split(" ", -1)) {
       words.add(word.replace("~", data.toString()).replace("^", PEM.toString()));
     }

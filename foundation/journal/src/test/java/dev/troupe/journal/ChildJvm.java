@@ -23,6 +23,8 @@ final class ChildJvm {
     command.addAll(
         List.of(
             "-Xmx256m",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dsun.misc.unsafe.memory.access=allow",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:+ExitOnOutOfMemoryError"));

@@ -38,6 +38,9 @@ final class ChildCommand {
           "-XX:ArchiveRelocationMode=0",
           // For ChildMain, which adds the job's jar to the class path.
           "--add-opens=java.base/jdk.internal.loader=ALL-UNNAMED",
+          // Else Java 24 and later warn of the codecs in a task's log.
+          "--enable-native-access=ALL-UNNAMED",
+          "-Dsun.misc.unsafe.memory.access=allow",
           // The same bytes and letters on all nodes, whatever their users prefer.
           "-Dfile.encoding=UTF-8",
           "-Duser.language=en",

@@ -263,6 +263,9 @@ public final class JavaProcess implements AutoCloseable {
     private List<String> command() {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+      // Else Java 24 and later mix warnings about RocksDB and Pekko into the output.
+      command.add("--enable-native-access=ALL-UNNAMED");
+      command.add("-Dsun.misc.unsafe.memory.access=allow");
       command.addAll(jvmArgs);
       command.addAll(List.of("-cp", classPath, mainClass));
       command.addAll(args);

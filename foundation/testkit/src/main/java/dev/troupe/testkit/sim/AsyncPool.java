@@ -3,6 +3,7 @@ package dev.troupe.testkit.sim;
 import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 
 /**
@@ -14,8 +15,11 @@ import java.util.function.Supplier;
  * by an executor that looks who asks: a simulation gets the callback as a task of the node that is
  * running, everybody else gets the JVM's pool as before. Where the field cannot be replaced nothing
  * is done: a callback that then escapes fails the run with a clear message.
+ *
+ * <p>It is a {@link ForkJoinPool} because the field has that type from Java 25 on, where the pool
+ * also keeps the timers of {@code orTimeout}.
  */
-final class AsyncPool implements Executor {
+final class AsyncPool extends ForkJoinPool {
   private static final ThreadLocal<Kernel> DRIVING = new ThreadLocal<>();
 
   static {
@@ -62,11 +66,15 @@ final class AsyncPool implements Executor {
       unsafeField.setAccessible(true);
       sun.misc.Unsafe unsafe = (sun.misc.Unsafe) unsafeField.get(null);
       Field pool = CompletableFuture.class.getDeclaredField("ASYNC_POOL");
+      // Unsafe checks no types, and a wrong one would crash the JVM.
+      if (!pool.getType().isAssignableFrom(AsyncPool.class)) {
+        throw new NoSuchFieldException("ASYNC_POOL is a " + pool.getType().getName());
+      }
       Object base = unsafe.staticFieldBase(pool);
       long offset = unsafe.staticFieldOffset(pool);
       Executor original = (Executor) unsafe.getObject(base, offset);
       unsafe.putObjectVolatile(base, offset, new AsyncPool(original));
-    } catch (ReflectiveOperationException | RuntimeException notThisJvm) {
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError notThisJvm) {
       org.slf4j.LoggerFactory.getLogger(AsyncPool.class)
           .warn("Callbacks of CompletableFuture stay on real threads: {}", notThisJvm.toString());
     }
