@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.MastersJournal;
 import java.time.Duration;
@@ -39,11 +40,37 @@ final class OperationLog {
   private final ActorRef snapshots;
 
   OperationLog(ActorContext<Object> context) {
+    checkInternals();
     MastersJournal plugins = MastersJournal.of(context.getSystem());
     Persistence persistence = Persistence.get(context.getSystem());
     self = Adapter.toClassic(context.getSelf());
     journal = persistence.journalFor(plugins.journalPluginId(), ConfigFactory.empty());
     snapshots = persistence.snapshotStoreFor(plugins.snapshotPluginId(), ConfigFactory.empty());
+  }
+
+  /** A missing one would else end the JVM at some later checkpoint. */
+  @SuppressWarnings("ReturnValueIgnored") // A lookup throws if it finds nothing.
+  private static void checkInternals() {
+    Class<?> criteria = SnapshotSelectionCriteria.class;
+    try {
+      Persistence.class.getMethod("journalFor", String.class, Config.class);
+      Persistence.class.getMethod("snapshotStoreFor", String.class, Config.class);
+      JournalProtocol.ReplayMessages.class.getConstructor(
+          long.class, long.class, long.class, String.class, ActorRef.class);
+      JournalProtocol.DeleteMessagesTo.class.getConstructor(
+          String.class, long.class, ActorRef.class);
+      JournalProtocol.ReplayedMessage.class.getMethod("persistent");
+      JournalProtocol.RecoverySuccess.class.getMethod("highestSequenceNr");
+      JournalProtocol.ReplayMessagesFailure.class.getMethod("cause");
+      SnapshotProtocol.LoadSnapshot.class.getConstructor(String.class, criteria, long.class);
+      SnapshotProtocol.SaveSnapshot.class.getConstructor(SnapshotMetadata.class, Object.class);
+      SnapshotProtocol.DeleteSnapshots.class.getConstructor(String.class, criteria);
+      SnapshotProtocol.LoadSnapshotResult.class.getMethod("snapshot");
+      SnapshotProtocol.LoadSnapshotFailed.class.getMethod("cause");
+    } catch (ReflectiveOperationException | LinkageError e) {
+      throw new IllegalStateException(
+          "GFS' master cannot run on this version of Pekko; use that of troupe-bom: " + e, e);
+    }
   }
 
   static long piece(long checkpoint, int index) {

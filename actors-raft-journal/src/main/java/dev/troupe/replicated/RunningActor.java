@@ -19,7 +19,12 @@ final class RunningActor extends BehaviorInterceptor<Object, Object> {
   }
 
   static <T> Behavior<T> around(Behavior<T> behavior) {
-    return Behaviors.<Object, Object>intercept(RunningActor::new, behavior.unsafeCast()).narrow();
+    return Behaviors.<Object, Object>intercept(RunningActor::new, untyped(behavior)).narrow();
+  }
+
+  @SuppressWarnings("unchecked")
+  static Behavior<Object> untyped(Behavior<?> behavior) {
+    return (Behavior<Object>) behavior;
   }
 
   /** Empty unless this thread handles a message of such a behaviour. */

@@ -155,7 +155,8 @@ final class SingletonHost {
       Activation run = new Run(token, context.getSelf());
       singleton =
           context.spawn(
-              RunningActor.around(Behaviors.setup(own -> behavior.apply(run).unsafeCast())),
+              RunningActor.around(
+                  Behaviors.setup(own -> RunningActor.untyped(behavior.apply(run)))),
               Long.toString(token));
       context.watchWith(singleton, new Stopped());
       context.getLog().info("{} runs on this node, with token {}", name, token);

@@ -50,6 +50,7 @@ public abstract class StreamJournal extends AsyncWriteJournal {
 
   /** Reads {@code replay-batch} and {@code replay-dispatcher} from the plugin's section. */
   protected StreamJournal(Config config, Function<ClassicActorSystemProvider, StreamStore> open) {
+    PersistenceInternals.check();
     store = open.apply(context().system());
     EventCodec codec = new EventCodec(context().system());
     encoder = new WriteEncoder(codec, store.largestWrite(), store.largestWriteSetting());

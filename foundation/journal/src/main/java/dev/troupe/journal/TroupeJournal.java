@@ -24,6 +24,7 @@ public final class TroupeJournal implements Extension {
   private final NeededSnapshots neededSnapshots;
 
   private TroupeJournal(ExtendedActorSystem system) {
+    PersistenceInternals.check();
     settings = JournalSettings.from(system.settings().config().getConfig("troupe.journal"));
     disk = system.settings().setup().get(DiskSetup.class).map(DiskSetup::disk).orElse(Disk.real());
     store = EventStore.open(settings, disk);

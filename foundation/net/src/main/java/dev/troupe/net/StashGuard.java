@@ -72,8 +72,10 @@ public final class StashGuard<C> extends BehaviorInterceptor<Object, Object> {
         .withStashCapacity(Integer.MAX_VALUE);
   }
 
+  @SuppressWarnings("unchecked")
   public Behavior<C> around(Behavior<C> eventSourced) {
-    return Behaviors.<Object, Object>intercept(() -> this, eventSourced.unsafeCast()).narrow();
+    return Behaviors.<Object, Object>intercept(() -> this, (Behavior<Object>) eventSourced)
+        .narrow();
   }
 
   /** Frees the place of a command that has reached the command handler. */

@@ -18,6 +18,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -157,7 +158,7 @@ final class ChildMain {
           system.getClass().getDeclaredMethod("appendToClassPathForInstrumentation", String.class);
       append.setAccessible(true);
       append.invoke(system, entry.toString());
-    } catch (ReflectiveOperationException e) {
+    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
       System.err.println("The system class loader does not see " + entry + ": " + e);
     }
     String before = System.getProperty("java.class.path");

@@ -27,10 +27,11 @@ final class SimRoot {
     this.mayFail = mayFail;
   }
 
+  @SuppressWarnings("unchecked")
   Behavior<Object> behavior() {
     Behavior<Object> waiting =
         Behaviors.receive(Object.class)
-            .onMessage(Begin.class, begin -> begin.root().get().unsafeCast())
+            .onMessage(Begin.class, begin -> (Behavior<Object>) begin.root().get())
             .build();
     return Behaviors.intercept(FailureReporter::new, waiting);
   }
