@@ -1,5 +1,6 @@
 package dev.troupe.vmft;
 
+import dev.troupe.net.NioLoops;
 import dev.troupe.vmft.GuestStatus.Endpoint;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -8,13 +9,10 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -39,9 +37,7 @@ final class NettyPorts implements Ports, AutoCloseable {
   private final VmSettings settings;
   private final String node;
   private final String shownHost;
-  private final EventLoopGroup loop =
-      new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("troupe-vm-gateway", true), NioIoHandler.newFactory());
+  private final EventLoopGroup loop = NioLoops.create("troupe-vm-gateway", 1);
 
   /** A loop that is shut down while it runs tasks may end without closing its channels. */
   private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
