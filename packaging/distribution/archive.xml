@@ -75,6 +75,7 @@
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Serving.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/lock/Starting.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/nio/package-info.java</include>
+        <include>cluster-app/src/main/java/dev/troupe/app/node/package-info.java</include>
         <include>actors-frangipani/src/main/java/dev/troupe/frangipani/sftp/SftpServer.java</include>
         <include>actors-frangipani/src/test/java/dev/troupe/frangipani/TestVolume.java</include>
         <include>actors-frangipani/src/test/java/dev/troupe/frangipani/example/ReadmeTest.java</include>
