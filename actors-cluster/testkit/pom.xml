@@ -32,5 +32,10 @@
       <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-raft-sim</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -159,6 +159,7 @@ class FloorsTest {
           Floor.of(
               "raft",
               "app",
+              "cluster",
               "zookeeper",
               "zookeeper-sim",
               "shards",

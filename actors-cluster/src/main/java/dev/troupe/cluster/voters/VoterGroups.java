@@ -140,6 +140,10 @@ public final class VoterGroups {
     listener.accept(voters());
   }
 
+  Surveyor surveyor() {
+    return watch.surveyor();
+  }
+
   synchronized void onVoters() {
     listeners.forEach(listener -> listener.accept(voters()));
   }

@@ -1,9 +1,14 @@
 package dev.troupe.raft;
 
+import dev.troupe.raft.WorkloadRun.Subject;
+import dev.troupe.raft.typed.RaftBehavior;
+import dev.troupe.raft.typed.RaftRequest;
+import dev.troupe.raft.typed.SimulatedBehavior;
 import dev.troupe.testkit.judge.Model;
 import dev.troupe.testkit.sim.Nemesis;
 import dev.troupe.testkit.sim.NemesisPlan;
 import dev.troupe.testkit.sim.Shrinker;
+import dev.troupe.testkit.sim.Sim;
 import dev.troupe.testkit.sim.Simulation;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,6 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /**
  * Tests an application's {@link StateMachine} in a simulated Raft group, under the faults of {@link
@@ -25,25 +31,19 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
   private static final RunSettings USUAL =
       new RunSettings(3, 3, 100, Duration.ofSeconds(8), Duration.ofSeconds(3));
 
-  private final Supplier<? extends StateMachine> machine;
-  private final Function<String, SimWorkload> clients;
-  private final Model<?> model;
+  private final Function<Sim, Subject> subject;
   private final RunSettings settings;
   private final BiConsumer<RaftWorld, Duration> faults;
   private final String config;
   private final Optional<Consumer<String>> trace;
 
   private StateMachineSimulation(
-      Supplier<? extends StateMachine> machine,
-      Function<String, SimWorkload> clients,
-      Model<?> model,
+      Function<Sim, Subject> subject,
       RunSettings settings,
       BiConsumer<RaftWorld, Duration> faults,
       String config,
       Optional<Consumer<String>> trace) {
-    this.machine = machine;
-    this.clients = clients;
-    this.model = model;
+    this.subject = subject;
     this.settings = settings;
     this.faults = faults;
     this.config = config;
@@ -61,13 +61,34 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
       Supplier<? extends StateMachine> machine,
       Function<String, SimWorkload> clients,
       Model<?> model) {
+    return usual(sim -> new Subject(machine, clients, model));
+  }
+
+  /**
+   * The same for a typed behavior, which is its own model. A run also fails if a handler is not
+   * deterministic or changes its state in place, or if a value does not survive its serializer.
+   * States, requests and replies need {@code equals} and {@code hashCode}.
+   *
+   * @param requests draws a client's next command or query from the generator alone
+   */
+  public static StateMachineSimulation of(
+      RaftBehavior<?> behavior, Function<RandomGenerator, ? extends RaftRequest<?>> requests) {
+    return usual(
+        sim -> {
+          SimulatedBehavior<?> simulated = new SimulatedBehavior<>(sim, behavior);
+          SimWorkload workload = random -> simulated.request(requests.apply(random));
+          return new Subject(simulated.stateMachine(), client -> workload, simulated);
+        });
+  }
+
+  private static StateMachineSimulation usual(Function<Sim, Subject> subject) {
     return new StateMachineSimulation(
-        machine, clients, model, USUAL, RunConditions::playFaults, "", Optional.empty());
+        subject, USUAL, RunConditions::playFaults, "", Optional.empty());
   }
 
   /** The same with other numbers of members, clients, calls and seconds. */
   public StateMachineSimulation withSettings(RunSettings other) {
-    return new StateMachineSimulation(machine, clients, model, other, faults, config, trace);
+    return new StateMachineSimulation(subject, other, faults, config, trace);
   }
 
   /** The same with only these faults. The links still lose, double and reorder some messages. */
@@ -78,18 +99,17 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
           world.sim.runFor(time);
           nemesis.stop();
         };
-    return new StateMachineSimulation(machine, clients, model, settings, planned, config, trace);
+    return new StateMachineSimulation(subject, settings, planned, config, trace);
   }
 
   /** The same with settings for all nodes, such as {@code troupe.raft.read.lease = on}. */
   public StateMachineSimulation withConfig(String hocon) {
-    return new StateMachineSimulation(machine, clients, model, settings, faults, hocon, trace);
+    return new StateMachineSimulation(subject, settings, faults, hocon, trace);
   }
 
   @Override
   public StateMachineSimulation tracedTo(Consumer<String> listener) {
-    return new StateMachineSimulation(
-        machine, clients, model, settings, faults, config, Optional.of(listener));
+    return new StateMachineSimulation(subject, settings, faults, config, Optional.of(listener));
   }
 
   /**
@@ -106,15 +126,16 @@ public final class StateMachineSimulation implements Simulation<RunReport> {
 
   @Override
   public RunReport run(long seed) {
-    try (WorkloadRun run = new WorkloadRun(seed, settings.members(), config, machine)) {
+    try (WorkloadRun run = new WorkloadRun(seed, settings.members(), config)) {
+      run.begin(subject.apply(run.world.sim));
       trace.ifPresent(run.world.sim::traceTo);
       for (int i = 1; i <= settings.clients(); i++) {
         String name = "client" + i;
-        run.addClient(name, clients.apply(name), settings.pace());
+        run.addClient(name, settings.pace());
       }
       faults.accept(run.world, settings.faults());
       run.world.sim.runFor(settings.quiet());
-      return run.finish(model);
+      return run.finish();
     }
   }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 
@@ -20,20 +21,30 @@ final class WorkloadRun implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  /** The application's parts under test. */
+  record Subject(
+      Supplier<? extends StateMachine> machine,
+      Function<String, SimWorkload> clients,
+      Model<?> model) {}
+
   final RaftWorld world;
   private final List<WorkloadCall> calls = new ArrayList<>();
   private final List<Cancellable> clients = new ArrayList<>();
   private Optional<String> stopped = Optional.empty();
+  private Subject subject;
 
-  WorkloadRun(long seed, int members, String config, Supplier<? extends StateMachine> machine) {
-    world =
-        new RaftWorld(
-            seed, members, parts(RunConditions.settings(seed) + SHORT_LOG + config, machine));
+  WorkloadRun(long seed, int members, String config) {
+    world = new RaftWorld(seed, members, parts(RunConditions.settings(seed) + SHORT_LOG + config));
     world.sim.network().usual(RunConditions.LINKS);
     world.sim.always("no member stops", () -> stopped);
   }
 
-  private WorldParts parts(String config, Supplier<? extends StateMachine> machine) {
+  /** Called before the first step, once the nodes and their serializers exist. */
+  void begin(Subject tested) {
+    subject = tested;
+  }
+
+  private WorldParts parts(String config) {
     return new WorldParts() {
       @Override
       public String settings() {
@@ -43,7 +54,7 @@ final class WorkloadRun implements AutoCloseable {
       @Override
       public StateMachine stateMachine(String node) {
         return new WatchedMachine(
-            machine.get(),
+            subject.machine().get(),
             (number, index, reply) -> calls.get(number).appliedBy(node, index, reply));
       }
 
@@ -60,14 +71,15 @@ final class WorkloadRun implements AutoCloseable {
   }
 
   /** Clients are put on the nodes in turn. */
-  void addClient(String name, SimWorkload workload, Duration pace) {
+  void addClient(String name, Duration pace) {
     List<SimNode> nodes = List.copyOf(world.sim.nodes());
-    Client client = new Client(name, nodes.get(clients.size() % nodes.size()), workload);
+    Client client =
+        new Client(name, nodes.get(clients.size() % nodes.size()), subject.clients().apply(name));
     clients.add(world.sim.events(name, pace, client::ask));
   }
 
   /** Lets the group settle, compares the members' states, and judges the replies. */
-  RunReport finish(Model<?> model) {
+  RunReport finish() {
     clients.forEach(Cancellable::cancel);
     world.sim.runUntil(
         "every call has ended", () -> calls.stream().noneMatch(WorkloadCall::isUnderWay), PATIENCE);
@@ -76,7 +88,7 @@ final class WorkloadRun implements AutoCloseable {
     world.finish();
     History history = new History();
     calls.forEach(call -> call.addTo(history));
-    Optional<String> violation = Linearizability.violation(history, model);
+    Optional<String> violation = Linearizability.violation(history, subject.model());
     if (violation.isPresent()) {
       throw world.sim.failure("linearizability", violation.get());
     }

@@ -1,0 +1,226 @@
+package dev.troupe.raft.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.RaftNotice;
+import dev.troupe.raft.SimulatedMember;
+import dev.troupe.raft.StateMachine;
+import dev.troupe.raft.typed.Counter.Add;
+import dev.troupe.raft.typed.Counter.Get;
+import dev.troupe.raft.typed.Counter.Other;
+import dev.troupe.raft.typed.Counter.Times;
+import dev.troupe.raft.typed.RaftRequestException.Outcome;
+import dev.troupe.testkit.sim.Sim;
+import dev.troupe.testkit.sim.SimNodeContext;
+import dev.troupe.testkit.sim.SimSettings;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InvalidObjectException;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.eventstream.EventStream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.pattern.StatusReply;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class RaftRefTest {
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  private record Unreadable() implements Serializable {
+    private Object readResolve() throws InvalidObjectException {
+      throw new InvalidObjectException("unreadable");
+    }
+  }
+
+  private final Sim sim =
+      Sim.seeded(
+          1, SimSettings.defaults().withNodeConfig(SimulatedMember.SETTINGS + Counter.CONFIG));
+  private final Map<String, RaftBehavior<?>> versions = new TreeMap<>();
+  private final Map<String, String> members = new TreeMap<>();
+  private final Map<String, RaftRef> refs = new TreeMap<>();
+  private final List<RaftNotice.Stopped> stopped = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    sim.close();
+  }
+
+  @Test
+  void aThrowingHandlerRejectsOnlyItsCommand() {
+    start(Counter.OLD, Counter.OLD, Counter.OLD);
+    assertThat(ask("n1", new Add(2))).isEqualTo(2);
+    fails(new Add(-3), Outcome.REJECTED, "below zero");
+    assertThat(ask("n2", new Add(1))).isEqualTo(3);
+    assertThat(stopped).isEmpty();
+
+    sim.node("n2").crash();
+    sim.node("n3").crash();
+    fails(new Add(1), Outcome.UNKNOWN, "majority");
+    fails(new Add(1), Outcome.UNAVAILABLE, "majority");
+    fails(Get.INSTANCE, Outcome.UNAVAILABLE, "majority");
+  }
+
+  @Test
+  void badRequestsStayOutOfTheLogAndALostReplySaysSo() {
+    start(
+        Counter.OLD.onCommand(
+            Other.class,
+            (count, other) ->
+                RaftEffect.of(count + 1, other.value() == null ? null : new Object())));
+    fails(new Times(2), Outcome.REJECTED, "no handler");
+    fails(new Other(new Object()), Outcome.REJECTED, "cannot serialize");
+    fails(new Other(new Unreadable()), Outcome.REJECTED, "unreadable");
+    fails(new Other(new byte[2 << 20]), Outcome.REJECTED, "max-command-bytes");
+    fails(new Other("x"), Outcome.REPLY_LOST, "cannot serialize");
+    assertThat(ask("n1", new Other(null))).isNull();
+    assertThat(ask("n1", Get.INSTANCE)).isEqualTo(2);
+  }
+
+  @Test
+  void theActorsQueriesSeeItsEarlierCommands() {
+    start(Counter.NEW, Counter.NEW, Counter.NEW);
+    List<StatusReply<Long>> replies = new ArrayList<>();
+    ActorRef<StatusReply<Long>> replyTo =
+        sim.node("n1").system().systemActorOf(collector(replies), "replies", Props.empty());
+    for (var request :
+        List.<RaftRequest<Long>>of(new Add(2), new Times(5), Get.INSTANCE, new Add(-11))) {
+      refs.get("n1").actor().tell(new RaftRef.Ask<>(request, replyTo));
+    }
+    sim.runUntil(() -> replies.size() == 4, LIMIT);
+    assertThat(replies.subList(0, 3)).map(StatusReply::getValue).containsExactly(2L, 10L, 10L);
+    assertThat(replies.get(3).getError()).hasMessageContaining("below zero");
+  }
+
+  @Test
+  void anOldMemberStopsAtANewCommandUntilItIsUpgraded() {
+    start(Counter.NEW, Counter.NEW, Counter.OLD);
+    assertThat(ask("n3", new Add(2))).isEqualTo(2);
+    assertThat(ask("n1", new Times(5))).isEqualTo(10);
+    sim.runUntil(() -> !stopped.isEmpty(), LIMIT);
+    assertThat(stopped).map(RaftNotice.Stopped::member).containsExactly("n3");
+    assertThat(stopped.get(0).why()).contains("unknown command", "Times", "restart this member");
+
+    versions.put("n3", Counter.NEW);
+    refs.remove("n3");
+    sim.node("n3").crash();
+    sim.node("n3").restart();
+    sim.node("n1").crash();
+    sim.runUntil(() -> refs.containsKey("n3"), LIMIT);
+    assertThat(ask("n3", new Add(1))).isEqualTo(11);
+  }
+
+  @Test
+  void anOldMemberRefusesTheSnapshotOfANewCommandAndRejectsANewQuery() throws IOException {
+    start(Counter.OLD);
+    var behavior = Counter.NEW.onQuery(Other.class, (count, other) -> count);
+    Requests requests = new Requests(behavior, new PekkoCodec(sim.node("n1").system()));
+    StateMachine newer = machine(behavior);
+    StateMachine older = machine(Counter.OLD);
+    newer.apply(1, 0, requests.encode(new Add(7)));
+    assertThat(HexFormat.of().formatHex(snapshot(newer)))
+        .as("the stored form")
+        .isEqualTo("01" + "00000001" + "0003416464" + "00000012" + "00000000" + "0700000000000000");
+    older.restore(new ByteArrayInputStream(snapshot(newer)));
+    assertThat(requests.decode(older.query(requests.encode(Get.INSTANCE)))).isEqualTo(7L);
+
+    byte[] reply = older.apply(2, 0, requests.encode(new Other("")));
+    assertThatThrownBy(() -> requests.decode(reply))
+        .hasMessageContainingAll("REJECTED", "no handler");
+
+    newer.apply(3, 0, requests.encode(new Times(2)));
+    assertThatThrownBy(() -> older.restore(new ByteArrayInputStream(snapshot(newer))))
+        .hasMessageContaining("unknown command Times");
+  }
+
+  @Test
+  void anUnreadableStateNeverBecomesASnapshot() {
+    var behavior =
+        RaftBehavior.<Object>of("any", "")
+            .onCommand(Add.class, (state, add) -> RaftEffect.of(new Unreadable(), 0L));
+    start(behavior);
+    StateMachine machine = machine(behavior);
+    machine.apply(
+        1, 0, new Requests(behavior, new PekkoCodec(sim.node("n1").system())).encode(new Add(1)));
+    assertThatThrownBy(() -> snapshot(machine))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("unreadable");
+    assertThatThrownBy(() -> machine(RaftBehavior.of("any", new Object())))
+        .hasMessageContaining("serialization-bindings");
+  }
+
+  private StateMachine machine(RaftBehavior<?> behavior) {
+    return behavior.stateMachine(sim.node("n1").system()).get();
+  }
+
+  private static byte[] snapshot(StateMachine machine) throws IOException {
+    var out = new ByteArrayOutputStream();
+    machine.capture().writeTo(out);
+    return out.toByteArray();
+  }
+
+  private void start(RaftBehavior<?>... behaviors) {
+    for (RaftBehavior<?> behavior : behaviors) {
+      String name = "n" + (members.size() + 1);
+      members.put(name, name);
+      versions.put(name, behavior);
+    }
+    members.keySet().forEach(name -> sim.node(name, this::root));
+    sim.runUntil(() -> refs.size() == behaviors.length, LIMIT);
+  }
+
+  private Behavior<?> root(SimNodeContext node) {
+    return Behaviors.setup(
+        context -> {
+          ActorSystem<?> system = context.getSystem();
+          RaftBehavior<?> behavior = versions.get(node.nodeName());
+          system
+              .eventStream()
+              .tell(
+                  new EventStream.Subscribe<>(
+                      RaftNotice.Stopped.class, context.spawnAnonymous(collector(stopped))));
+          var spec =
+              new GroupSpec(
+                  behavior.group(), node.nodeName(), members, behavior.stateMachine(system));
+          refs.put(
+              node.nodeName(),
+              behavior.connect(system, SimulatedMember.start(context, node, spec)));
+          return Behaviors.empty();
+        });
+  }
+
+  private static <T> Behavior<T> collector(List<T> messages) {
+    return Behaviors.receiveMessage(
+        message -> {
+          messages.add(message);
+          return Behaviors.same();
+        });
+  }
+
+  private <R> R ask(String node, RaftRequest<R> request) {
+    CompletableFuture<R> reply = refs.get(node).ask(request, LIMIT).toCompletableFuture();
+    sim.runUntil(reply::isDone, LIMIT.plusSeconds(1));
+    return reply.join();
+  }
+
+  private void fails(RaftRequest<?> request, Outcome outcome, String message) {
+    assertThatThrownBy(() -> ask("n1", request))
+        .cause()
+        .hasMessageContaining(message)
+        .isInstanceOfSatisfying(
+            RaftRequestException.class, e -> assertThat(e.outcome()).isEqualTo(outcome));
+  }
+}

@@ -1,0 +1,60 @@
+package dev.troupe.raft.typed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.apache.pekko.serialization.Serializer;
+import org.apache.pekko.serialization.Serializers;
+
+/** Stores a value as its Pekko serializer's id, its manifest and its bytes. Null has no bytes. */
+final class PekkoCodec implements Codec {
+  private final Serialization serialization;
+
+  PekkoCodec(ClassicActorSystemProvider system) {
+    this.serialization = SerializationExtension.get(system);
+  }
+
+  @Override
+  public byte[] write(Object value) {
+    if (value == null) {
+      return new byte[0];
+    }
+    try {
+      Serializer serializer = serialization.findSerializerFor(value);
+      byte[] manifest = Serializers.manifestFor(serializer, value).getBytes(UTF_8);
+      byte[] body = serialization.serialize(value).get();
+      return ByteBuffer.allocate(2 * Integer.BYTES + manifest.length + body.length)
+          .putInt(serializer.identifier())
+          .putInt(manifest.length)
+          .put(manifest)
+          .put(body)
+          .array();
+    } catch (Exception e) { // Scala throws checked exceptions undeclared
+      throw new IllegalArgumentException(
+          "cannot serialize %s (see pekko.actor.serialization-bindings): %s"
+              .formatted(value.getClass().getName(), e),
+          e);
+    }
+  }
+
+  @Override
+  public Object read(byte[] bytes) {
+    if (bytes.length == 0) {
+      return null;
+    }
+    try {
+      ByteBuffer head = ByteBuffer.wrap(bytes);
+      int serializer = head.getInt();
+      int length = head.getInt();
+      String manifest = new String(bytes, head.position(), length, UTF_8);
+      byte[] body = Arrays.copyOfRange(bytes, head.position() + length, bytes.length);
+      return serialization.deserialize(body, serializer, manifest).get();
+    } catch (Exception e) {
+      throw new IllegalArgumentException("cannot deserialize a value: " + e, e);
+    }
+  }
+}

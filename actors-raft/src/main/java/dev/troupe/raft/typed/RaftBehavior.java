@@ -1,0 +1,156 @@
+package dev.troupe.raft.typed;
+
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.StateMachine;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+
+/**
+ * Defines a replicated actor by its first state and its handlers. Instances are immutable.
+ *
+ * <p>Every member runs each command's handler, and runs it again after a restart. So a handler must
+ * depend on its arguments alone, and must not change them. Later versions of the application must
+ * keep each command's simple class name and its effect.
+ *
+ * @param <S> the state's type; it needs a Pekko serializer
+ */
+public final class RaftBehavior<S> {
+  record Handler<S>(
+      Class<?> type, boolean isCommand, BiFunction<S, Object, RaftEffect<S, ?>> function) {
+    String name() {
+      return type.getSimpleName();
+    }
+  }
+
+  private final String name;
+  private final S firstState;
+  private final List<Handler<S>> handlers;
+
+  RaftBehavior(String name, S firstState, List<Handler<S>> handlers) {
+    this.name = name;
+    this.firstState = firstState;
+    this.handlers = List.copyOf(handlers);
+  }
+
+  /**
+   * Begins a definition without handlers.
+   *
+   * @param name identifies the stored data: up to 60 letters, digits, '-' and '_'
+   * @param firstState the same on all members, and in all versions
+   */
+  public static <S> RaftBehavior<S> of(String name, S firstState) {
+    if (!name.matches("[A-Za-z0-9_-]{1,60}")) {
+      throw new IllegalArgumentException(
+          "a name has 1 to 60 letters, digits, '-' and '_', unlike '" + name + "'");
+    }
+    return new RaftBehavior<>(name, Objects.requireNonNull(firstState, "firstState"), List.of());
+  }
+
+  /**
+   * The same with a handler for one concrete class of commands. If it throws an exception, the
+   * state stays and the caller gets a {@link RaftRequestException}. An {@link Error} stops the
+   * member, because the others may not have met it.
+   */
+  public <R, C extends RaftRequest<R>> RaftBehavior<S> onCommand(
+      Class<C> type, BiFunction<S, C, RaftEffect<S, R>> handler) {
+    Objects.requireNonNull(handler, "handler");
+    return with(
+        new Handler<>(
+            type,
+            true,
+            (state, command) ->
+                Objects.requireNonNull(
+                    handler.apply(state, type.cast(command)), "the effect is null")));
+  }
+
+  /** The same with a handler for one concrete class of queries. Its reply may be null. */
+  public <R, Q extends RaftRequest<R>> RaftBehavior<S> onQuery(
+      Class<Q> type, BiFunction<S, Q, R> handler) {
+    Objects.requireNonNull(handler, "handler");
+    return with(
+        new Handler<>(
+            type,
+            false,
+            (state, query) -> RaftEffect.of(state, handler.apply(state, type.cast(query)))));
+  }
+
+  /**
+   * The name of its Raft group: {@code app-} and its own, so that it never meets one of Troupe's.
+   */
+  public String group() {
+    return "app-" + name;
+  }
+
+  /**
+   * Makes the state machines for a {@link dev.troupe.raft.GroupSpec}, if you start the group
+   * yourself.
+   *
+   * @throws IllegalArgumentException if the first state cannot be serialized and read back
+   */
+  public Supplier<StateMachine> stateMachine(ClassicActorSystemProvider system) {
+    return stateMachine(new PekkoCodec(system));
+  }
+
+  Supplier<StateMachine> stateMachine(Codec codec) {
+    byte[] first = codec.writeChecked(firstState);
+    return () -> new TypedMachine<>(this, codec, first);
+  }
+
+  /**
+   * Gives typed access to a group that runs {@link #stateMachine}. Call it once for each node and
+   * group.
+   */
+  public RaftRef connect(ClassicActorSystemProvider system, GroupClient client) {
+    return new RaftRef(
+        Adapter.toTyped(system.classicSystem()),
+        new Requests(this, new PekkoCodec(system)),
+        client);
+  }
+
+  String name() {
+    return name;
+  }
+
+  S firstState() {
+    return firstState;
+  }
+
+  List<Handler<S>> handlers() {
+    return handlers;
+  }
+
+  Handler<S> handlerOf(Object request) {
+    Class<?> type =
+        request instanceof Enum<?> constant ? constant.getDeclaringClass() : request.getClass();
+    for (Handler<S> handler : handlers) {
+      if (handler.type().equals(type)) {
+        return handler;
+      }
+    }
+    throw new IllegalArgumentException(name + " has no handler for " + type.getName());
+  }
+
+  boolean handles(String simpleName) {
+    return handlers.stream().anyMatch(handler -> handler.name().equals(simpleName));
+  }
+
+  private RaftBehavior<S> with(Handler<S> handler) {
+    if (Modifier.isAbstract(handler.type().getModifiers()) && !handler.type().isEnum()) {
+      throw new IllegalArgumentException(
+          handler.name() + " is abstract: give each of its classes a handler");
+    }
+    if (handles(handler.name())) {
+      throw new IllegalArgumentException(
+          name + " already has a handler for a class named " + handler.name());
+    }
+    List<Handler<S>> all = new ArrayList<>(handlers);
+    all.add(handler);
+    return new RaftBehavior<>(name, firstState, all);
+  }
+}

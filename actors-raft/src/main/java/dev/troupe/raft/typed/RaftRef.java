@@ -1,0 +1,130 @@
+package dev.troupe.raft.typed;
+
+import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.typed.RaftRequestException.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.pattern.StatusReply;
+
+/**
+ * This node's reference to a running {@link RaftBehavior}; safe for any thread.
+ *
+ * <p>It repeats a request at each new leader until its time is over. A command that gets a reply
+ * was executed exactly once, and none is executed twice. Commands and queries are linearizable.
+ */
+public final class RaftRef {
+  /**
+   * The message of {@link #actor}; it suits Pekko's {@code askWithStatus}. An error is a {@link
+   * RaftRequestException}.
+   */
+  public record Ask<R>(RaftRequest<R> request, ActorRef<StatusReply<R>> replyTo)
+      implements NoSerializationVerificationNeeded {
+    public Ask {
+      Objects.requireNonNull(request, "request");
+      Objects.requireNonNull(replyTo, "replyTo");
+    }
+  }
+
+  private final ActorSystem<?> system;
+  private final Requests requests;
+  private final GroupClient client;
+  private final ActorRef<Ask<?>> actor;
+  private final Set<AskCall<?>> waiting = ConcurrentHashMap.newKeySet();
+  private volatile boolean terminated;
+
+  RaftRef(ActorSystem<?> system, Requests requests, GroupClient client) {
+    this.system = system;
+    this.requests = requests;
+    this.client = client;
+    this.actor =
+        system
+            .systemActorOf(
+                RequestActor.create(requests, client),
+                "troupe-typed-" + client.group(),
+                Props.empty())
+            .narrow();
+    system.classicSystem().registerOnTermination(this::failWaiting);
+  }
+
+  /**
+   * Sends a command or a query without blocking. Requests that are under way together may take
+   * effect in any order.
+   *
+   * @param timeout includes the wait for a leader
+   * @return completes on the default dispatcher, or fails with a {@link RaftRequestException}
+   */
+  public <R> CompletionStage<R> ask(RaftRequest<R> request, Duration timeout) {
+    AskCall<R> call;
+    try {
+      call = new AskCall<>(requests.encode(request), timeout);
+    } catch (RaftRequestException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    waiting.add(call);
+    if (terminated) {
+      failWaiting();
+    } else {
+      client.submit(call);
+    }
+    return call.reply;
+  }
+
+  /**
+   * The actor that takes requests from this ActorSystem. A request sees the effects of the commands
+   * that were sent to it earlier, unless those fail. It replies within {@code
+   * troupe.raft.client.request-timeout}.
+   */
+  public ActorRef<Ask<?>> actor() {
+    return actor;
+  }
+
+  private void failWaiting() {
+    terminated = true;
+    for (AskCall<?> call : List.copyOf(waiting)) {
+      waiting.remove(call);
+      call.reply.completeExceptionally(
+          new RaftRequestException(Outcome.UNKNOWN, "the ActorSystem has terminated", null));
+    }
+  }
+
+  private final class AskCall<R> extends TypedCall<R> {
+    private final CompletableFuture<R> reply = new CompletableFuture<>();
+    private final long nanos;
+
+    AskCall(byte[] request, Duration timeout) {
+      super(requests, Requests.kindOf(request), request);
+      // Deadlines are compared by their differences, which must not overflow.
+      this.nanos = Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4);
+    }
+
+    @Override
+    public long timeLeft(long usual) {
+      return nanos;
+    }
+
+    @Override
+    void ended(Supplier<StatusReply<R>> result) {
+      system.executionContext().execute(() -> complete(result.get()));
+    }
+
+    private void complete(StatusReply<R> result) {
+      waiting.remove(this);
+      if (result.isSuccess()) {
+        reply.complete(result.getValue());
+      } else {
+        reply.completeExceptionally(result.getError());
+      }
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.troupe.raft.typed;
+
+/** A request to a {@link RaftRef} has ended without a reply. */
+public final class RaftRequestException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /** The fate of the request. */
+  public enum Outcome {
+    /**
+     * It had no effect, because its handler threw, or it lacks a handler or a serializer, or is too
+     * large.
+     */
+    REJECTED,
+    /** It had no effect, because the group did not take it. You may repeat it. */
+    UNAVAILABLE,
+    /** The command may have been executed, or may still be, once. A repeat is a second command. */
+    UNKNOWN,
+    /** It was executed, but its reply could not be serialized or read, or is no longer kept. */
+    REPLY_LOST
+  }
+
+  private final Outcome outcome;
+
+  RaftRequestException(Outcome outcome, String message, Throwable cause) {
+    super(outcome + ": " + message, cause);
+    this.outcome = outcome;
+  }
+
+  /** Says whether the request had an effect. */
+  public Outcome outcome() {
+    return outcome;
+  }
+}
