@@ -61,12 +61,21 @@ public final class Entities<S, C> {
     if (state != null && change == null) {
       return state;
     }
-    // A copy of the first state too: it may be a shared object, and the rule may change it.
-    S before = (state == null ? write(initial.apply(entityId)) : state).open(serialization);
+    S before = state == null ? firstState(entityId) : state.open(serialization);
     S next = change == null ? before : rule.apply(before, change.open(serialization));
     Payload written = write(next);
     written.open(serialization); // a state that cannot be read again would end the entity for good
     return written;
+  }
+
+  /** A copy, since the rule may change a shared object. A mere "none yet" needs no serializer. */
+  private S firstState(String entityId) {
+    S first = initial.apply(entityId);
+    try {
+      return first == null ? null : write(first).open(serialization);
+    } catch (IllegalArgumentException | IllegalStateException notSerializable) {
+      return first;
+    }
   }
 
   private Payload write(S state) {

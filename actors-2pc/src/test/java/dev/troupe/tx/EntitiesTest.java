@@ -21,6 +21,19 @@ class EntitiesTest {
   }
 
   @Test
+  void aFirstStateMayBeNullOrLackASerializer() {
+    Serialization serialization = SerializationExtension.get(system);
+    for (Object none : new Object[] {null, new Object()}) {
+      var entities =
+          new Entities<Object, String>(
+              system, "seats", id -> none, (state, guest) -> state + guest);
+      String after =
+          entities.after("a", null, Payload.of(serialization, "ada")).open(serialization);
+      assertThat(after).isEqualTo(none + "ada");
+    }
+  }
+
+  @Test
   void anUncommittedChangeLeavesASharedFirstStateAlone() {
     Serialization serialization = SerializationExtension.get(system);
     byte[] shared = {7};
