@@ -41,7 +41,7 @@ public final class ClusterNode implements Extension {
   private final ClusterSettings settings;
   private final OrderlyStop stop;
   private final VoterGroups groups;
-  private final DataHolders holders = new DataHolders(this::directory);
+  private final DataHolders holders;
   private final Supplier<DataLane> lane;
   private final Supplier<Remoting> remoting;
   private final Supplier<MemberDirectory> directory;
@@ -61,6 +61,7 @@ public final class ClusterNode implements Extension {
       Function<ClusterNode, Masters> masters) {
     this.system = system;
     this.settings = settings;
+    this.holders = new DataHolders(settings, this::directory);
     this.stop = new OrderlyStop(system);
     this.groups = new VoterGroups(system, settings, settings::note);
     this.lane = new Once<>(() -> openLane(lane.apply(this)));
@@ -135,7 +136,9 @@ public final class ClusterNode implements Extension {
   /** Includes a system's data in {@link Voters#retire}. */
   @InternalApi
   public void holdsData(String role, DataHolder holder) {
-    holders.add(role, holder);
+    if (keepsVoters) {
+      holders.add(role, holder);
+    }
   }
 
   /** Starts Raft groups on the voters. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,10 +39,16 @@ record NodeIdentity(String name, SortedMap<String, String> voters, Optional<Know
                 new KnownVoters(
                     noted.getLong("epoch"),
                     addresses(noted, "current"),
-                    Set.copyOf(noted.getStringList("groups"))))
+                    Set.copyOf(noted.getStringList("groups")),
+                    Set.copyOf(names(noted, "lineage")),
+                    names(noted, "met")))
             : Optional.empty();
     return Optional.of(
         new NodeIdentity(noted.getString("name"), addresses(noted, "voters"), known));
+  }
+
+  private static List<String> names(Config noted, String key) {
+    return noted.hasPath(key) ? noted.getStringList(key) : List.of();
   }
 
   private static SortedMap<String, String> addresses(Config noted, String key) {
@@ -65,7 +72,18 @@ record NodeIdentity(String name, SortedMap<String, String> voters, Optional<Know
     Map<String, Object> all = new HashMap<>(Map.of("name", name, "voters", voters));
     known.ifPresent(
         it ->
-            all.putAll(Map.of("epoch", it.epoch(), "current", it.voters(), "groups", it.groups())));
+            all.putAll(
+                Map.of(
+                    "epoch",
+                    it.epoch(),
+                    "current",
+                    it.voters(),
+                    "groups",
+                    it.groups(),
+                    "lineage",
+                    it.lineage(),
+                    "met",
+                    it.met())));
     String json = ConfigValueFactory.fromMap(all).render(ConfigRenderOptions.concise());
     TextFile.replace(folder.resolve(FILE), json + "\n");
   }

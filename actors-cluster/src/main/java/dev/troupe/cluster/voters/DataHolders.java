@@ -1,5 +1,6 @@
 package dev.troupe.cluster.voters;
 
+import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.voters.VoterProtocol.HandOver;
 import java.util.List;
@@ -14,16 +15,28 @@ import org.apache.pekko.annotation.InternalApi;
 public final class DataHolders {
   private final Map<String, DataHolder> byRole = new ConcurrentSkipListMap<>();
   private final Supplier<Directory> directory;
+  private final String self;
+  private final StoredSystems systems;
+  private final List<String> storedAtStart;
 
-  public DataHolders(Supplier<Directory> directory) {
+  public DataHolders(ClusterSettings settings, Supplier<Directory> directory) {
+    this.self = settings.name();
+    this.systems = new StoredSystems(settings.data());
+    this.storedAtStart = systems.read();
     this.directory = directory;
   }
 
   public void add(String role, DataHolder holder) {
+    systems.note(role);
     byRole.put(role, holder);
   }
 
   void answer(HandOver ask) {
+    Handover ready = StoredSystems.mayAnswer(self, storedAtStart, byRole.keySet());
+    if (!ready.equals(Handover.DONE)) {
+      ask.replyTo().tell(ready);
+      return;
+    }
     String member = ask.member();
     Handovers all =
         new Handovers(

@@ -25,14 +25,22 @@ final class FoundingRules {
   /**
    * Why this node must not found the group now; empty if it may.
    *
-   * @param seeds if all of them report, the node knows its cluster before it has joined
+   * @param seeds if all of them answer, the node knows its cluster before it has joined; without
+   *     any, the voters take their place
    * @param rivals nodes that have lately asked this one, and may act on its answer
+   * @param plain bystanders that have had their time to start Troupe
    */
   static Optional<String> obstacle(
-      String group, KnownVoters view, Survey survey, Set<String> seeds, Set<String> rivals) {
+      String group,
+      KnownVoters view,
+      Survey survey,
+      Set<String> seeds,
+      Set<String> rivals,
+      Set<String> plain) {
     return ofLogs(group, survey)
-        .or(() -> ofCluster(survey, seeds, rivals))
-        .or(() -> ofFounders(group, view, survey));
+        .or(() -> ofSeeds(survey, seeds, plain))
+        .or(() -> ofCluster(survey, rivals))
+        .or(() -> ofFounders(group, view, survey, plain));
   }
 
   private static Optional<String> ofLogs(String group, Survey survey) {
@@ -43,11 +51,18 @@ final class FoundingRules {
         .map(it -> it.name() + " may have its log, and no leader has taken this node in");
   }
 
-  private static Optional<String> ofCluster(Survey survey, Set<String> seeds, Set<String> rivals) {
-    if (survey.own().cluster().isEmpty()
-        && (seeds.isEmpty() || !seeds.stream().allMatch(survey::hasReport))) {
-      return Optional.of("this node has not joined a Pekko cluster");
-    }
+  private static Optional<String> ofSeeds(Survey survey, Set<String> seeds, Set<String> plain) {
+    Set<String> awaited =
+        new TreeSet<>(seeds.isEmpty() ? survey.own().known().voters().values() : seeds);
+    awaited.removeIf(it -> survey.hasReport(it) || plain.contains(it));
+    return survey.own().cluster().isEmpty() && !awaited.isEmpty()
+        ? Optional.of(
+            "this node has not joined a Pekko cluster, and %s may have its log. If they have none, start them or set troupe.cluster.ask-before-founding = off"
+                .formatted(awaited))
+        : Optional.empty();
+  }
+
+  private static Optional<String> ofCluster(Survey survey, Set<String> rivals) {
     Set<String> silent = new TreeSet<>(survey.silent());
     rivals.stream().filter(it -> !survey.hasReport(it)).forEach(silent::add);
     if (!silent.isEmpty()) {
@@ -58,7 +73,8 @@ final class FoundingRules {
         : Optional.of("a change of the voters has reached only some groups");
   }
 
-  private static Optional<String> ofFounders(String group, KnownVoters view, Survey survey) {
+  private static Optional<String> ofFounders(
+      String group, KnownVoters view, Survey survey, Set<String> plain) {
     SortedMap<String, String> founders = founders(group, view, survey);
     Report own = survey.own();
     if (!own.address().equals(founders.get(own.name())) || (view.isProposal() && !own.mayFound())) {
@@ -67,7 +83,9 @@ final class FoundingRules {
     SortedMap<String, String> missing = new TreeMap<>(founders);
     survey.running(group).forEach(it -> missing.remove(it.name()));
     // A member that has not opened its folder yet cannot tell what it has.
-    boolean unopened = missing.values().stream().anyMatch(survey.bystanders()::contains);
+    boolean unopened =
+        missing.values().stream()
+            .anyMatch(it -> survey.bystanders().contains(it) && !plain.contains(it));
     int dispensable = unopened || view.groups().contains(group) ? 0 : (founders.size() - 1) / 2;
     return missing.size() > dispensable
         ? Optional.of("the voters " + missing.keySet() + " have not started it")

@@ -1,13 +1,16 @@
 package dev.troupe.cluster.voters;
 
 import dev.troupe.kryo.Growing;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -17,10 +20,19 @@ import org.apache.pekko.annotation.InternalApi;
  * @param epoch 0 for a proposal from the settings; grows with each change of the voters
  * @param voters the addresses of their ActorSystems, by name
  * @param groups those that are known to have had a leader
+ * @param lineage the names of all that are known to have voted, now or earlier
+ * @param met the names of the latest members that this node has met, oldest first
  */
 @InternalApi
 @Growing
-public record KnownVoters(long epoch, SortedMap<String, String> voters, Set<String> groups) {
+public record KnownVoters(
+    long epoch,
+    SortedMap<String, String> voters,
+    Set<String> groups,
+    Set<String> lineage,
+    List<String> met) {
+  static final int MOST_MET = 1000;
+
   /** Among equals the smallest set wins, as the others have probably come to enlarge it. */
   static final Comparator<KnownVoters> BEST_FIRST =
       Comparator.comparingLong((KnownVoters it) -> -it.epoch)
@@ -30,13 +42,30 @@ public record KnownVoters(long epoch, SortedMap<String, String> voters, Set<Stri
   public KnownVoters {
     voters = Collections.unmodifiableSortedMap(new TreeMap<>(voters));
     groups = Collections.unmodifiableSet(new TreeSet<>(groups));
+    lineage = Collections.unmodifiableSet(new TreeSet<>(lineage));
+    met = List.copyOf(met);
+  }
+
+  /** A view without a history. */
+  public KnownVoters(long epoch, SortedMap<String, String> voters, Set<String> groups) {
+    this(epoch, voters, groups, Set.of(), List.of());
+  }
+
+  KnownVoters meeting(Collection<String> names) {
+    List<String> all = Stream.concat(met.stream(), names.stream()).distinct().toList();
+    return new KnownVoters(
+        epoch,
+        voters,
+        groups,
+        lineage,
+        all.subList(Math.max(0, all.size() - MOST_MET), all.size()));
   }
 
   /** The same voters, at these addresses where they are among them. */
   public KnownVoters at(Map<String, String> addresses) {
     SortedMap<String, String> moved = new TreeMap<>(voters);
     moved.replaceAll(addresses::getOrDefault);
-    return new KnownVoters(epoch, moved, groups);
+    return new KnownVoters(epoch, moved, groups, lineage, met);
   }
 
   boolean isProposal() {
@@ -44,6 +73,6 @@ public record KnownVoters(long epoch, SortedMap<String, String> voters, Set<Stri
   }
 
   KnownVoters decided() {
-    return new KnownVoters(Math.max(1, epoch), voters, groups);
+    return new KnownVoters(Math.max(1, epoch), voters, groups, lineage, met);
   }
 }

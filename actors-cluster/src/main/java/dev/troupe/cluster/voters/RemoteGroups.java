@@ -1,6 +1,5 @@
 package dev.troupe.cluster.voters;
 
-import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.Raft;
@@ -8,6 +7,7 @@ import dev.troupe.raft.RemoteGroup;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -18,10 +18,12 @@ import org.apache.pekko.annotation.InternalApi;
 public final class RemoteGroups {
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+  private static final Duration LEADER_COUNTS = Duration.ofSeconds(3);
 
   private final ActorSystem<?> system;
   private final VoterGroups groups;
   private final Map<String, RemoteGroup> clients = new ConcurrentHashMap<>();
+  private final Streaks leaderless = new Streaks(LEADER_COUNTS);
 
   public RemoteGroups(ActorSystem<?> system, VoterGroups groups) {
     this.system = system;
@@ -42,15 +44,18 @@ public final class RemoteGroups {
 
   /** Each answer counts at once. A survey would wait for the dead leader first. */
   private void askVoters() {
+    forgetSilentLeaders();
     Surveyor surveyor = groups.surveyor();
-    String self = system.address().toString();
     groups.voters().values().stream()
         .filter(surveyor.members()::contains)
-        .forEach(
-            voter ->
-                surveyor
-                    .<Report>request(voter, replyTo -> new Ask(self, false, replyTo), ANSWER_LIMIT)
-                    .thenAccept(this::onReport));
+        .forEach(voter -> surveyor.report(voter, ANSWER_LIMIT).thenAccept(this::onReport));
+  }
+
+  /** A command that is sent to nobody fails as certainly not executed. */
+  private synchronized void forgetSilentLeaders() {
+    leaderless
+        .lasting(Set.copyOf(clients.keySet()), System.nanoTime())
+        .forEach(group -> clients.get(group).followNobody());
   }
 
   /** The client ignores a deposed leader, by its term. */
@@ -62,6 +67,7 @@ public final class RemoteGroups {
         .forEach(
             (group, member) -> {
               if (member.leads() > 0 && clients.containsKey(group)) {
+                leaderless.end(group);
                 clients.get(group).follow(report.name(), member.leads(), addresses);
               }
             });

@@ -1,5 +1,6 @@
 package dev.troupe.cluster.voters;
 
+import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.cluster.voters.VoterProtocol.Request;
@@ -35,12 +36,12 @@ final class Surveyor {
 
   private final ActorSystem<?> system;
   private final Cluster cluster;
-  private final boolean hasMembers;
+  private final ClusterSettings settings;
 
-  Surveyor(ActorSystem<?> system, boolean hasMembers) {
+  Surveyor(ActorSystem<?> system, ClusterSettings settings) {
     this.system = system;
     this.cluster = Cluster.get(system);
-    this.hasMembers = hasMembers;
+    this.settings = settings;
   }
 
   /** The members of Pekko's cluster. A view without one that is up may still lack others. */
@@ -84,13 +85,18 @@ final class Surveyor {
   /** Begins with Pekko's Identify, which a member without Troupe can read too. */
   private CompletionStage<Answer> askOne(Report own, String address) {
     return runs(address, VoterProtocol.ACTOR)
-        .thenCompose(reports -> reports ? report(own, address) : withoutReport(own, address))
+        .thenCompose(reports -> reports ? withReport(address) : withoutReport(own, address))
         .exceptionally(silent -> new Answer(address, Optional.empty(), false));
   }
 
-  private CompletionStage<Answer> report(Report own, String address) {
-    return this.<Report>request(
-            address, replyTo -> new Ask(own.address(), hasMembers, replyTo), ANSWER_LIMIT)
+  CompletionStage<Report> report(String address, Duration limit) {
+    String self = system.address().toString();
+    return request(
+        address, replyTo -> new Ask(settings.name(), self, settings.isVoter(), replyTo), limit);
+  }
+
+  private CompletionStage<Answer> withReport(String address) {
+    return report(address, ANSWER_LIMIT)
         .thenApply(report -> new Answer(address, Optional.of(report), false));
   }
 

@@ -11,13 +11,15 @@ import java.util.stream.Collectors;
 
 /** A change of the voters, with the pure rules for when it may begin. */
 record VoterChange(Set<String> added, Set<String> removed) {
+  static final String ABANDONED = "troupe.cluster.abandoned-groups";
+
   /**
    * Catches a mistyped name, after which an operator would switch off a node that is still needed.
    */
   Handover namesMembers(Survey survey) {
     Set<String> names = new TreeSet<>(survey.addresses().keySet());
     survey.led().values().forEach(group -> names.addAll(group.members().members().keySet()));
-    if (names.containsAll(removed)) {
+    if (removed.stream().allMatch(it -> names.contains(it) || wasMember(it, survey))) {
       return Handover.DONE;
     }
     String why = removed + " is none of the members " + names;
@@ -28,10 +30,30 @@ record VoterChange(Set<String> added, Set<String> removed) {
     return isCertain ? Handover.refused(why) : Handover.waiting(why);
   }
 
-  /** Done if every group can make the change, so that it begins in all or in none. */
-  Handover mayBegin(Survey survey) {
+  private static boolean wasMember(String name, Survey survey) {
+    return survey.reports().stream()
+        .map(Report::known)
+        .anyMatch(it -> it.lineage().contains(name) || it.met().contains(name));
+  }
+
+  /**
+   * Done if every group can make the change, so that it begins in all or in none. New voters would
+   * found a group that was left out again, empty.
+   *
+   * @param abandoned groups that need not run
+   */
+  Handover mayBegin(Survey survey, Set<String> abandoned) {
     if (survey.groups().isEmpty()) {
       return Handover.waiting("no voter that runs a system answers");
+    }
+    Set<String> unstarted = new TreeSet<>();
+    survey.reports().forEach(it -> unstarted.addAll(it.known().groups()));
+    unstarted.removeAll(survey.groups());
+    unstarted.removeAll(abandoned);
+    if (!unstarted.isEmpty()) {
+      return Handover.waiting(
+          "no voter has started the groups %s: start them, or give up their data with %s"
+              .formatted(unstarted, ABANDONED));
     }
     return survey.groups().stream()
         .map(group -> mayBegin(group, survey))

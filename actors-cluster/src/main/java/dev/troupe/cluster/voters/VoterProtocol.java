@@ -26,7 +26,8 @@ public final class VoterProtocol {
    * @param hasMembers whether the asking node starts members of the groups
    */
   @Growing
-  record Ask(String from, boolean hasMembers, ActorRef<Report> replyTo) implements Request {}
+  record Ask(String name, String from, boolean hasMembers, ActorRef<Report> replyTo)
+      implements Request {}
 
   /** Asks a group's leader to give and take votes. */
   @Growing

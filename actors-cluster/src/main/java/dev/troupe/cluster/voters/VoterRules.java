@@ -29,20 +29,22 @@ final class VoterRules {
     Set<String> groups = new TreeSet<>(own.groups());
     groups.addAll(led.keySet());
     survey.reports().forEach(it -> groups.addAll(it.known().groups()));
+    Set<String> lineage = LineageRules.of(own, survey.own());
+    survey.reports().forEach(it -> lineage.addAll(LineageRules.of(it)));
     if (led.isEmpty() || !survey.groupsAgree()) {
-      return new KnownVoters(best.epoch(), best.voters(), groups);
+      return new KnownVoters(best.epoch(), best.voters(), groups, lineage, own.met());
     }
     SortedMap<String, String> logged = led.get(led.firstKey()).members().voters();
     boolean same = !best.isProposal() && logged.keySet().equals(best.voters().keySet());
     // After all voters have moved, the logs still have their old addresses.
-    return new KnownVoters(best.epoch() + (same ? 0 : 1), logged, groups)
+    return new KnownVoters(best.epoch() + (same ? 0 : 1), logged, groups, lineage, own.met())
         .at(best.voters())
         .at(survey.addresses());
   }
 
   /**
    * Each further member of the cluster that has started the group learns, so that it can serve its
-   * clients.
+   * clients. A new node chooses its lineage first, or two leaders might both take it in.
    */
   static Configuration withLearners(String group, Configuration now, Survey survey) {
     Set<String> cluster = survey.cluster();
@@ -55,6 +57,7 @@ final class VoterRules {
         .running(group)
         .filter(it -> cluster.contains(it.address()))
         .filter(it -> !now.isMember(it.name()) && !now.members().containsValue(it.address()))
+        .filter(it -> !LineageRules.of(it).isEmpty())
         .filter(it -> !isOfAnotherGroup(group, it, survey))
         .forEach(it -> learners.put(it.name(), it.address()));
     return Configuration.of(now.voters(), learners);

@@ -31,6 +31,7 @@ final class VoterWatch {
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(1);
   private static final Duration ASKER_COUNTS = Duration.ofSeconds(10);
   private static final Duration WARN_AFTER = Duration.ofSeconds(15);
+  private static final Duration TIME_TO_START = Duration.ofSeconds(10);
 
   private final ActorSystem<?> system;
   private final ClusterSettings settings;
@@ -46,6 +47,12 @@ final class VoterWatch {
 
   /** By group, since when its founding waits without a warning. */
   private final Map<String, Long> waiting = new ConcurrentHashMap<>();
+
+  /** The names of those that have asked since the last round. Nobody surveys a mere worker. */
+  private final Set<String> met = ConcurrentHashMap.newKeySet();
+
+  private final Streaks bystanders = new Streaks(TIME_TO_START);
+  private final Set<String> foreign = new HashSet<>();
 
   private volatile KnownVoters known;
 
@@ -63,7 +70,7 @@ final class VoterWatch {
     this.settings = settings;
     this.groups = groups;
     this.keep = keep;
-    this.surveyor = new Surveyor(system, settings.isVoter());
+    this.surveyor = new Surveyor(system, settings);
     this.seeds = Set.copyOf(system.settings().config().getStringList("pekko.cluster.seed-nodes"));
     this.known = settings.known();
   }
@@ -134,6 +141,7 @@ final class VoterWatch {
   }
 
   void answer(Ask ask) {
+    met.add(ask.name());
     if (ask.hasMembers()) {
       synchronized (askers) {
         askers.put(ask.from(), System.nanoTime());
@@ -156,20 +164,22 @@ final class VoterWatch {
                     own));
   }
 
-  private synchronized Survey conclude(long round, Survey survey) {
+  private synchronized Survey conclude(long round, Survey all) {
+    Survey survey = withoutForeign(all);
     if (round < concluded) {
       return survey;
     }
     concluded = round;
     KnownVoters before = known;
-    KnownVoters view = VoterRules.view(before, survey);
+    KnownVoters view = VoterRules.view(before, survey).meeting(takeMet(survey));
     if (!view.isProposal()) {
       known = view;
     }
     List<String> empty = emptyGroups(survey.own());
     waiting.keySet().retainAll(empty);
+    Set<String> plain = bystanders.lasting(survey.bystanders(), System.nanoTime());
     List<String> toFound =
-        empty.stream().filter(group -> decideToFound(group, view, survey)).toList();
+        empty.stream().filter(group -> decideToFound(group, view, survey, plain)).toList();
     if (!known.equals(before)) {
       onChange(before);
     }
@@ -182,6 +192,27 @@ final class VoterWatch {
     return survey;
   }
 
+  private Survey withoutForeign(Survey all) {
+    Survey related = LineageRules.withoutForeign(known, all);
+    for (Report node : all.reports()) {
+      if (!related.hasReport(node.address()) && foreign.add(node.name())) {
+        LOG.error(
+            "{} ignores {}, whose groups were founded apart by {} and have other data: restart one side with empty folders",
+            settings.name(),
+            node.name(),
+            LineageRules.of(node));
+      }
+    }
+    return related;
+  }
+
+  private Set<String> takeMet(Survey survey) {
+    Set<String> names = new HashSet<>(met);
+    met.removeAll(names);
+    names.addAll(survey.addresses().keySet());
+    return names;
+  }
+
   /** Only nodes with members search for a leader: the others hear of it from them. */
   private boolean isInTouch(Survey survey) {
     return settings.isVoter()
@@ -190,9 +221,10 @@ final class VoterWatch {
   }
 
   /** A rival has either asked before, and is then in the survey, or will hear this decision. */
-  private boolean decideToFound(String group, KnownVoters view, Survey survey) {
+  private boolean decideToFound(String group, KnownVoters view, Survey survey, Set<String> plain) {
     synchronized (askers) {
-      Optional<String> obstacle = FoundingRules.obstacle(group, view, survey, seeds, askers());
+      Optional<String> obstacle =
+          FoundingRules.obstacle(group, view, survey, seeds, askers(), plain);
       obstacle.ifPresentOrElse(why -> warnIfLong(group, why), () -> known = view.decided());
       return obstacle.isEmpty();
     }

@@ -28,10 +28,12 @@ public final class Voters {
 
   private final ActorSystem<?> system;
   private final VoterWatch watch;
+  private final Set<String> abandoned;
 
   Voters(ActorSystem<?> system, VoterWatch watch) {
     this.system = system;
     this.watch = watch;
+    this.abandoned = Set.copyOf(system.settings().config().getStringList(VoterChange.ABANDONED));
   }
 
   /**
@@ -74,7 +76,7 @@ public final class Voters {
         limit,
         List.of(
             Step.of(change::namesMembers),
-            Step.of(change::mayBegin),
+            Step.of(survey -> change.mayBegin(survey, abandoned)),
             survey -> handOver(member, true, survey),
             survey -> edit(change, survey)));
   }
@@ -119,7 +121,8 @@ public final class Voters {
     Map<String, GroupReport> led = survey.led();
     List<String> groups =
         led.keySet().stream().sorted(Comparator.comparing(it -> led.get(it).dependent())).toList();
-    CompletionStage<Handover> all = CompletableFuture.completedFuture(change.mayBegin(survey));
+    CompletionStage<Handover> all =
+        CompletableFuture.completedFuture(change.mayBegin(survey, abandoned));
     for (String group : groups) {
       all =
           all.thenCompose(

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 
 /** Here a node's address is its name, which is one letter. */
 class FoundingRulesTest {
-  private static Set<String> names(String letters) {
+  static Set<String> names(String letters) {
     return new TreeSet<>(letters.chars().mapToObj(Character::toString).toList());
   }
 
-  private static KnownVoters known(long epoch, String voters, String... groups) {
+  static KnownVoters known(long epoch, String voters, String... groups) {
     SortedMap<String, String> all = new TreeMap<>();
     names(voters).forEach(it -> all.put(it, it));
     return new KnownVoters(epoch, all, Set.of(groups));
@@ -44,8 +44,45 @@ class FoundingRulesTest {
   private static String obstacle(String bystanders, String rivals, Report... nodes) {
     Survey survey = new Survey(nodes[0], List.of(nodes), names(bystanders));
     return FoundingRules.obstacle(
-            "kv", VoterRules.view(nodes[0].known(), survey), survey, names("ABC"), names(rivals))
+            "kv",
+            VoterRules.view(nodes[0].known(), survey),
+            survey,
+            names("ABC"),
+            names(rivals),
+            Set.of())
         .orElse("");
+  }
+
+  private static String withPlain(String seeds, String plain, Report... nodes) {
+    Survey survey = new Survey(nodes[0], List.of(nodes), names(plain));
+    return FoundingRules.obstacle(
+            "kv",
+            VoterRules.view(nodes[0].known(), survey),
+            survey,
+            names(seeds),
+            Set.of(),
+            names(plain))
+        .orElse("");
+  }
+
+  @Test
+  void withoutSeedsTheNamedVotersFoundBeforeTheyJoin() {
+    Report b = blank("B", "");
+    Report c = blank("C", "");
+    assertThat(withPlain("", "", node("A", known(0, "A"), "", Stage.EMPTY))).isEmpty();
+    assertThat(withPlain("", "", b, c, blank("A", ""))).isEmpty();
+    assertThat(withPlain("", "", b, c)).contains("[A] may have its log");
+    assertThat(withPlain("", "", b, c, node("A", known(1, "A"), "A", Stage.LOGGED)))
+        .contains("A may have its log");
+  }
+
+  @Test
+  void aSeedThatNeverStartsTroupeHoldsUpOnlyAGroupThatHasExisted() {
+    Report b = blank("B", "ABC");
+    assertThat(withPlain("ABC", "A", b, blank("C", "ABC"))).isEmpty();
+    assertThat(withPlain("ABC", "A", blank("B", ""), blank("C", ""))).isEmpty();
+    assertThat(withPlain("ABC", "A", b, node("C", known(1, "ABC", "kv"), "ABC", Stage.EMPTY)))
+        .contains("[A] have not started");
   }
 
   @Test
