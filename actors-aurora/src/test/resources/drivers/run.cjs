@@ -10,6 +10,7 @@ const kinds = {
   DECIMAL: Number,
   BYTES: text => Buffer.from(text, 'hex'),
   BOOLEAN: text => text === 'true',
+  LOCAL: text => driver === 'pg' ? new Date(text) : text,
   INSTANT: text => url.startsWith('http') ? new Date(text).toISOString() : new Date(text),
 };
 

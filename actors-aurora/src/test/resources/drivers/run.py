@@ -19,6 +19,7 @@ KINDS = {
     "DATE": datetime.date.fromisoformat,
     "TIME": datetime.time.fromisoformat,
     "INSTANT": lambda text: datetime.datetime.fromisoformat(text.replace("Z", "+00:00")),
+    "LOCAL": datetime.datetime.fromisoformat,
     "UUID": uuid.UUID,
 }
 

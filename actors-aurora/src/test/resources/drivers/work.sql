@@ -1,10 +1,23 @@
 -- DifferentialTest's statements, one on a line. {name} is a parameter, whose values Work draws.
+-- In the section "postgres" SQLite has other answers, and only PostgreSQL's count.
+== sqlite schema
+CREATE TABLE loose (id INTEGER PRIMARY KEY, key BINARY(16), picture BLOB, flag INTEGER, doc TEXT, v)
 == schema
 CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, price DOUBLE PRECISION, cost DECIMAL(9,2), s TEXT NOT NULL, b BYTEA, ok BOOLEAN, day DATE, clock TIME, at TIMESTAMPTZ, u UUID)
 CREATE INDEX t_day ON t (day, ok)
 CREATE INDEX t_prefix ON t (substr(s, 1, 2))
 CREATE TABLE visits (who BIGINT, day DATE, hits BIGINT CHECK (hits > 0), PRIMARY KEY (who, day))
+CREATE TABLE events (id BIGINT, at TIMESTAMPTZ, made TIMESTAMP, cost DECIMAL(9,2))
+CREATE INDEX events_at ON events (at)
+INSERT INTO events VALUES (1, '2025-01-01 05:00:00+05:30', '2024-12-31 23:45:00', 5), (2, '2024-12-31T15:45:00-08:00', '2025-01-01 15:00:00', 7), (3, '2025-01-01T08:00:00+09', '2024-12-31T01:00:00', 0.5)
+== postgres
+SELECT id FROM events WHERE at < {instant} ORDER BY id
+SELECT id, at <> {instant} FROM events WHERE at IN ({instant}, {instant}) OR at > {instant} ORDER BY id
+SELECT id FROM events WHERE made < {local} ORDER BY id
+SELECT cost / {two} FROM events ORDER BY id
+SELECT id FROM events WHERE id / {two} = 1 ORDER BY id
 == portable
+SELECT found FROM (SELECT EXISTS (SELECT 1 FROM t WHERE id < 0) AS found) AS one
 INSERT INTO t VALUES ({id}, {long}, {real}, {decimal}, {text}, {bytes}, {boolean}, {date}, {time}, {instant}, {uuid})
 INSERT INTO t (s, ok, b, at, day, price, id) VALUES ({text}, {boolean}, {bytes}, {instant}, {date}, {real}, {id}), ({text}, {boolean}, {null}, {null}, {date}, {real}, {id})
 INSERT INTO t (id, s, b, price) VALUES ({id}, {text}, {bytes}, {real}) ON CONFLICT (id) DO UPDATE SET ok = {boolean}, b = excluded.b RETURNING id + 1, b, ok, -price
@@ -32,8 +45,6 @@ SELECT id, rank() OVER (ORDER BY id), lag(b) OVER (ORDER BY id), CASE WHEN ok TH
 SELECT id FROM t WHERE day IN (SELECT day FROM visits WHERE hits * 1 >= {small}) UNION SELECT who FROM visits ORDER BY 1
 WITH RECURSIVE c(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM c WHERE i < {small}) SELECT i FROM c
 SELECT absent FROM t WHERE id = {id}
-== sqlite schema
-CREATE TABLE loose (id INTEGER PRIMARY KEY, key BINARY(16), picture BLOB, flag INTEGER, doc TEXT, v)
 == sqlite
 REPLACE INTO loose (id, key, picture, flag, doc) VALUES ({small}, {bytes}, {bytes}, {boolean}, json_object('zip', '' || {year}, 'size', 0.5))
 SELECT key, picture, flag, typeof(key), typeof(picture), typeof(flag) FROM loose WHERE id = {small}

@@ -37,6 +37,7 @@ final class Connection {
   /** The library allows more, but native SQLite could not open the export. */
   private static final int MOST_COLUMNS = 2000;
 
+  private static final int UTF8 = 1;
   private static final int UTF8_AND_INNOCUOUS = 0x200001;
   private static final int STEPS_BETWEEN_CHECKS = 1000;
   private static final int CACHED_STATEMENTS = 128;
@@ -104,6 +105,9 @@ final class Connection {
       for (int i = 0; i < FUNCTIONS.size(); i++) {
         replaceFunction(i);
       }
+      for (int i = 0; i < Sqlite.COLLATIONS.size(); i++) {
+        addCollation(i);
+      }
       // The volume makes commits atomic and durable, so the journal serves only ROLLBACK.
       command("PRAGMA synchronous = off");
     } catch (SqlException e) {
@@ -121,6 +125,14 @@ final class Connection {
                 sqlite.call(
                     "sqlite3_create_function",
                     new long[] {db, name, ARITIES[index], UTF8_AND_INNOCUOUS, index, code, 0, 0})));
+  }
+
+  private void addCollation(int index) {
+    int code = sqlite.call("xComparePtr");
+    check(
+        sqlite.with(
+            Sqlite.COLLATIONS.get(index).name(),
+            name -> sqlite.call("sqlite3_create_collation", db, name, UTF8, index, code)));
   }
 
   private void answer(int context) {

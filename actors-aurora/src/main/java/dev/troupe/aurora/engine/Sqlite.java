@@ -14,9 +14,11 @@ import com.dylibso.chicory.wasm.WasmModule;
 import com.dylibso.chicory.wasm.types.FunctionImport;
 import com.dylibso.chicory.wasm.types.MemoryLimits;
 import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.types.TimeCollation;
 import io.roastedroot.sqlite4j.SQLiteModule;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -26,6 +28,8 @@ import java.util.function.IntUnaryOperator;
 final class Sqlite {
   /** The library is linked for this much memory, and cannot start with less. */
   static final int INITIAL_PAGES = 500;
+
+  static final List<TimeCollation> COLLATIONS = List.of(TimeCollation.values());
 
   private static final WasmModule MODULE = SQLiteModule.load();
 
@@ -64,6 +68,7 @@ final class Sqlite {
       WasmFunctionHandle handle =
           switch (name) {
             case "xProgress" -> (self, args) -> new long[] {mustStop.getAsBoolean() ? 1 : 0};
+            case "xCompare" -> (self, args) -> new long[] {collate(self.memory(), args)};
             case "xFunc" ->
                 (self, args) -> {
                   function.accept((int) args[0]);
@@ -88,6 +93,15 @@ final class Sqlite {
     instance.global(STACK_POINTER).setValue((stack + STACK_BYTES) & -16);
     scratch = call("malloc", SCRATCH_BYTES);
     out = call("malloc", 8);
+  }
+
+  /** The arguments are the collation's index, and the length and address of each text. */
+  private static int collate(Memory memory, long[] args) {
+    return COLLATIONS
+        .get((int) args[0])
+        .compare(
+            memory.readBytes((int) args[2], (int) args[1]),
+            memory.readBytes((int) args[4], (int) args[3]));
   }
 
   /** Each step would copy the whole memory, and doubling could pass the limit. */

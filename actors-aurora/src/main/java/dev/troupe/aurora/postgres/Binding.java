@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * A statement's arguments, of which each may have several forms. Earlier releases stored {@code
  * 2024-01-02 +01} for a date and {@code true} for 1, and such rows must still be found. So the
  * first form is stored, and comparisons are rewritten to accept all, in ways that keep their index.
+ * A timestamp has too many forms for that, and is compared by a collation.
  */
 final class Binding {
   /** They bind an operand more tightly than a comparison does. */
@@ -29,11 +30,18 @@ final class Binding {
   private final List<List<Object>> forms;
   private final Signature signature;
   private final Map<Object, String> added = new HashMap<>();
+  private final Map<Integer, String> collations = new HashMap<>();
 
-  Binding(List<List<Object>> forms, Signature signature) {
+  Binding(List<List<Object>> forms, Signature signature, ParameterTypes types) {
     this.forms = forms;
     this.signature = signature;
     forms.forEach(it -> arguments.add(it.get(0)));
+    for (int i = 0; i < forms.size(); i++) {
+      String clause = types.collation(i, arguments.get(i));
+      if (!clause.isEmpty()) {
+        collations.put(i + 1, clause);
+      }
+    }
   }
 
   /** The client's, and behind them those that {@link #rewrite} has added. */
@@ -42,11 +50,16 @@ final class Binding {
   }
 
   Command rewrite(Command command) {
-    if (!(command instanceof Command.Sql sql) || forms.stream().allMatch(it -> it.size() == 1)) {
+    if (!(command instanceof Command.Sql sql) || sql.statements().size() != 1) {
       return command;
     }
-    String text = new Rewrite(sql.statements().get(0)).run();
-    return new Command.Sql(List.of(text), sql.kind(), sql.tag(), arguments.size());
+    String text = sql.statements().get(0);
+    if (!collations.isEmpty() || forms.stream().anyMatch(it -> it.size() > 1)) {
+      text = new Rewrite(text, collations).run();
+    }
+    text = TimeConditions.completed(text);
+    return new Command.Sql(
+        List.of(text), sql.kind(), sql.tag(), Math.max(sql.parameters(), arguments.size()));
   }
 
   private String placeholder(int parameter, int form) {
@@ -118,18 +131,25 @@ final class Binding {
 
   private final class Rewrite {
     private final TokenEditor tokens;
+    private final Map<Integer, String> clauses;
 
-    Rewrite(String sql) {
+    Rewrite(String sql, Map<Integer, String> clauses) {
+      this.clauses = clauses;
       tokens = new TokenEditor(sql);
     }
 
     String run() {
       Deque<Level> levels = new ArrayDeque<>(List.of(new Level()));
       String before = "";
+      boolean inNewRows = false;
       for (int at = 0; at < tokens.size(); at++) {
         String token = tokens.keyword(at);
         int parameter = tokens.parameter(at);
-        if (token.equals("(")) {
+        inNewRows =
+            token.equals("INTO") || (inNewRows && !token.matches("FROM|WHERE|ON|RETURNING"));
+        if (clauses.containsKey(parameter) && !isStored(at, before, inNewRows)) {
+          tokens.replace(at, at, token + clauses.get(parameter));
+        } else if (token.equals("(")) {
           levels.push(new Level());
           levels.element().isInList = tokens.keyword(at - 1).equals("IN");
         } else if (token.equals(")") && levels.size() > 1) {
@@ -142,6 +162,11 @@ final class Binding {
         before = levels.element().pass(token, before);
       }
       return tokens.edited();
+    }
+
+    private boolean isStored(int at, String before, boolean inNewRows) {
+      return (before.equals("SET") || (inNewRows && before.matches("[(,]|SELECT")))
+          && tokens.keyword(at + 1).matches("|[,)]|FROM|WHERE|RETURNING");
     }
 
     private boolean hasForms(int parameter) {
@@ -187,7 +212,9 @@ final class Binding {
       String lookup = signature.parameter(parameter - 1).lookup();
       if (!lookup.isEmpty()) {
         tokens.replace(
-            at, at, "coalesce((%s), ?%s)".formatted(new Rewrite(lookup).run(), parameter));
+            at,
+            at,
+            "coalesce((%s), ?%s)".formatted(new Rewrite(lookup, Map.of()).run(), parameter));
       }
     }
   }

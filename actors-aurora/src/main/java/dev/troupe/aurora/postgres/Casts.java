@@ -1,6 +1,7 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeCollation;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -44,7 +45,20 @@ final class Casts {
     if (tokens.text(last + 1).equals("(") || tokens.text(last + 1).startsWith("[")) {
       throw PgError.unsupported("a cast to an array, or to a type with a length,");
     }
-    tokens.replace(at - 1, last, operand(at - 1, type(name.toString())));
+    SqlType type = type(name.toString());
+    tokens.replace(at - 1, last, operand(at - 1, type) + collation(type));
+  }
+
+  /** The schema gets none, because native SQLite must read an export. */
+  private String collation(SqlType type) {
+    if (tokens.keyword(0).matches("CREATE|ALTER")) {
+      return "";
+    }
+    return switch (type) {
+      case TIMESTAMP -> TimeCollation.TROUPE_TIME_LOCAL.clause();
+      case TIMESTAMPTZ -> TimeCollation.TROUPE_TIME_UTC.clause();
+      default -> "";
+    };
   }
 
   private static SqlType type(String name) {

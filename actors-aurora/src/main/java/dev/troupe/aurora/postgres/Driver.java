@@ -10,6 +10,8 @@ enum Driver {
   ASYNCPG,
   /** It asks for the types of results before a statement runs, and parses JSON. */
   POSTGRES_JS,
+  /** It makes a string of an int8, and "0" is true. */
+  NODE_PG,
   /** It only prints values. */
   PSQL,
   OTHER;
@@ -24,7 +26,7 @@ enum Driver {
     return switch (startup.getOrDefault("application_name", "")) {
       case "postgres.js" -> POSTGRES_JS;
       case "psql" -> PSQL;
-      default -> OTHER;
+      default -> "UTF8".equals(startup.get("client_encoding")) ? NODE_PG : OTHER;
     };
   }
 }

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeCollation;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -35,6 +37,7 @@ final class ParameterTypes {
   private final Signature signature;
   private final Driver driver;
   private final boolean namesNumbers;
+  private final boolean postgresTypes;
 
   /** Null until the client has asked. */
   private int[] told;
@@ -47,7 +50,9 @@ final class ParameterTypes {
       boolean namesNumbers,
       Map<Integer, SqlType> casts,
       Signature signature,
-      Driver driver) {
+      Driver driver,
+      boolean postgresTypes) {
+    this.postgresTypes = postgresTypes;
     this.named =
         Arrays.stream(named).map(it -> it == UNKNOWN ? Parameters.UNSPECIFIED : it).toArray();
     this.namesNumbers = namesNumbers;
@@ -75,12 +80,10 @@ final class ParameterTypes {
   }
 
   /** The types for ParameterDescription, in which the client sends its values from now on. */
-  int[] describe(boolean postgresTypes) {
+  int[] describe() {
     told =
         IntStream.range(0, count())
-            .map(
-                i ->
-                    named[i] == Parameters.UNSPECIFIED ? oid(expected(i), postgresTypes) : named[i])
+            .map(i -> named[i] == Parameters.UNSPECIFIED ? oid(expected(i)) : named[i])
             .toArray();
     return told;
   }
@@ -90,7 +93,7 @@ final class ParameterTypes {
   }
 
   /** Told int8, asyncpg would cut 2.5 to 2. Told bool, postgres.js would send 1 as false. */
-  private int oid(SqlType type, boolean postgresTypes) {
+  private int oid(SqlType type) {
     if (type.isNumber() && driver == Driver.ASYNCPG) {
       return Parameters.NUMERIC;
     } else if (type == SqlType.BOOLEAN && driver != Driver.PGJDBC) {
@@ -100,11 +103,45 @@ final class ParameterTypes {
     return known == null ? Parameters.TEXT : known.oid;
   }
 
+  /** The clause with which an argument is compared as a time; empty unless it is a timestamp. */
+  String collation(int index, Object value) {
+    SqlType expected = expected(index);
+    int oid = named[index];
+    if (!expected.isTemporal()
+        || casts.containsKey(index + 1)
+        || !needsSignature(oid)
+        || !(value instanceof String text)) {
+      return "";
+    }
+    Matcher form = TimeCollation.FORM.matcher(text);
+    if (!form.matches() || form.group("date") == null || form.group("time") == null) {
+      return "";
+    }
+    // PostgreSQL reads a time without a zone in the session's, which only pgjdbc sets.
+    boolean instants = expected == SqlType.TIMESTAMPTZ || oid == Parameters.TIMESTAMPTZ;
+    boolean utc =
+        (instants && driver != Driver.PGJDBC)
+            || (postgresTypes && expected != SqlType.DATE)
+            || (form.group("zone") != null
+                && (expected == SqlType.TIMESTAMPTZ || signature.parameter(index).meetsUtc()));
+    return (utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL).clause();
+  }
+
   /** An argument's forms, as {@link Binding} takes them. The bytes of NULL are null. */
   List<Object> read(int index, boolean binary, byte[] bytes) {
     if (bytes == null) {
       return Collections.singletonList(null);
     }
+    List<Object> forms = forms(index, binary, bytes);
+    // Drivers send 2.0 as 2, and a DECIMAL column stores 5.00 as 5.
+    boolean fraction =
+        named[index] == Parameters.UNSPECIFIED
+            && expected(index) == SqlType.REAL
+            && signature.parameter(index).divides();
+    return fraction && forms.get(0) instanceof Long whole ? List.of(whole.doubleValue()) : forms;
+  }
+
+  private List<Object> forms(int index, boolean binary, byte[] bytes) {
     SqlType expected = expected(index);
     int oid = told != null && (binary || expected == SqlType.BLOB) ? told[index] : named[index];
     Object value = Parameters.decode(oid, binary, bytes);
@@ -119,7 +156,9 @@ final class ParameterTypes {
     boolean temporal =
         Parameters.isTemporal(oid)
             || (untyped && (driver == Driver.PGJDBC || expected.isTemporal()));
-    List<Object> forms = temporal ? Temporals.forms(text, oid) : List.of(text);
+    boolean dropsZone = untyped && postgresTypes && expected == SqlType.TIMESTAMP;
+    List<Object> forms =
+        temporal ? Temporals.forms(text, dropsZone ? Parameters.TIMESTAMP : oid) : List.of(text);
     if (!untyped || forms.size() > 1 || expected == SqlType.TEXT) {
       return forms;
     }

@@ -31,7 +31,7 @@ final class Portal {
 
   Portal(Statement statement, List<List<Object>> forms, Formats formats, int argumentBytes) {
     this.statement = statement;
-    Binding binding = new Binding(forms, statement.results.signature());
+    Binding binding = new Binding(forms, statement.results.signature(), statement.parameters);
     this.command = binding.rewrite(statement.command);
     this.arguments = binding.arguments();
     this.formats = formats;

@@ -36,7 +36,8 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
                 new Statement(
                     text,
                     command,
-                    new ParameterTypes(all, namesNumbers, casts, signature, driver),
+                    new ParameterTypes(
+                        all, namesNumbers, casts, signature, driver, variables.postgresTypes()),
                     new ResultTypes(signature, driver, variables.postgresTypes())));
     if (command instanceof Command.Sql sql && needsSignature(sql, !name.isEmpty(), all)) {
       transaction.admit(command);
@@ -51,7 +52,12 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
     return Arrays.stream(types).anyMatch(ParameterTypes::needsSignature)
         || (WITH_ROWS.contains(sql.tag())
             && variables.driver() != Driver.PSQL
-            && (named || returnsExpressions(sql)));
+            && (named || mayReturnExpressions(sql)));
+  }
+
+  /** A name may stand for a view's EXISTS, whose type matters to node's pg. */
+  private boolean mayReturnExpressions(Command.Sql sql) {
+    return variables.driver() == Driver.NODE_PG ? !results(sql).atEnd() : returnsExpressions(sql);
   }
 
   /** The results of a list of names come with their declarations. */

@@ -266,8 +266,7 @@ final class Queries {
     runner.columns(
         statement.command,
         signature -> {
-          replies.parameterDescription(
-              statement.parameters.describe(statement.results.postgresTypes()));
+          replies.parameterDescription(statement.parameters.describe());
           prepared.foresee(statement, signature);
           statement.describe(Formats.TEXT, replies);
         });

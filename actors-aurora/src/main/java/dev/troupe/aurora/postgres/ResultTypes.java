@@ -3,6 +3,7 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.types.Signature;
 import dev.troupe.aurora.types.SqlType;
+import dev.troupe.aurora.types.TimeCollation;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +31,9 @@ record ResultTypes(Signature signature, Driver driver, boolean postgresTypes) {
   /** With the first rows at hand. */
   ColumnType of(SqlColumn column, int index, List<List<Object>> rows) {
     SqlType inferred = type(column, index);
-    boolean narrow = inferred == SqlType.BIT && (postgresTypes || driver == Driver.POSTGRES_JS);
+    boolean narrow =
+        inferred == SqlType.BIT
+            && (postgresTypes || driver == Driver.POSTGRES_JS || driver == Driver.NODE_PG);
     ColumnType type = narrow ? ColumnType.INT4 : ColumnType.of(inferred, postgresTypes);
     if (rows.stream().allMatch(row -> row.get(index) == null)) {
       return type == null ? ColumnType.TEXT : type;
@@ -73,7 +76,9 @@ record ResultTypes(Signature signature, Driver driver, boolean postgresTypes) {
   /** An expression's name is its text, in which {@link Binding} may have replaced a parameter. */
   static boolean isSame(SqlColumn one, SqlColumn other) {
     return one.declaredType().equals(other.declaredType())
-        && (one.name().equals(other.name()) || one.name().contains("?"));
+        && (one.name().equals(other.name())
+            || one.name().contains("?")
+            || one.name().contains(TimeCollation.PREFIX));
   }
 
   /** False for rows that the client would misread with the type that it has been told. */
@@ -89,6 +94,6 @@ record ResultTypes(Signature signature, Driver driver, boolean postgresTypes) {
   private boolean fits(ColumnType told, Object value) {
     boolean numberAsText = told == ColumnType.TEXT && value instanceof Number;
     return driver == Driver.PSQL
-        || (told.holds(value) && !(numberAsText && driver == Driver.ASYNCPG));
+        || (told.holds(value) && !(numberAsText && (postgresTypes || driver == Driver.ASYNCPG)));
   }
 }

@@ -36,7 +36,7 @@ final class Statement {
     return new Statement(
         text,
         Translation.of(text),
-        new ParameterTypes(new int[0], false, Map.of(), Signature.UNKNOWN, Driver.PSQL),
+        new ParameterTypes(new int[0], false, Map.of(), Signature.UNKNOWN, Driver.PSQL, false),
         new ResultTypes(Signature.UNKNOWN, Driver.PSQL, false));
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import static dev.troupe.aurora.types.TimeCollation.FORM;
 import static java.time.format.DateTimeFormatter.ISO_LOCAL_TIME;
 import static java.time.temporal.ChronoUnit.MICROS;
 
@@ -13,7 +14,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +24,6 @@ final class Temporals {
   private static final LocalDateTime FIRST = LocalDateTime.of(1, 1, 1, 0, 0);
   private static final LocalDateTime LAST = FIRST.withYear(10_000).minus(1, MICROS);
   private static final String UTC = "+00:00";
-  private static final Pattern FORM =
-      Pattern.compile(
-          "(?=\\d)(?<date>\\d{4}-\\d\\d-\\d\\d)?[ T]?(?<time>\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?)?"
-              + " ?(?<zone>Z|[-+]\\d\\d(:\\d\\d){0,2})?");
 
   private Temporals() {}
 

@@ -1,7 +1,11 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.engine.Tokens;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,6 +20,7 @@ final class TokenEditor {
   private final SortedMap<Integer, String> replacements = new TreeMap<>();
   private final int[] starts;
   private final int[] ends;
+  private Map<Integer, Integer> partners;
 
   TokenEditor(String sql) {
     this.sql = sql;
@@ -50,6 +55,27 @@ final class TokenEditor {
   /** As it was written; empty beyond either end. */
   String text(int at) {
     return at < 0 || at >= size() ? "" : sql.substring(starts[at], ends[at]);
+  }
+
+  /** Both ends are included. */
+  String text(int first, int last) {
+    return sql.substring(starts[first], ends[Math.min(last, size() - 1)]);
+  }
+
+  /** The next token, or the one behind its partner if this one opens a parenthesis. */
+  int behind(int at) {
+    if (partners == null) {
+      partners = new HashMap<>();
+      Deque<Integer> open = new ArrayDeque<>();
+      for (int i = 0; i < size(); i++) {
+        if (text(i).equals("(")) {
+          open.push(i);
+        } else if (text(i).equals(")")) {
+          partners.put(open.poll(), i);
+        }
+      }
+    }
+    return partners.getOrDefault(at, at) + 1;
   }
 
   String keyword(int at) {

@@ -67,6 +67,9 @@ final class Translation {
       case "TRUNCATE" -> truncate();
       case "VACUUM" -> vacuum();
       case "PRAGMA" -> pragma();
+      case "DECLARE", "FETCH", "MOVE" ->
+          throw new PgError(
+              "0A000", verb + " of a cursor is not supported; let the driver stream the query");
       case "COPY" -> CopySyntax.of(sql);
       default -> asItIs(Kind.OTHER, verb);
     };

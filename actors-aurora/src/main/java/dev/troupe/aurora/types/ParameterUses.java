@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,8 @@ final class ParameterUses {
   private final Lookups lookups;
   private final List<Use> uses = new ArrayList<>();
   private final Map<Integer, Map<Role, Set<SqlType>>> met = new HashMap<>();
+  private final Set<Integer> meetUtc = new HashSet<>();
+  private final Set<Integer> divide = new HashSet<>();
 
   ParameterUses(DataFlow flow) {
     this.flow = flow;
@@ -45,7 +48,10 @@ final class ParameterUses {
       value.type = value.isParameter() ? inResults(value.constant.p1()) : value.type;
     }
     return IntStream.rangeClosed(1, count)
-        .mapToObj(it -> new Signature.Parameter(type(it), lookups.of(it)))
+        .mapToObj(
+            it ->
+                new Signature.Parameter(
+                    type(it), lookups.of(it), meetUtc.contains(it), divide.contains(it)))
         .toList();
   }
 
@@ -71,6 +77,9 @@ final class ParameterUses {
       case "MustBeInt", "BitNot" -> expect(op, Role.OPERAND, SqlType.INTEGER, op.p1());
       case "BitAnd", "BitOr", "ShiftLeft", "ShiftRight" ->
           expect(op, Role.OPERAND, SqlType.INTEGER, op.p1(), op.p2());
+      case "Divide" ->
+          IntStream.of(op.p1(), op.p2())
+              .forEach(it -> divide.addAll(parameters(flow.read(op, it))));
       case "Concat" -> expect(op, Role.OPERAND, SqlType.TEXT, op.p1(), op.p2());
       case "Cast" -> expect(op, Role.OPERAND, DataFlow.affinity(op.p2()), op.p1());
       case "If", "IfNot", "Not", "IsTrue" -> expect(op, Role.CONDITION, SqlType.BOOLEAN, op.p1());
@@ -129,6 +138,22 @@ final class ParameterUses {
     uses.add(new Use(other, Role.PEER, one));
     lookups.compared(one, other);
     lookups.compared(other, one);
+    noteUtc(one, other);
+    noteUtc(other, one);
+  }
+
+  private void noteUtc(Value value, Value other) {
+    if (flow.origins(other).stream()
+        .anyMatch(it -> it.column != null && it.column.defaultsToUtc())) {
+      meetUtc.addAll(parameters(value));
+    }
+  }
+
+  private List<Integer> parameters(Value value) {
+    return flow.origins(value).stream()
+        .filter(Value::isParameter)
+        .map(it -> it.constant.p1())
+        .toList();
   }
 
   private void expect(Instruction op, Role role, SqlType type, int... registers) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Reads the columns of tables and indexes, in the order of their records. */
 final class Schema {
@@ -13,15 +14,18 @@ final class Schema {
 
   /** Virtual generated columns are not stored. */
   private static final String TABLE =
-      "SELECT name, type, 'BINARY' FROM pragma_table_xinfo(?) WHERE hidden <> 2 ORDER BY cid";
+      "SELECT name, type, 'BINARY', dflt_value FROM pragma_table_xinfo(?) WHERE hidden <> 2 ORDER BY cid";
 
   /** Also has rows for a table WITHOUT ROWID. An expression's type is null. */
   private static final String INDEX =
-      "SELECT c.name, iif(i.cid = -1, 'INTEGER', c.type), i.coll FROM pragma_index_xinfo(?) i"
+      "SELECT c.name, iif(i.cid = -1, 'INTEGER', c.type), i.coll, c.dflt_value FROM pragma_index_xinfo(?) i"
           + " LEFT JOIN pragma_table_xinfo(?) c USING (cid) ORDER BY i.seqno";
 
+  private static final Pattern UTC_NOW =
+      Pattern.compile("(?is)(?!.*localtime).*(current_timestamp|'now'|datetime\\().*");
+
   /** The names are quoted. An index's rowid and expressions have the name null. */
-  record Column(String table, String name, String collation, SqlType type) {}
+  record Column(String table, String name, String collation, SqlType type, boolean defaultsToUtc) {}
 
   private final Database database;
   private final Map<Integer, List<Column>> byRootPage = new HashMap<>();
@@ -51,7 +55,8 @@ final class Schema {
           row.get(1) instanceof String declaration
               ? SqlType.declared(declaration)
               : expressionType(name, rootPage, columns.size());
-      columns.add(new Column(quoted(table), quoted(row.get(0)), quoted(row.get(2)), type));
+      boolean utc = UTC_NOW.matcher(String.valueOf(row.get(3))).matches();
+      columns.add(new Column(quoted(table), quoted(row.get(0)), quoted(row.get(2)), type, utc));
     }
     return columns;
   }

@@ -22,9 +22,11 @@ public record Signature(
    *
    * @param lookup a query for the stored value that equals it, with the statement's parameters;
    *     empty unless the statement seeks it in a column, or stores it as a unique key
+   * @param meetsUtc whether it is compared with a column whose default is the time in UTC
+   * @param divides whether it is an operand of a division
    */
   @InternalApi
-  public record Parameter(SqlType type, String lookup) {}
+  public record Parameter(SqlType type, String lookup, boolean meetsUtc, boolean divides) {}
 
   /** A session that infers types. */
   @InternalApi
@@ -47,7 +49,9 @@ public record Signature(
 
   /** Counts from 0. */
   public Parameter parameter(int index) {
-    return index < parameters.size() ? parameters.get(index) : new Parameter(SqlType.NONE, "");
+    return index < parameters.size()
+        ? parameters.get(index)
+        : new Parameter(SqlType.NONE, "", false, false);
   }
 
   /** Counts from 0. */
@@ -59,7 +63,7 @@ public record Signature(
   public List<SqlResult> encode() {
     return List.of(
         table(columns, results.stream().map(it -> List.of(it.name()))),
-        table(List.of(), parameters.stream().map(it -> List.of(it.type().name(), it.lookup()))));
+        table(List.of(), parameters.stream().map(Signature::row)));
   }
 
   private static SqlResult table(List<SqlColumn> columns, Stream<List<Object>> rows) {
@@ -73,8 +77,16 @@ public record Signature(
     }
     return new Signature(
         tables.get(0).columns(),
-        tables.get(1).rows().stream().map(it -> new Parameter(type(it), "" + it.get(1))).toList(),
+        tables.get(1).rows().stream().map(Signature::parameterOf).toList(),
         tables.get(0).rows().stream().map(Signature::type).toList());
+  }
+
+  private static List<Object> row(Parameter it) {
+    return List.of(it.type().name(), it.lookup(), it.meetsUtc() ? 1L : 0L, it.divides() ? 1L : 0L);
+  }
+
+  private static Parameter parameterOf(List<Object> row) {
+    return new Parameter(type(row), "" + row.get(1), row.get(2).equals(1L), row.get(3).equals(1L));
   }
 
   private static SqlType type(List<Object> row) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -94,7 +95,7 @@ class DifferentialTest {
       strings = {"pgjdbc", "psycopg2", "psycopg", "asyncpg", "pg", "postgres", "postgres3", HRANA})
   void aDriverGetsTheOriginalsAnswersOrAnErrorWithTheRemedy(String driver) throws Exception {
     for (String url : List.of(sqlUrl, postgres.url())) {
-      execute(url, "DROP TABLE IF EXISTS t, visits, loose");
+      execute(url, "DROP TABLE IF EXISTS t, visits, events, loose");
     }
     List<Answer> ours = run(driver, driver.equals(HRANA) ? hranaUrl : sqlUrl, steps);
     compareWithSqlite(ours);
@@ -104,7 +105,7 @@ class DifferentialTest {
         "%s, seed %s: %s statements with %s values against SQLite, %s against PostgreSQL; %s fail there too; %s differ silently; refused: %s%n",
         driver,
         SEED,
-        steps.size(),
+        steps.stream().filter(Step::suitsSqlite).count(),
         ours.stream().mapToInt(it -> it.values().size()).sum(),
         portable,
         sqlite.stream().filter(Answer::failed).count(),
@@ -120,7 +121,7 @@ class DifferentialTest {
           && our.failed()
           && our.message().matches("(?s).*(CAST it|expected str).*")) {
         refusals.merge(steps.get(i).sql() + " (" + our.state() + ")", 1, Integer::sum);
-      } else {
+      } else if (steps.get(i).suitsSqlite()) {
         expect(our.agreesWith(sqlite.get(i)), i, our, "SQLite has " + sqlite.get(i));
       }
     }
@@ -140,11 +141,21 @@ class DifferentialTest {
             i,
             our,
             "PostgreSQL has " + their);
+        expect(!hasTruthAsString(driver, our, their), i, our, "PostgreSQL has a bool");
         List<String> first = firstTypes.computeIfAbsent(steps.get(i).sql(), sql -> our.types());
         expect(our.failed() || our.types().equals(first), i, our, "its types were " + first);
       }
     }
     return portable.size();
+  }
+
+  /** JavaScript's drivers make a string of an int8 (20), but not of a bool (16). */
+  private static boolean hasTruthAsString(String driver, Answer our, Answer their) {
+    return driver.matches("pg|postgres3?")
+        && !our.failed()
+        && !their.failed()
+        && IntStream.range(0, our.types().size())
+            .anyMatch(i -> our.types().get(i).equals("20") && their.types().get(i).equals("16"));
   }
 
   private void expect(boolean holds, int step, Answer our, String other) {

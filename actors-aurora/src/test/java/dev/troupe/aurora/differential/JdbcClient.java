@@ -54,6 +54,7 @@ final class JdbcClient {
       case DATE -> sqlite ? text : Date.valueOf(text);
       case TIME -> sqlite ? text : Time.valueOf(text);
       case INSTANT -> sqlite ? text.replace("Z", "") : Timestamp.from(Instant.parse(text));
+      case LOCAL -> sqlite ? text : Timestamp.valueOf(text.replace('T', ' '));
       case UUID -> sqlite ? text : UUID.fromString(text);
     };
   }

@@ -29,6 +29,7 @@ final class Work {
     DATE,
     TIME,
     INSTANT,
+    LOCAL,
     UUID
   }
 
@@ -37,7 +38,11 @@ final class Work {
 
   record Step(String section, String sql, List<Argument> arguments) {
     boolean suitsPostgres() {
-      return section.equals("schema") || section.equals("portable");
+      return section.equals("schema") || section.equals("portable") || !suitsSqlite();
+    }
+
+    boolean suitsSqlite() {
+      return !section.equals("postgres");
     }
 
     /** Whether statement and schema leave a type open, so that it may be refused. */
@@ -101,6 +106,8 @@ final class Work {
       case "time" -> any(Kind.TIME, "00:00:00|23:59:58");
       case "instant" ->
           any(Kind.INSTANT, "2024-12-31T23:30:00Z|2024-12-31T23:30:00.250Z|1999-01-01T00:00:00Z");
+      case "local" -> any(Kind.LOCAL, "2025-01-01T09:00:00|2024-12-31T09:00:00");
+      case "two" -> any(Kind.REAL, "2.0");
       case "uuid" -> any(Kind.UUID, "123e4567-e89b-12d3-a456-42661417400" + random.nextInt(3));
       default -> throw new IllegalArgumentException(name);
     };

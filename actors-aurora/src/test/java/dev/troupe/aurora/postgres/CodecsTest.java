@@ -49,7 +49,8 @@ class CodecsTest {
   @ParameterizedTest
   @ValueSource(strings = {"007", "1.10", "+1", "-0", "1e3", "0.00001", "0.1234567890123456", " 1"})
   void textWithoutATypeStaysTextIfANumberWouldChangeIt(String text) {
-    var types = new ParameterTypes(new int[1], false, Map.of(), Signature.UNKNOWN, Driver.OTHER);
+    var types =
+        new ParameterTypes(new int[1], false, Map.of(), Signature.UNKNOWN, Driver.OTHER, false);
 
     assertThat(types.read(0, false, text.getBytes(UTF_8))).containsExactly(text);
   }

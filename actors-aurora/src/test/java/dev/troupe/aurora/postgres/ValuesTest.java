@@ -113,6 +113,100 @@ class ValuesTest {
         .hasToString(ids);
   }
 
+  /** The argument is 09:00 in UTC, as are rows 2 and 3. Row 1 is earlier, and 4 and 5 are later. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          at < ?                                  | [1]          | true
+          ? < e.at                                | [4, 5]       | true
+          at = ?                                  | [2, 3]       | true
+          at IN (?, ?, ?)                         | [2, 3]       | true
+          at BETWEEN ? AND datetime('9999-01-01') | [2, 3, 4, 5] | true
+          (at, id) > (?, 2)                       | [3, 4, 5]    | true
+          at <= ?::timestamptz                    | [1, 2, 3]    | true
+          at > '2024-01-02T09:00Z'::timestamptz   | [4, 5]       | true
+          at <> ?                                 | [1, 4, 5]    | false
+          at NOT IN (0, ?)                        | [1, 4, 5]    | false
+          NOT (at >= ?) OR id = 5                 | [1, 5]       | false
+          at < ? IS NOT TRUE                      | [2, 3, 4, 5, 6] | false
+          at < coalesce(?, at)                    | [1]          | false
+          """)
+  void timestampsAreComparedByTheirTime(String condition, String ids, boolean indexed)
+      throws SQLException {
+    run(
+        """
+        DROP TABLE IF EXISTS e; CREATE TABLE e (id INT, at DATETIME DEFAULT CURRENT_TIMESTAMP);
+        CREATE INDEX e_at ON e (at);
+        INSERT INTO e VALUES (1, '2024-01-02T22:59:59.999999+14:00'), (2, '2024-01-02 09:00:00'),
+          (3, '2024-01-01 21:00:00-12'), (4, '2024-01-02T09:00:00.000001Z'), (5, '2024-01-02 12:00:00'),
+          (6, NULL)
+        """);
+    String sent = "2024-01-02T14:30:00.000+05:30";
+    int count = (int) condition.chars().filter(c -> c == '?').count();
+    String delete = "DELETE FROM e WHERE " + condition + " RETURNING id";
+
+    assertThat(run(delete, Collections.nCopies(count, sent).toArray()).stream().sorted().toList())
+        .hasToString(ids);
+    if (indexed) {
+      String literal = delete.replaceAll("\\?(::timestamptz)?", "'" + sent + "'::timestamptz");
+      assertThat(run("EXPLAIN QUERY PLAN " + literal).toString())
+          .containsPattern("SEARCH e .*e_at");
+    }
+  }
+
+  @Test
+  void rowsWithoutAZoneAreLocalUnlessTheirDefaultIsUtc() throws SQLException {
+    run("UPDATE t SET at = '2024-01-02 03:04:05' WHERE id = 1");
+
+    assertThat(run("SELECT id FROM t WHERE at = ?", "2024-01-02T03:04:05.000+01:00"))
+        .containsExactly(1L, 2L);
+    assertThat(run("SELECT id FROM t WHERE day < ?", "2024-01-03T00:00:00.000-08:00"))
+        .containsExactly(1L, 2L);
+  }
+
+  @Test
+  void aCastLeavesNoCollationInTheSchema() throws SQLException {
+    run("ALTER TABLE t ADD since TIMESTAMP DEFAULT '2024-01-02'::timestamp");
+
+    assertThat(run("SELECT sql FROM sqlite_schema").toString())
+        .contains("since")
+        .doesNotContain("COLLATE");
+  }
+
+  @Test
+  void aTimestampLosesItsZoneOnlyWithPostgresTypes() throws SQLException {
+    String insert = "INSERT INTO t (at) VALUES (?) RETURNING date(at)";
+    assertThat(run(insert, "2024-01-02 00:30:00+01")).containsExactly("2024-01-01");
+    run("SET postgres_types = on");
+    assertThat(run(insert, "2024-01-02 00:30:00+01")).containsExactly("2024-01-02");
+  }
+
+  @Test
+  void aDivisionByAnUntypedParameterFollowsTheColumn() throws SQLException {
+    run("ALTER TABLE t ADD cost DECIMAL DEFAULT 5");
+
+    assertThat(run("SELECT cost / ?, id / ? FROM t WHERE id = 3", "2", "2"))
+        .containsExactly(2.5, 1L);
+  }
+
+  @Test
+  void withPostgresTypesANumberDoesNotTurnIntoTextAfterLookupsThatMiss() throws SQLException {
+    run("SET postgres_types = on");
+    String select = "SELECT v FROM t WHERE id = ?";
+    for (int run = 0; run < 6; run++) {
+      assertThat(run(select, "9")).isEmpty();
+    }
+    assertState("0A000", () -> run(select, "1"));
+  }
+
+  @Test
+  void aNamedCursorIsRefusedAsUnsupported() {
+    assertState("0A000", () -> run("DECLARE c CURSOR FOR SELECT 1"));
+  }
+
   @Test
   void aKeyInTheOldFormStaysUnique() throws SQLException {
     String day = "2024-01-02 +01";

@@ -1,0 +1,86 @@
+package dev.troupe.aurora.types;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The collations that compare timestamps by their time, and all other text by its bytes. */
+@InternalApi
+public enum TimeCollation {
+  /** A timestamp without a zone is in UTC. */
+  TROUPE_TIME_UTC,
+  /** A timestamp without a zone is in that of the other one. */
+  TROUPE_TIME_LOCAL;
+
+  /** The start of both names. */
+  public static final String PREFIX = "TROUPE_TIME_";
+
+  /** A date, a time or both, as drivers write them. */
+  public static final Pattern FORM =
+      Pattern.compile(
+          "(?=\\d)(?<date>\\d{4}-\\d\\d-\\d\\d)?[ T]?(?<time>\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?)?"
+              + " ?(?<zone>Z|[-+]\\d\\d(:\\d\\d){0,2})?");
+
+  private record Timestamp(LocalDateTime local, ZoneOffset zone) {
+    LocalDateTime utc() {
+      return zone == null ? local : local.minusSeconds(zone.getTotalSeconds());
+    }
+  }
+
+  /** The clause that follows an operand. */
+  public String clause() {
+    return " COLLATE " + name();
+  }
+
+  /** Compares two texts in UTF-8. */
+  public int compare(byte[] left, byte[] right) {
+    Timestamp one = parse(left);
+    Timestamp other = parse(right);
+    if (one == null || other == null) {
+      return Arrays.compareUnsigned(left, right);
+    }
+    return this == TROUPE_TIME_LOCAL && (one.zone() == null || other.zone() == null)
+        ? one.local().compareTo(other.local())
+        : one.utc().compareTo(other.utc());
+  }
+
+  private static Timestamp parse(byte[] text) {
+    Matcher form = FORM.matcher(new String(text, ISO_8859_1));
+    if (!form.matches() || form.group("date") == null) {
+      return null;
+    }
+    String time = form.group("time");
+    String zone = form.group("zone");
+    try {
+      LocalDate day = day(form.group("date"));
+      return time == null
+          ? new Timestamp(day.atStartOfDay(), null)
+          : new Timestamp(day.atTime(time(time)), zone == null ? null : ZoneOffset.of(zone));
+    } catch (DateTimeException noSuchDay) {
+      return null;
+    }
+  }
+
+  /** This runs for each row, for which a DateTimeFormatter is too slow. */
+  private static LocalDate day(String text) {
+    return LocalDate.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, 10));
+  }
+
+  private static LocalTime time(String text) {
+    String full = text + "00:00:00.000000000".substring(text.length());
+    return LocalTime.of(
+        number(full, 0, 2), number(full, 3, 5), number(full, 6, 8), number(full, 9, 18));
+  }
+
+  private static int number(String text, int start, int end) {
+    return Integer.parseInt(text, start, end, 10);
+  }
+}
