@@ -27,13 +27,18 @@ import org.apache.pekko.annotation.InternalApi;
  */
 final class ApiReader {
 
+  private static Map<String, List<ApiType>> built;
+
   private final ClassPool classes = new ClassPool(false);
 
   private ApiReader() {}
 
   /** The types of this build by artifact. Every library must be on the test's class path. */
-  static Map<String, List<ApiType>> thisBuild() throws IOException, NotFoundException {
-    return onTheClassPath().read(Library.allIn(Library.ROOT));
+  static synchronized Map<String, List<ApiType>> thisBuild() throws IOException, NotFoundException {
+    if (built == null) {
+      built = onTheClassPath().read(Library.allIn(Library.ROOT));
+    }
+    return built;
   }
 
   /** The types of a compiled checkout by artifact. */
