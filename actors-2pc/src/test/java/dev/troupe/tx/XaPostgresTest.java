@@ -13,11 +13,13 @@ import javax.sql.XADataSource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.xa.PGXADataSource;
 
+@Tag("slow")
 class XaPostgresTest extends XaContract {
   private static final int MOST_PREPARED = 200;
 

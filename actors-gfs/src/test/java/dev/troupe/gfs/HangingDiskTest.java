@@ -24,10 +24,12 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A simulation cannot block a thread, so this has real ones. */
+@Tag("slow")
 class HangingDiskTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);

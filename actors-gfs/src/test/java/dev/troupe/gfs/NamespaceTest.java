@@ -19,6 +19,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -247,6 +248,7 @@ class NamespaceTest {
   }
 
   @Test
+  @Tag("slow")
   void aHundredThousandFilesInOneFolderStayQuick() {
     int files = 100_000;
     long begin = processorNanos();

@@ -11,6 +11,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ class GfsJobFilesTest {
 
   /** A limit on the size of files cuts a write short as a full disk does. */
   @Test
+  @Tag("slow")
   void aLastPieceThatFitsOnlyInPartFailsTheCopy() throws Exception {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path input = folder.resolve("input");

@@ -44,6 +44,7 @@ class PekkoTckTest {
   }
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicTest> onThreeWhileLeadersAreKilled() {
     return killingAtEvery(7);
   }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class RaftJournalTest {
   }
 
   @Test
+  @Tag("slow")
   void aMemberThatWasAwayGetsACheckpointAndServesFromIt() {
     try (TestGroup group =
         new TestGroup(dir, 3, SHORT_LOG + "\ntroupe.raft.read.at = member").startMembers()) {

@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class QuickMachineTest {
 
   /** What takes long, to read a snapshot, is on another thread; all else waits for it there. */
   @Test
+  @Tag("slow")
   void runsOnTheMembersThreadAndIsRestoredElsewhere() throws Exception {
     prepare();
     start("n1");

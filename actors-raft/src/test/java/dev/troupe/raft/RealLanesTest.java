@@ -16,10 +16,12 @@ import java.util.stream.Collectors;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups on the test kit's real nodes. With two members, each link is needed for every commit. */
+@Tag("slow")
 class RealLanesTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);

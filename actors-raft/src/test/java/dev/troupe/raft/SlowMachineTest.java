@@ -88,6 +88,7 @@ class SlowMachineTest {
 
   /** It takes what the bounds allow, stays a follower of the same leader, and comes on later. */
   @Test
+  @Tag("slow")
   void aFollowerTakesNoMoreThanItsBoundsAllowUntilItHasCaughtUp() throws Exception {
     // A pause of the whole JVM must not end the term.
     start("32 MiB", "election-timeout-min = 3 s, election-timeout-max = 4 s");

@@ -44,6 +44,7 @@ import org.apache.zookeeper.proto.SyncRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -274,6 +275,7 @@ class BadRequestsTest {
   }
 
   @Test
+  @Tag("slow")
   void silenceAndHalfRequestsEndTheirConnections() throws Exception {
     List<RawClient> stalled = new ArrayList<>(List.of(new RawClient(port)));
     for (int i = 0; i < 30; i++) { // together they announce more than the port has room for

@@ -30,6 +30,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,6 +162,7 @@ class ZooKeeperLimitsTest {
 
   /** So many that the client sets them again in several requests. */
   @Test
+  @Tag("slow")
   void fiftyThousandWatchesSurviveAReconnect() throws Exception {
     List<String> data = paths("/data", 20_000);
     List<String> missing = paths("/missing", 20_000);

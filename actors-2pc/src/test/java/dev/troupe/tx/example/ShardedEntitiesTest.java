@@ -30,6 +30,7 @@ import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -122,6 +123,7 @@ public class ShardedEntitiesTest {
   }
 
   @Test
+  @Tag("slow")
   void everyTransferIsWholeThroughACrashAndALeaveOfTheCoordinatorsNode() {
     List<String> ids = IntStream.range(0, 12).mapToObj(i -> "ring-" + i).toList();
     for (boolean crash : List.of(true, false)) {
@@ -143,6 +145,7 @@ public class ShardedEntitiesTest {
   }
 
   @Test
+  @Tag("slow")
   void theRunningEntitiesDoNotGrowWithTheIds() {
     int ids = Integer.getInteger("entities", 10 * MOST_ACTIVE);
     for (int first = 0; first < ids; first += 20) {

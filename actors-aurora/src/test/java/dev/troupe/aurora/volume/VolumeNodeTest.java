@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The volume on members of a real cluster, with the real journal and RocksDB. */
@@ -48,6 +49,7 @@ class VolumeNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void oneNodeHoldsAllSixSegmentsAndKeepsThemOverACrash() {
     try (TroupeCluster cluster =
         TroupeCluster.ofVoters(1).with(AuroraNode::get).config(SMALL).start()) {

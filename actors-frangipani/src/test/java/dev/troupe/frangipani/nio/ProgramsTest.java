@@ -41,6 +41,7 @@ class ProgramsTest extends TwoWorkstations {
   private static final int BATCH = 50;
 
   @Test
+  @Tag("slow")
   void luceneSearchesOnOneWorkstationWhileAnotherIndexes() throws Exception {
     try (Directory written = index(here);
         Directory searched = index(there)) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Harms each file of a server's folder in turn, and opens it three times. The table of what
  * happened is left in {@code target/every-file-*.md}.
  */
+@Tag("slow")
 class EveryFileTest {
   private static final String ALL_DATA = "all data";
 

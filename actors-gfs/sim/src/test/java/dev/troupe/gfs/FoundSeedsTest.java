@@ -1,5 +1,6 @@
 package dev.troupe.gfs;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -7,6 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs that have found a mistake of the judge. What runs have found in GFS itself is scripted, most
  * of it in {@link FoundCasesTest}, and stands in {@code mutants.txt}.
  */
+@Tag("slow")
 class FoundSeedsTest {
   private static void run(long seed) {
     new GfsSimulation("run this test again").run(seed, false);

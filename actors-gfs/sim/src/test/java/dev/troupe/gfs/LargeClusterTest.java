@@ -10,9 +10,11 @@ import dev.troupe.gfs.LargeCluster.Size;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code ./troupe sim gfs --large} and {@code --figures} run, with fewer chunks. */
+@Tag("slow")
 class LargeClusterTest {
 
   @Test

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Harms each kind of file of a chunkserver, and its folder, and starts three times.
  * docs/internals/gfs-chunkserver.md has the outcomes as a table.
  */
+@Tag("slow")
 class EveryFileTest {
   private static final String HARMED = "0000000000000001";
   private static final String ALL_DATA = "all data";

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** What {@code ./troupe sim mapreduce --large} runs. */
 @Isolated("it measures the heap of the whole JVM")
+@Tag("slow")
 class LargeJobTest {
 
   /** Map tasks of the killed tenth run again, and some of those that ran at the crash. */

@@ -2,10 +2,12 @@ package dev.troupe.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same seed is the same run, message by message: what was found can be looked at again. */
+@Tag("slow")
 class SameSeedTest {
 
   /** The report has the hash of all that has happened. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WordsTest {
@@ -45,6 +46,7 @@ class WordsTest {
   }
 
   @Test
+  @Tag("slow")
   void equalWordsAreEqualInAnyNormalForm() {
     assertThat(words("Café cafe\u0301 ＣＡＦÉ")).containsExactly("café", "café", "café");
     assertThat(words("ﬁne Java™ J\u030c ǰ")).containsExactly("fine", "java", "ǰ", "ǰ");

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,6 +86,7 @@ class SessionLimitsTest {
   /** A session that one member keeps and another forgets would make their values differ. */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void membersWithOtherSettingsAgree(long seed) {
     Map<String, String> ofNodes =
         Map.of(

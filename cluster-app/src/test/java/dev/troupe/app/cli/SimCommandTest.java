@@ -39,6 +39,7 @@ class SimCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aRunOfTheFileSystemIsPlayed() {
     assertThat(run("sim gfs --seed 1")).isEqualTo(ExitCode.OK);
     assertThat(out.toString())

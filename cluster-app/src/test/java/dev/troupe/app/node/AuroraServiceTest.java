@@ -71,6 +71,7 @@ class AuroraServiceTest {
   }
 
   @Test
+  @Tag("slow")
   void oneNodeWithAPasswordServesTheCommandsAndNobodyElse() throws Exception {
     Path password = Files.writeString(folder.resolve("password"), "open-sesame\n");
     start(

@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class DamageTest {
   }
 
   @Test
+  @Tag("slow")
   void aFlippedByteIsRefusedByNameOrTouchesNothing() throws IOException {
     Random random = new Random(SEED);
     int refused = 0;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lets nobody look whether there is room: RocksDB meets the full disk in its flushes. Where in them
  * is chance, so {@code -Ddisk.runs=N} does it more often.
  */
+@Tag("slow")
 class DiskRunsFullTest {
   private static final int EVENT_BYTES = 8_000;
 

@@ -15,6 +15,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class DurableStateTest extends StateStoreContract {
   }
 
   @Test
+  @Tag("slow")
   void manyUpdatesLeaveTheDiskAsSmallAsTheirLatestStates(@TempDir Path dir) throws Exception {
     try (TestNode node = new TestNode(dir, Disk.real(), "troupe.journal.reclaim-bytes = 1 MiB")) {
       write(node, new ConcurrentHashMap<>(), 10_000); // 40 MB

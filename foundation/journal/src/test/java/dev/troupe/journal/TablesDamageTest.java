@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class TablesDamageTest {
   }
 
   @Test
+  @Tag("slow")
   void aFlippedByteInATableIsRefusedByNameWhenRead() throws IOException {
     Path table = largest(".sst");
     int refused = 0;

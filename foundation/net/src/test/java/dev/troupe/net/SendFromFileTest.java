@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class SendFromFileTest {
   }
 
   @Test
+  @Tag("slow")
   void theyArriveOverTls(@TempDir Path folder) throws Exception {
     LaneSettings.Tls files = Authority.in(folder, "authority").issue("troupe");
     DataLane to = lanes.open(LaneSettings.server("a", "127.0.0.1", 0).withTls(files));

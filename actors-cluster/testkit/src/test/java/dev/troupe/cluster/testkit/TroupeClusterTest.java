@@ -9,6 +9,7 @@ import dev.troupe.net.Address;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +48,7 @@ class TroupeClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void cutsAndDelaysReachTheDataLane() throws InterruptedException {
     assertThat(sendOnLane("n1", "n2", "before")).isEqualTo(on("n2").receive(ofSeconds(60)).get());
 

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(240)
+@Tag("slow")
 class FrangipaniNodeTest {
   private static final String NO_SERVER = "troupe.cluster.frangipani.server = off";
 

@@ -108,6 +108,7 @@ class GfsNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void membersWithoutChunksUseThoseOfOthersUntilTheLastOne() {
     TroupeCluster nodes =
         TroupeCluster.ofVoters(1)

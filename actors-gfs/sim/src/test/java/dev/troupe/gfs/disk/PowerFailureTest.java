@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -83,6 +84,7 @@ class PowerFailureTest {
   }
 
   @Test
+  @Tag("slow")
   void nothingThatWasConfirmedIsLost() throws IOException {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
       begin(seed, List.of(0, 600, 3_000, 1 << 20).get((int) seed % 4));

@@ -30,12 +30,14 @@ import java.util.function.Predicate;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tasks that read their node's replica, and whose output is saved while they run. */
 @Timeout(180)
+@Tag("slow")
 class ShortCircuitTest {
   private static final int CHUNK = 2 << 20;
 

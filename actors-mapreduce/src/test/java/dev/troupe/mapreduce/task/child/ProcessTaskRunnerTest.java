@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +122,7 @@ class ProcessTaskRunnerTest {
 
   /** Else a good key could be skipped, and an attempt whose write hangs would get no backup. */
   @Test
+  @Tag("slow")
   void waitingForTheWorkerIsNeitherSilenceNorProgressNorTheFaultOfAKey() throws Exception {
     Files.writeString(input, ("x".repeat(999) + "\n").repeat(12_000));
     Map<String, String> limits =

@@ -35,12 +35,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** JVMs that start before their job, in a folder with a colon in its name. */
 @Timeout(120)
+@Tag("slow")
 class WarmChildrenTest {
 
   private static final Duration LONG = Duration.ofHours(1);

@@ -7,6 +7,7 @@ import dev.troupe.testkit.sim.Counts;
 import dev.troupe.testkit.sim.SimSeeds;
 import java.io.IOException;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class SingletonSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {10, 57, 97})
+  @Tag("slow")
   void aRunMayEndBeforeItsRecoveryBegins(long seed) {
     assertThat(SIMULATION.run(seed).answered()).isPositive();
   }

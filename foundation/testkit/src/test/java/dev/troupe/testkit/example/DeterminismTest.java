@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same seed, the same run: event-sourced actors, crashes, restarts, loss and all. */
@@ -21,6 +22,7 @@ class DeterminismTest {
   }
 
   @Test
+  @Tag("slow")
   void aSeedRepeatsItselfInAnotherJvm() throws IOException {
     Process other =
         new ProcessBuilder(

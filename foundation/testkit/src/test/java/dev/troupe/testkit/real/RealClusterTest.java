@@ -16,6 +16,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class RealClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void aCrashedNodeIsSeenAndComesBackWithItsPortAndFolder() throws TimeoutException {
     try (RealCluster cluster =
         RealCluster.of(folder, "n1", "n2", "n3").root(RealClusterTest::root).start()) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The classic of clocks: a lease is granted until a time of the grantor's clock, and the holder
  * compares that with its own. It works as long as both clocks happen to show the same.
  */
+@Tag("slow")
 class ForeignTimeTest {
   private static final int SEEDS = 4;
   private static final long LEASE_MILLIS = 100;

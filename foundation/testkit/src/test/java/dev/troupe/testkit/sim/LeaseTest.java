@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * writes when the lease has long been another's. Only a pause between the check and the act finds
  * it; a fencing number at the store is the cure.
  */
+@Tag("slow")
 class LeaseTest {
   private static final long LEASE_NANOS = 100_000_000;
   private static final long MARGIN_NANOS = 20_000_000;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class NemesisTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void eachFaultIsDoneAndTracedAndHealed(Fault fault) {
     List<String> trace = new ArrayList<>();
     try (Sim sim = start(1, trace)) {
