@@ -104,7 +104,12 @@ class ByBasePortTest {
             .formatted(places.get(1).cluster(), places.get(0).cluster(), places.get(3).cluster());
     nodes.add(FakeNode.start(places.get(0), more));
     assertThat(run("status", "--base-port", port())).isEqualTo(ExitCode.DEGRADED);
-    assertThat(out.toString().lines().skip(1).map(line -> line.split(" ")[0]))
+    assertThat(
+            out.toString()
+                .lines()
+                .skip(1)
+                .takeWhile(line -> !line.isEmpty())
+                .map(line -> line.split(" ")[0]))
         .containsExactly("n1", "n2", "n4");
     assertThat(out.toString()).containsPattern("n2 .* unreachable").containsPattern("n4 .* unre");
     assertThat(out.toString()).doesNotContainPattern("n1 .* unreachable");
