@@ -1,6 +1,7 @@
 package dev.troupe.app.aurora;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
@@ -14,7 +15,6 @@ import dev.troupe.aurora.session.SqlNode;
 import dev.troupe.aurora.session.SqlSettings;
 import dev.troupe.aurora.volume.VolumeHandover;
 import dev.troupe.aurora.volume.VolumeSettings;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,8 @@ public final class AuroraService implements NodeService {
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
     return new VolumeHandover(AuroraNode.admin(here.system()))
-        .retire(leaving, cluster.isAloneWith(name(), leaving));
+        .retire(leaving, cluster.isAloneWith(name(), leaving))
+        .thenApply(Handover::of);
   }
 
   @Override

@@ -2,12 +2,12 @@ package dev.troupe.app.craq;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.craq.ChainHandover;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqSettings;
@@ -75,7 +75,8 @@ public final class CraqService implements NodeService {
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
     return new ChainHandover(CraqNode.get(here.system()).admin())
-        .retire(leaving, cluster.isAloneWith(name(), leaving));
+        .retire(leaving, cluster.isAloneWith(name(), leaving))
+        .thenApply(Handover::of);
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.troupe.app.gfs;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodeView;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.cluster.ChunkHandover;
@@ -25,7 +25,8 @@ final class GfsHandover {
               "the masters are pinned to " + node + ", and no file opens without them"));
     }
     return new ChunkHandover(() -> connect(here))
-        .retire(node, cluster.isAloneWith(GfsService.NAME, node));
+        .retire(node, cluster.isAloneWith(GfsService.NAME, node))
+        .thenApply(Handover::of);
   }
 
   static CompletionStage<?> keep(NodeContext here, String node) {

@@ -1,13 +1,13 @@
 package dev.troupe.app.gfs;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsSettings;

@@ -2,7 +2,6 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

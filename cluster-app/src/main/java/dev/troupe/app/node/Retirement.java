@@ -57,7 +57,8 @@ final class Retirement {
     servicesOf(node, cluster).forEach(service -> own.put(service.name(), service));
     return new Handovers(
         List.copyOf(own.keySet()),
-        name -> own.get(name).retire(here.orElseThrow(), node, cluster),
+        name ->
+            own.get(name).retire(here.orElseThrow(), node, cluster).thenApply(Handover::forLibrary),
         name -> own.get(name).keep(here.orElseThrow(), node));
   }
 

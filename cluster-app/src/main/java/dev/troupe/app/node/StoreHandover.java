@@ -2,7 +2,6 @@ package dev.troupe.app.node;
 
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.ShardsClient;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.shards.GroupHandover;
 import dev.troupe.shards.ShardedStore;
 import dev.troupe.shards.StoreNode;
@@ -28,7 +27,9 @@ final class StoreHandover {
 
   static CompletionStage<Handover> of(ActorSystem<?> system, String leaving, ClusterView cluster) {
     if (ifSpread(system).isPresent()) {
-      return new GroupHandover(StoreNode.get(system)).retire(leaving, false);
+      return new GroupHandover(StoreNode.get(system))
+          .retire(leaving, false)
+          .thenApply(Handover::of);
     }
     boolean spread =
         cluster.nodes().stream()

@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.cluster.PortBinding;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;

@@ -3,12 +3,12 @@ package dev.troupe.app.vm;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.node.ClusterDirectory;
+import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.HugeMethods;
-import dev.troupe.cluster.voters.Handover;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.vmft.GuestHandover;
 import dev.troupe.vmft.Guests;
@@ -83,6 +83,7 @@ public final class VmService implements NodeService {
             .filter(ClusterDirectory.Node::reachable)
             .isPresent();
     return new GuestHandover(guests, node -> answers || lives)
-        .retire(leaving, cluster.isAloneWith(name(), leaving));
+        .retire(leaving, cluster.isAloneWith(name(), leaving))
+        .thenApply(Handover::of);
   }
 }
