@@ -17,7 +17,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -207,7 +206,6 @@ class RaftMembershipTest {
   /** All at once: changes of members, transfers, and what else goes wrong. */
   @ParameterizedTest
   @MethodSource("manySeeds")
-  @Tag("slow")
   void agreesWhileMembersChangeUnderTheNemesis(long seed) {
     String reads =
         """
