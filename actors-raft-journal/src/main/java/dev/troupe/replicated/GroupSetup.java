@@ -31,7 +31,7 @@ public record GroupSetup(
     return of(system, settings, spec -> Raft.get(system).start(spec));
   }
 
-  /** The same with another way to start the member. */
+  /** Returns a copy with another way to start the member. */
   @InternalApi
   public static GroupSetup of(
       ActorSystem<?> system, ReplicatedSettings settings, Function<GroupSpec, GroupClient> start) {

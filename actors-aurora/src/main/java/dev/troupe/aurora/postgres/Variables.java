@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What SET changes and SHOW tells. A value that would not take effect is refused. */
+/** Holds the settings of SET and SHOW. A value that would not take effect is refused. */
 final class Variables {
   static final String READ_ONLY = "default_transaction_read_only";
   static final String ISOLATION = "default_transaction_isolation";

@@ -61,7 +61,7 @@ public record KnownVoters(
         all.subList(Math.max(0, all.size() - MOST_MET), all.size()));
   }
 
-  /** The same voters, at these addresses where they are among them. */
+  /** Returns a copy in which the voters named here have these addresses. */
   public KnownVoters at(Map<String, String> addresses) {
     SortedMap<String, String> moved = new TreeMap<>(voters);
     moved.replaceAll(addresses::getOrDefault);

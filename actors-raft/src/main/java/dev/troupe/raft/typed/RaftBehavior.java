@@ -69,7 +69,7 @@ public final class RaftBehavior<S> {
                     handler.apply(state, type.cast(command)), "the effect is null")));
   }
 
-  /** The same with a handler for one concrete class of queries. Its reply may be null. */
+  /** Returns a copy with a handler for one concrete class of queries. Its reply may be null. */
   public <R, Q extends RaftRequest<R>> RaftBehavior<S> onQuery(
       Class<Q> type, BiFunction<S, Q, R> handler) {
     Objects.requireNonNull(handler, "handler");

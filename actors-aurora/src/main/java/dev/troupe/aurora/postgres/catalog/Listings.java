@@ -19,7 +19,7 @@ final class Listings {
        FROM sqlite_schema WHERE type != 'trigger' AND name NOT GLOB 'sqlite_*') c
       """;
 
-  /** The same with their columns, as {@code a}, but for the hidden ones of virtual tables. */
+  /** Relations with their columns, as {@code a}, but for the hidden ones of virtual tables. */
   static final String COLUMNS = RELATIONS + "JOIN pragma_table_xinfo(c.name) a ON a.hidden != 1 ";
 
   /** A primary key that needs no index is the rowid, which SQLite generates. */

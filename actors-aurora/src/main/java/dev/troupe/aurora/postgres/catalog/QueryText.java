@@ -69,7 +69,7 @@ final class QueryText {
     return true;
   }
 
-  /** What the last {@code ?} stood for, as an expression for SQLite. */
+  /** Returns the match of the last {@code ?}, as an expression for SQLite. */
   String value() {
     return value.startsWith("$") ? "?" + value.substring(1) : value;
   }
