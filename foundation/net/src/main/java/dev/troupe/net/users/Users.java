@@ -1,0 +1,160 @@
+package dev.troupe.net.users;
+
+import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This node's view of the cluster's users, against which its ports check logins. It is empty and
+ * demands no login until the node fills it. No method blocks.
+ */
+@InternalApi
+public final class Users implements Extension {
+  private static final Logger LOG = LoggerFactory.getLogger(Users.class);
+  private static final ExtensionId<Users> ID =
+      new ExtensionId<>() {
+        @Override
+        public Users createExtension(ActorSystem<?> system) {
+          return new Users();
+        }
+      };
+
+  private record View(boolean known, Map<String, User> byName, Map<String, String> nameByHash) {}
+
+  private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
+  private final FailedLogins failures = new FailedLogins();
+  private volatile View view = new View(true, Map.of(), Map.of());
+
+  /** An empty list, for a port outside a node. */
+  public Users() {}
+
+  /** The one of this ActorSystem. */
+  public static Users get(ActorSystem<?> system) {
+    return ID.apply(system);
+  }
+
+  /** Whether a client must log in. A password in the port's own settings still counts. */
+  public boolean areRequired() {
+    View now = view;
+    return !now.known() || !now.byName().isEmpty();
+  }
+
+  /**
+   * False until a node with a new folder has heard whether the cluster has users. A port lets its
+   * clients wait meanwhile, because a refusal would be wrong in a cluster without users.
+   */
+  public boolean areKnown() {
+    return view.known();
+  }
+
+  /** Checks a name and its secret. */
+  public Optional<Login> byPassword(String name, String secret) {
+    return byToken(secret).filter(login -> login.name().equals(name));
+  }
+
+  /** Checks a secret alone, which tells its user. */
+  public Optional<Login> byToken(String secret) {
+    String hash = Verifier.sha256Of(secret);
+    return Optional.ofNullable(view.nameByHash().get(hash))
+        .flatMap(name -> byProof(name, verifier -> verifier.sha256().equals(hash)));
+  }
+
+  /** Checks the response to a challenge: tries the user's secrets, and stops at the first match. */
+  public Optional<Login> byProof(String name, Predicate<Verifier> matches) {
+    return find(name)
+        .flatMap(user -> user.secrets().stream().filter(matches).findFirst())
+        .map(proved -> new Login(this, name, user -> user.secrets().contains(proved)));
+  }
+
+  /** Checks that a key is the user's. The caller checks the signature. */
+  public Optional<Login> bySshKey(String name, String fingerprint) {
+    return Optional.of(new Login(this, name, user -> user.sshKeys().contains(fingerprint)))
+        .filter(Login::isValid);
+  }
+
+  /**
+   * Logs a failed login.
+   *
+   * @param name as the client gave it, or ""; logged only if it is a user's, as it may be a secret
+   * @return how long the port must hold back its refusal, and the connection's further requests
+   */
+  public Duration failed(String port, String name, SocketAddress client) {
+    String host = client instanceof InetSocketAddress ip ? ip.getHostString() : "this machine";
+    FailedLogins.Streak streak = failures.add(host, System.nanoTime());
+    if (streak.isLogged()) {
+      String who = find(name).map(User::name).orElse("an unknown user");
+      LOG.warn(
+          "failed login of {} at the {} port from {} ({} in a row)",
+          who,
+          port,
+          host,
+          streak.count());
+    }
+    return streak.delay();
+  }
+
+  /**
+   * Calls back after each change; the listener must not block.
+   *
+   * @return ends the calls
+   */
+  public Runnable onChange(Runnable listener) {
+    listeners.add(listener);
+    return () -> listeners.remove(listener);
+  }
+
+  /**
+   * After each change asks on the connection's thread whether it may stay, and closes it if not.
+   */
+  public void closeUnless(Channel connection, BooleanSupplier admitted) {
+    Runnable check =
+        () -> {
+          if (!admitted.getAsBoolean()) {
+            var unused = connection.close();
+          }
+        };
+    Runnable cancel = onChange(() -> connection.eventLoop().execute(check));
+    var unused = connection.closeFuture().addListener(closed -> cancel.run());
+  }
+
+  /** Replaces the list. */
+  public void update(Collection<User> all) {
+    update(all, true);
+  }
+
+  /** The same, for a list that may not be {@link #areKnown known} yet. */
+  public void update(Collection<User> all, boolean known) {
+    View next = new View(known, new HashMap<>(), new HashMap<>());
+    for (User user : all) {
+      next.byName().put(user.name(), user);
+      user.secrets().forEach(secret -> next.nameByHash().put(secret.sha256(), user.name()));
+    }
+    view = next;
+    for (Runnable listener : listeners) {
+      try {
+        listener.run();
+      } catch (RuntimeException e) { // a port that is closing must not keep the others uninformed
+        LOG.warn("a port has missed a change of the users", e);
+      }
+    }
+  }
+
+  Optional<User> find(String name) {
+    return Optional.ofNullable(view.byName().get(name));
+  }
+}
