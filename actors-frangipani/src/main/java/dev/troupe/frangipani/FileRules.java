@@ -28,7 +28,7 @@ final class FileRules {
             creates ? Mode.EXCLUSIVE : Mode.SHARED,
             writes ? Mode.EXCLUSIVE : Mode.SHARED);
     if (mustBeNew || (creates && place.inode() == null)) {
-      return tx.open(path, NameRules.create(tx, place, FileKind.FILE, mode), flags);
+      return tx.open(place.path(), NameRules.create(tx, place, FileKind.FILE, mode), flags);
     }
     Inode file = place.existing();
     if (file.kind == FileKind.SYMLINK || (file.isDirectory() && writes)) {
@@ -39,7 +39,7 @@ final class FileRules {
     if (writes && flags.contains(OpenFlag.TRUNCATE)) {
       resize(tx, file, 0);
     }
-    return tx.open(path, file, flags);
+    return tx.open(place.path(), file, flags);
   }
 
   static int read(Transaction tx, OpenFile open, long position, ByteBuffer into) {

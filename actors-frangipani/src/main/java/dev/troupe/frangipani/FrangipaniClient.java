@@ -1,5 +1,6 @@
 package dev.troupe.frangipani;
 
+import dev.troupe.net.users.Login;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.petal.Hints;
@@ -49,9 +50,10 @@ public final class FrangipaniClient {
   private final Hints hints;
   private final boolean readOnly;
   private final ActorRef<Workstation.Command> workstation;
-  private final Map<Long, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
-  private final AtomicLong calls = new AtomicLong();
-  private final CompletableFuture<FrangipaniException> stopped = new CompletableFuture<>();
+  private final Map<Long, CompletableFuture<?>> underWay;
+  private final AtomicLong calls;
+  private final CompletableFuture<FrangipaniException> stopped;
+private final Confinement confinement;
   private volatile boolean privileged;
 
   private FrangipaniClient(
@@ -65,11 +67,21 @@ public final class FrangipaniClient {
     this.world = world;
     this.hints = hints;
     readOnly = snapshot.isPresent();
+underWay = new ConcurrentHashMap<>();
+calls = new AtomicLong();
+stopped = new CompletableFuture<>();
+confinement = null;
     workstation =
         system.systemActorOf(
             Workstation.create(settings, world, hints, snapshot, this::onStop),
             "frangipani-" + Long.toHexString(world.random().nextLong()),
             DispatcherSelector.fromConfig(DISPATCHER));
+  }
+
+  private FrangipaniClient(FrangipaniClient shared, Confinement confinement) {
+    system = shared.system; settings = shared.settings; world = shared.world; hints = shared.hints;
+    readOnly = shared.readOnly; workstation = shared.workstation; underWay = shared.underWay;
+    calls = shared.calls; stopped = shared.stopped; this.confinement = confinement;
   }
 
   /**
@@ -102,6 +114,12 @@ public final class FrangipaniClient {
   /** Starts another workstation, which reads a snapshot of this disk. */
   public FrangipaniClient mountSnapshot(String name) {
     return new FrangipaniClient(system, settings, world, hints, Optional.of(name));
+  }
+
+  /** The same workstation for a server's client: its paths and open files obey the user's rights. */
+  @InternalApi
+  public FrangipaniClient confinedTo(Login user) {
+    return new FrangipaniClient(this, new Confinement(user));
   }
 
   /** For backups. It grants nothing new, since each workstation may change every permission. */
@@ -339,7 +357,7 @@ public final class FrangipaniClient {
   }
 
   <T> CompletionStage<T> run(String subject, Operation<T> operation) {
-    Operation<T> work = privileged ? tx -> operation.run(tx.privileged()) : operation;
+    Operation<T> work = privileged ? tx -> operation.run(tx.privileged()) : confinement == null ? operation : tx -> operation.run(tx.confined(confinement));
     return call(subject, work::execute);
   }
 

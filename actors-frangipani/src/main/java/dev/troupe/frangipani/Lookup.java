@@ -14,6 +14,7 @@ import java.util.function.IntFunction;
  * Where a path leads. The transaction has the lock of every directory on the way, so no rename can
  * come between the steps.
  *
+ * @param path as it was given; for a confined user resolved, so that a handle can be checked later
  * @param directories from the root to the one that has the name; none for the root itself
  * @param inode null if the last name is not there
  * @param endsInSlash the path does, or the target of its last link. It then names only a directory
@@ -50,18 +51,23 @@ record Lookup(
             new DirectoryEntry("/", Layout.ROOT, FileKind.DIRECTORY), intents.apply(names.size()));
     Inode at = root;
     String name = ".";
+Confinement confinement = tx.confinement();
+String resolved = "";
     boolean endsInSlash = path.endsWith("/");
     for (int links = 0; !names.isEmpty(); ) {
       name = names.pop();
       requireSearchable(tx, at, path);
       if (name.equals("..")) {
         at = directories.isEmpty() ? root : directories.remove(directories.size() - 1);
+resolved = resolved.substring(0, Math.max(0, resolved.lastIndexOf('/')));
       } else if (!name.equals(".")) {
-        DirectoryEntry entry = Directory.find(tx, at, name);
+        String next = confinement == null ? "" : confinement.enter(resolved, name, path);
+DirectoryEntry entry = Directory.find(tx, at, name);
         Inode child = entry == null ? null : tx.inode(entry, intents.apply(names.size()));
         if (child == null || child.kind != FileKind.SYMLINK || (names.isEmpty() && !follow)) {
           directories.add(at);
           at = child;
+resolved = next;
         } else if (++links > MAX_LINKS) {
           throw Reason.LOOP.at(path);
         } else {
@@ -69,12 +75,18 @@ record Lookup(
           push(names, child.target, path);
           if (child.target.startsWith("/")) {
             directories.clear();
+resolved = "";
             at = root;
           }
         }
       }
     }
-    return new Lookup(path, directories, name, at, endsInSlash, tx.isPrivileged());
+    String known = path;
+    if (confinement != null) {
+      known = resolved.isEmpty() ? "/" : resolved;
+      confinement.require(known, at, parentIntent == Mode.EXCLUSIVE || intent == Mode.EXCLUSIVE, path);
+    }
+    return new Lookup(known, directories, name, at, endsInSlash, tx.isPrivileged());
   }
 
   private static void requireSearchable(Transaction tx, Inode directory, String path) {

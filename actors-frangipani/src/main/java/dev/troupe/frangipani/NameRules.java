@@ -99,12 +99,13 @@ final class NameRules {
   }
 
   static DirectoryHandle openDirectory(Transaction tx, String path) {
-    Inode directory = Lookup.ofFile(tx, path, true, Mode.SHARED).existing();
+    Lookup place = Lookup.ofFile(tx, path, true, Mode.SHARED);
+Inode directory = place.existing();
     if (!directory.isDirectory()) {
       throw Reason.NOT_DIRECTORY.at(path);
     }
     tx.require(directory, Inode.READ, path);
-    return new DirectoryHandle(path, directory);
+    return new DirectoryHandle(place.path(), directory);
   }
 
   static Listing list(Transaction tx, DirectoryHandle handle, long cursor) {
@@ -113,6 +114,7 @@ final class NameRules {
     }
     return unlessDeleted(tx, handle)
         .map(directory -> Directory.list(tx, directory, cursor))
+.map(all -> tx.confinement() == null ? all : tx.confinement().filter(handle.path, all))
         .orElseGet(() -> new Listing(List.of(), OptionalLong.empty()));
   }
 

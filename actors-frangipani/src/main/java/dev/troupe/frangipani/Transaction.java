@@ -34,6 +34,7 @@ final class Transaction {
   private final List<Runnable> effects = new ArrayList<>();
   private Instant now;
   private boolean privileged;
+private Confinement confinement;
 
   Transaction(Mount mount, String subject, Set<Long> acquired) {
     this.mount = mount;
@@ -45,6 +46,11 @@ final class Transaction {
     privileged = true;
     return this;
   }
+
+  Transaction confined(Confinement to) { confinement = to; return this; }
+
+  /** Null unless the operation is a confined user's. */
+  Confinement confinement() { return confinement; }
 
   boolean isPrivileged() {
     return privileged;
@@ -110,6 +116,8 @@ final class Transaction {
     Inode inode = inode(open.inode, intent);
     if (inode.isFree() || inode.generation != open.generation) {
       throw Reason.DAMAGED.at(subject, "the open file is gone");
+    } else if (confinement != null) {
+      confinement.require(open.path, inode, intent == Mode.EXCLUSIVE, subject);
     }
     return inode;
   }

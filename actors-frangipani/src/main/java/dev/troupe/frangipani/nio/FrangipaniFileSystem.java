@@ -1,5 +1,7 @@
 package dev.troupe.frangipani.nio;
 
+import org.apache.pekko.annotation.InternalApi;
+import dev.troupe.net.users.Login;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
 import java.io.Closeable;
@@ -46,6 +48,12 @@ public final class FrangipaniFileSystem extends FileSystem {
    */
   public static FrangipaniFileSystem over(FrangipaniClient client) {
     return Mounts.over(client);
+  }
+
+  /** A view within a user's rights. Do not close it: it shares the workstation. */
+  @InternalApi
+  public FrangipaniFileSystem confinedTo(Login user) {
+    return new FrangipaniFileSystem(provider, authority, client.confinedTo(user), () -> {});
   }
 
   /** For what {@code java.nio.file} has no words for: snapshots, a sync of everything, status. */
