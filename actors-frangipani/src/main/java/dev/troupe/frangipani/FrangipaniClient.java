@@ -1,6 +1,5 @@
 package dev.troupe.frangipani;
 
-import dev.troupe.net.users.Login;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import dev.troupe.frangipani.petal.Hints;
@@ -8,6 +7,7 @@ import dev.troupe.frangipani.petal.PetalMap;
 import dev.troupe.frangipani.petal.Snapshot;
 import dev.troupe.frangipani.petal.Usage;
 import dev.troupe.net.NodeWorld;
+import dev.troupe.net.users.Login;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Map;
@@ -53,7 +53,7 @@ public final class FrangipaniClient {
   private final Map<Long, CompletableFuture<?>> underWay;
   private final AtomicLong calls;
   private final CompletableFuture<FrangipaniException> stopped;
-private final Confinement confinement;
+  private final Confinement confinement;
   private volatile boolean privileged;
 
   private FrangipaniClient(
@@ -67,10 +67,10 @@ private final Confinement confinement;
     this.world = world;
     this.hints = hints;
     readOnly = snapshot.isPresent();
-underWay = new ConcurrentHashMap<>();
-calls = new AtomicLong();
-stopped = new CompletableFuture<>();
-confinement = null;
+    underWay = new ConcurrentHashMap<>();
+    calls = new AtomicLong();
+    stopped = new CompletableFuture<>();
+    confinement = null;
     workstation =
         system.systemActorOf(
             Workstation.create(settings, world, hints, snapshot, this::onStop),
@@ -79,9 +79,16 @@ confinement = null;
   }
 
   private FrangipaniClient(FrangipaniClient shared, Confinement confinement) {
-    system = shared.system; settings = shared.settings; world = shared.world; hints = shared.hints;
-    readOnly = shared.readOnly; workstation = shared.workstation; underWay = shared.underWay;
-    calls = shared.calls; stopped = shared.stopped; this.confinement = confinement;
+    system = shared.system;
+    settings = shared.settings;
+    world = shared.world;
+    hints = shared.hints;
+    readOnly = shared.readOnly;
+    workstation = shared.workstation;
+    underWay = shared.underWay;
+    calls = shared.calls;
+    stopped = shared.stopped;
+    this.confinement = confinement;
   }
 
   /**
@@ -116,7 +123,9 @@ confinement = null;
     return new FrangipaniClient(system, settings, world, hints, Optional.of(name));
   }
 
-  /** The same workstation for a server's client: its paths and open files obey the user's rights. */
+  /**
+   * The same workstation for a server's client: its paths and open files obey the user's rights.
+   */
   @InternalApi
   public FrangipaniClient confinedTo(Login user) {
     return new FrangipaniClient(this, new Confinement(user));
@@ -357,7 +366,10 @@ confinement = null;
   }
 
   <T> CompletionStage<T> run(String subject, Operation<T> operation) {
-    Operation<T> work = privileged ? tx -> operation.run(tx.privileged()) : confinement == null ? operation : tx -> operation.run(tx.confined(confinement));
+    Operation<T> work =
+        privileged
+            ? tx -> operation.run(tx.privileged())
+            : confinement == null ? operation : tx -> operation.run(tx.confined(confinement));
     return call(subject, work::execute);
   }
 

@@ -51,23 +51,23 @@ record Lookup(
             new DirectoryEntry("/", Layout.ROOT, FileKind.DIRECTORY), intents.apply(names.size()));
     Inode at = root;
     String name = ".";
-Confinement confinement = tx.confinement();
-String resolved = "";
+    Confinement confinement = tx.confinement();
+    String resolved = "";
     boolean endsInSlash = path.endsWith("/");
     for (int links = 0; !names.isEmpty(); ) {
       name = names.pop();
       requireSearchable(tx, at, path);
       if (name.equals("..")) {
         at = directories.isEmpty() ? root : directories.remove(directories.size() - 1);
-resolved = resolved.substring(0, Math.max(0, resolved.lastIndexOf('/')));
+        resolved = resolved.substring(0, Math.max(0, resolved.lastIndexOf('/')));
       } else if (!name.equals(".")) {
         String next = confinement == null ? "" : confinement.enter(resolved, name, path);
-DirectoryEntry entry = Directory.find(tx, at, name);
+        DirectoryEntry entry = Directory.find(tx, at, name);
         Inode child = entry == null ? null : tx.inode(entry, intents.apply(names.size()));
         if (child == null || child.kind != FileKind.SYMLINK || (names.isEmpty() && !follow)) {
           directories.add(at);
           at = child;
-resolved = next;
+          resolved = next;
         } else if (++links > MAX_LINKS) {
           throw Reason.LOOP.at(path);
         } else {
@@ -75,7 +75,7 @@ resolved = next;
           push(names, child.target, path);
           if (child.target.startsWith("/")) {
             directories.clear();
-resolved = "";
+            resolved = "";
             at = root;
           }
         }
@@ -84,7 +84,8 @@ resolved = "";
     String known = path;
     if (confinement != null) {
       known = resolved.isEmpty() ? "/" : resolved;
-      confinement.require(known, at, parentIntent == Mode.EXCLUSIVE || intent == Mode.EXCLUSIVE, path);
+      confinement.require(
+          known, at, parentIntent == Mode.EXCLUSIVE || intent == Mode.EXCLUSIVE, path);
     }
     return new Lookup(known, directories, name, at, endsInSlash, tx.isPrivileged());
   }

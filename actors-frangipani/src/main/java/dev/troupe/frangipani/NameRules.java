@@ -100,7 +100,7 @@ final class NameRules {
 
   static DirectoryHandle openDirectory(Transaction tx, String path) {
     Lookup place = Lookup.ofFile(tx, path, true, Mode.SHARED);
-Inode directory = place.existing();
+    Inode directory = place.existing();
     if (!directory.isDirectory()) {
       throw Reason.NOT_DIRECTORY.at(path);
     }
@@ -114,7 +114,7 @@ Inode directory = place.existing();
     }
     return unlessDeleted(tx, handle)
         .map(directory -> Directory.list(tx, directory, cursor))
-.map(all -> tx.confinement() == null ? all : tx.confinement().filter(handle.path, all))
+        .map(all -> tx.confinement() == null ? all : tx.confinement().filter(handle.path, all))
         .orElseGet(() -> new Listing(List.of(), OptionalLong.empty()));
   }
 

@@ -34,7 +34,7 @@ final class Transaction {
   private final List<Runnable> effects = new ArrayList<>();
   private Instant now;
   private boolean privileged;
-private Confinement confinement;
+  private Confinement confinement;
 
   Transaction(Mount mount, String subject, Set<Long> acquired) {
     this.mount = mount;
@@ -47,10 +47,15 @@ private Confinement confinement;
     return this;
   }
 
-  Transaction confined(Confinement to) { confinement = to; return this; }
+  Transaction confined(Confinement to) {
+    confinement = to;
+    return this;
+  }
 
   /** Null unless the operation is a confined user's. */
-  Confinement confinement() { return confinement; }
+  Confinement confinement() {
+    return confinement;
+  }
 
   boolean isPrivileged() {
     return privileged;

@@ -1,9 +1,8 @@
 package dev.troupe.frangipani.nio;
 
-import org.apache.pekko.annotation.InternalApi;
-import dev.troupe.net.users.Login;
 import dev.troupe.frangipani.FrangipaniClient;
 import dev.troupe.frangipani.FrangipaniException;
+import dev.troupe.net.users.Login;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.ClosedFileSystemException;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /** One workstation as a {@link FileSystem}, for any thread. */
 public final class FrangipaniFileSystem extends FileSystem {

@@ -1,5 +1,6 @@
 package dev.troupe.net.users;
 
+import com.typesafe.config.Config;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -26,11 +28,13 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class Users implements Extension {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
+  private static final String ALWAYS = "troupe.clients.login-required";
   private static final ExtensionId<Users> ID =
       new ExtensionId<>() {
         @Override
         public Users createExtension(ActorSystem<?> system) {
-          return new Users();
+          Config config = system.settings().config();
+          return new Users(config.hasPath(ALWAYS) && config.getBoolean(ALWAYS));
         }
       };
 
@@ -38,10 +42,17 @@ public final class Users implements Extension {
 
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private final FailedLogins failures = new FailedLogins();
+  private final boolean always;
   private volatile View view = new View(true, Map.of(), Map.of());
 
   /** An empty list, for a port outside a node. */
-  public Users() {}
+  public Users() {
+    this(false);
+  }
+
+  private Users(boolean always) {
+    this.always = always;
+  }
 
   /** The one of this ActorSystem. */
   public static Users get(ActorSystem<?> system) {
@@ -51,7 +62,12 @@ public final class Users implements Extension {
   /** Whether a client must log in. A password in the port's own settings still counts. */
   public boolean areRequired() {
     View now = view;
-    return !now.known() || !now.byName().isEmpty();
+    return always || !now.known() || !now.byName().isEmpty();
+  }
+
+  /** Whether the settings demand a login even while there are no users. */
+  public boolean areAlwaysRequired() {
+    return always;
   }
 
   /**
@@ -60,6 +76,21 @@ public final class Users implements Extension {
    */
   public boolean areKnown() {
     return view.known();
+  }
+
+  /** Completes once they {@link #areKnown}. The caller may end its wait by completing it. */
+  public CompletableFuture<Void> whenKnown() {
+    CompletableFuture<Void> known = new CompletableFuture<>();
+    Runnable check =
+        () -> {
+          if (areKnown()) {
+            known.complete(null);
+          }
+        };
+    Runnable cancel = onChange(check);
+    var unused = known.whenComplete((done, failure) -> cancel.run());
+    check.run();
+    return known;
   }
 
   /** Checks a name and its secret. */

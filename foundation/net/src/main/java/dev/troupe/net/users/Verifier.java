@@ -22,10 +22,15 @@ import org.apache.pekko.annotation.InternalApi;
  * @param scramStoredKey StoredKey of SCRAM-SHA-256 (RFC 5802, §3)
  * @param scramServerKey its ServerKey
  * @param digestMd5 H(user:realm:secret) of DIGEST-MD5 (RFC 2831, §3.9)
+ * @param delegationSha256 for the {@link #delegation} secret
  */
 @InternalApi
 public record Verifier(
-    String sha256, String scramStoredKey, String scramServerKey, String digestMd5) {
+    String sha256,
+    String scramStoredKey,
+    String scramServerKey,
+    String digestMd5,
+    String delegationSha256) {
   /** The least that RFC 7677 allows. */
   public static final int SCRAM_ITERATIONS = 4096;
 
@@ -36,7 +41,8 @@ public record Verifier(
 
   /** Refuses a missing hash. */
   public Verifier {
-    for (String hash : Arrays.asList(sha256, scramStoredKey, scramServerKey, digestMd5)) {
+    for (String hash :
+        Arrays.asList(sha256, scramStoredKey, scramServerKey, digestMd5, delegationSha256)) {
       var unused = HEX.parseHex(Objects.requireNonNull(hash, "a hash is missing"));
     }
   }
@@ -62,7 +68,8 @@ public record Verifier(
           sha256Of(secret),
           HEX.formatHex(hash("SHA-256", mac.doFinal("Client Key".getBytes(UTF_8)))),
           HEX.formatHex(mac.doFinal("Server Key".getBytes(UTF_8))),
-          HEX.formatHex(hash("MD5", String.join(":", user, DIGEST_REALM, secret).getBytes(UTF_8))));
+          HEX.formatHex(hash("MD5", String.join(":", user, DIGEST_REALM, secret).getBytes(UTF_8))),
+          sha256Of(delegation(secret)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
@@ -71,6 +78,16 @@ public record Verifier(
   /** It follows from the name, so it fits all secrets of a user and hides who exists. */
   public static byte[] scramSalt(String user) {
     return Arrays.copyOf(hash("SHA-256", ("troupe:" + user).getBytes(UTF_8)), 16);
+  }
+
+  /** Derives a secret for WebHDFS' tokens. They travel in URLs, so it opens no other port. */
+  public static String delegation(String secret) {
+    return sha256Of("delegation:" + secret);
+  }
+
+  /** Whether that is this secret's {@link #delegation}. */
+  public boolean hasDelegation(String shown) {
+    return delegationSha256.equals(sha256Of(shown));
   }
 
   static String sha256Of(String secret) {
