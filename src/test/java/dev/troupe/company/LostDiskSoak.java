@@ -97,7 +97,7 @@ class LostDiskSoak {
       cluster.run("gfs", "put", text, "/old").expect(0);
       cluster.kill(1);
       Disk.deleteTree(cluster.place(1).data());
-      assertThat(cluster.up().expect(0).err()).contains("n1 had the master of GFS");
+      assertThat(cluster.up().expect(0).err()).contains("n1 had the pinned masters");
       cluster.run("gfs", "cat", "/old").expect(1);
       cluster.run("gfs", "put", text, "/new").expect(0);
       cluster.await("both chunks", status -> replicas(status).equals(List.of(1, 2, 2)));

@@ -62,9 +62,15 @@ class TroupeScriptTest {
         #!/bin/sh
         if [ "$1" = -version ]; then echo 'openjdk version "%s"' >&2; exit 0; fi
         for word; do case $word in warm-up) exit 0 ;; esac; done
+        case "$*" in *.NodeLauncher*)
+          while [ "$1" != -cp ]; do shift; done
+          shift 2
+          exec '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' "$@"
+        esac
         for word; do echo "<$word>"; done
         """
-            .formatted(version));
+            .formatted(
+                version, System.getProperty("java.home"), System.getProperty("java.class.path")));
   }
 
   private static void executable(Path file, String text) throws IOException {
@@ -111,9 +117,7 @@ class TroupeScriptTest {
       textBlock =
           """
           troupe.node.with = [craq, aurora] | true
-          roles = ["gfs", "vm"]             | true
-          with = [craq] # or [vm]           | false
-          troupe.vm.max-guests = 3          | false
+          troupe.node.with = [craq] # or vm | false
           """)
   void onlyANodeThatRunsWebAssemblyCompilesHugeMethods(String line, boolean compiles)
       throws IOException {
@@ -124,34 +128,14 @@ class TroupeScriptTest {
     assertThat(words.contains("<-XX:InlineSmallCode=800>")).isNotEqualTo(compiles);
   }
 
-  /** A real JVM reads the script's options, on a machine of the given size. */
-  @ParameterizedTest
-  @CsvSource({
-    "1g, HOME, /, 512",
-    "3g, HOME, /, 768",
-    "64g, HOME, /, 1024",
-    "6g, TROUPE_NODES_ON_MACHINE, 2, 768",
-    "64g, TROUPE_JAVA_OPTIONS, -Xms300m -Xmx300m, 300",
-    "64g, JAVA_TOOL_OPTIONS, -Xmx256m, 512"
-  })
-  void aNodesHeapFollowsItsMachine(String memory, String variable, String value, long megabytes) {
+  @Test
+  void theOperatorsOptionsReplaceTheDefaultHeap() {
     ProcessBuilder script = builder(top.resolve("troupe"), "node");
-    script.environment().remove("JAVA_TOOL_OPTIONS");
-    script.environment().put(variable, value);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    Cli.start(script)
-        .await()
-        .expect(0)
-        .out()
-        .lines()
-        .map(word -> word.substring(1, word.length() - 1))
-        .takeWhile(word -> !word.equals("-cp"))
-        .forEach(command::add);
-    command.addAll(List.of("-XX:MaxRAM=" + memory, "-XX:+PrintFlagsFinal", "-version"));
-    assertThat(Cli.start(script.command(command)).await().expect(0).out())
-        .containsPattern(" MaxHeapSize += " + (megabytes << 20) + " ")
-        .containsPattern(" InitialHeapSize += " + (megabytes << 20) + " ");
+    script.environment().put("TROUPE_JAVA_OPTIONS", "-Xms300m -Xmx300m");
+    script.environment().put("JAVA_TOOL_OPTIONS", "-javaagent:only-for-the-node.jar");
+    assertThat(Cli.start(script).await().expect(0).out().lines())
+        .filteredOn(word -> word.startsWith("<-Xm"))
+        .containsExactly("<-Xms300m>", "<-Xmx300m>");
   }
 
   @Test

@@ -6,7 +6,9 @@ import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.HugeMethods;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.HranaPort;
 import dev.troupe.aurora.port.PortSettings;
@@ -18,30 +20,27 @@ import dev.troupe.aurora.volume.VolumeSettings;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Aurora: segments, the writer or a replica, and two client ports on each node with the role. */
 @InternalApi
+@ServiceSpec(
+    role = AuroraNode.ROLE,
+    onDemand = "SQL",
+    needs = GfsNode.ROLE,
+    heapMegabytes = 768,
+    javaOptions = {HugeMethods.COMPILE, HugeMethods.METASPACE},
+    settings = {"aurora", "aurora-sql.conf", "aurora-ports.conf"},
+    commands = "dev.troupe.app.cli.SqlCommand",
+    simulations = "dev.troupe.app.cli.SimAuroraCommand",
+    backup =
+        @ServiceSpec.Backup(
+            by = "dev.troupe.app.backup.DatabaseBackup",
+            file = "aurora.db.gz",
+            things = "pages"))
 public final class AuroraService implements NodeService {
-
-  @Override
-  public String name() {
-    return AuroraNode.ROLE;
-  }
-
-  @Override
-  public boolean isUsual() {
-    return false;
-  }
-
-  /** The manager is one of the masters, whose group comes with that role. */
-  @Override
-  public Set<String> needs() {
-    return Set.of(GfsNode.ROLE);
-  }
 
   @Override
   public void check(Config config) {

@@ -6,6 +6,9 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Manifest.Part;
+import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.shards.StoreNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,10 +19,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -39,25 +41,40 @@ public final class BackupFolder implements Closeable {
   private static final String SUCCESSORS = "restored-into";
 
   /** What a backup can hold. */
-  public enum Service {
-    GFS("gfs", "files"),
-    FRANGIPANI("frangipani", "files"),
-    STORE("store.bak", "keys"),
-    CRAQ("craq.gz", "items"),
-    AURORA("aurora.db.gz", "pages"),
-    ZOOKEEPER("zookeeper.gz", "znodes");
+  public record Service(String role, ServiceSpec.Backup spec) implements Comparable<Service> {
+    /** The file systems come first. */
+    public static final List<Service> ALL =
+        ServiceSpecs.all()
+            .flatMap(it -> Stream.of(it.backup()).map(part -> new Service(it.role(), part)))
+            .sorted(Comparator.comparing(it -> !it.hasPieces()))
+            .toList();
 
-    private final String file;
-    private final String things;
+    public boolean isStore() {
+      return role.equals(StoreNode.ROLE);
+    }
 
-    Service(String file, String things) {
-      this.file = file;
-      this.things = things;
+    @Override
+    public int compareTo(Service other) {
+      return ALL.indexOf(this) - ALL.indexOf(other);
+    }
+
+    /** Calls the constructor of its class that takes these arguments. */
+    <T> T create(Class<T> kind, Object... arguments) {
+      try {
+        for (var constructor : ServiceSpecs.type(spec.by()).getDeclaredConstructors()) {
+          if (constructor.getParameterCount() == arguments.length) {
+            return kind.cast(constructor.newInstance(arguments));
+          }
+        }
+        throw new NoSuchMethodException(spec.by());
+      } catch (ReflectiveOperationException e) {
+        throw e.getCause() instanceof RuntimeException own ? own : new IllegalStateException(e);
+      }
     }
 
     /** Its file or folder in the folder of a backup. */
     public Path in(Path folder) {
-      return folder.resolve(file);
+      return folder.resolve(spec.file());
     }
 
     /** Its file, or its list of files. */
@@ -66,18 +83,18 @@ public final class BackupFolder implements Closeable {
     }
 
     boolean hasPieces() {
-      return this == GFS || this == FRANGIPANI;
+      return FileService.class.isAssignableFrom(ServiceSpecs.type(spec.by()));
     }
 
     /** What a report counts. */
     public String things() {
-      return things;
+      return spec.things();
     }
 
     /** The role of its nodes. */
     @Override
     public String toString() {
-      return name().toLowerCase(Locale.ROOT);
+      return role;
     }
   }
 
@@ -100,7 +117,7 @@ public final class BackupFolder implements Closeable {
   private final Screen screen;
   private final Clients clients;
   private final String snapshot;
-  private final Map<Service, FileCheck> checks = new EnumMap<>(Service.class);
+  private final Map<Service, FileCheck> checks = new TreeMap<>();
 
   private BackupFolder(Path folder, FileChannel mark, boolean shared, Clients clients)
       throws IOException {
@@ -186,23 +203,13 @@ public final class BackupFolder implements Closeable {
 
   ServiceBackup part(Service service, Path generation, Selection selection) {
     Path file = service.fileIn(generation);
-    return switch (service) {
-      case GFS, FRANGIPANI -> {
-        Pieces pieces = generations().pieces(service);
-        FileCheck check = checks.computeIfAbsent(service, none -> new FileCheck(pieces, screen));
-        yield new FileBackup(
-            service,
-            new SelectedFiles(new FileList(file), selection),
-            pieces,
-            check,
-            snapshot,
-            screen);
-      }
-      case STORE -> new KeyBackup(file, clients);
-      case CRAQ -> new ItemBackup(file, screen);
-      case AURORA -> new DatabaseBackup(file, screen);
-      case ZOOKEEPER -> new TreeBackup(file, selection, clients);
-    };
+    if (!service.hasPieces()) {
+      return service.create(ServiceBackup.class, file, selection, clients);
+    }
+    Pieces pieces = generations().pieces(service);
+    FileCheck check = checks.computeIfAbsent(service, none -> new FileCheck(pieces, screen));
+    return new FileBackup(
+        service, new SelectedFiles(new FileList(file), selection), pieces, check, snapshot, screen);
   }
 
   /** Its manifest, or else what its files tell. */

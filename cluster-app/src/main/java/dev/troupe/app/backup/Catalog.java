@@ -42,7 +42,7 @@ public record Catalog(BackupFolder folder) {
 
   private static String contents(Manifest manifest) {
     List<String> words = new ArrayList<>();
-    for (Service service : Service.values()) {
+    for (Service service : Service.ALL) {
       Part part = manifest.services().get(service.toString());
       if (manifest.failed().containsKey(service.toString())) {
         words.add(service + " FAILED");
@@ -95,7 +95,7 @@ public record Catalog(BackupFolder folder) {
     }
     generations.delete(generation);
     generations.linkNewest();
-    for (Service service : Service.values()) {
+    for (Service service : Service.ALL) {
       if (service.hasPieces()) {
         generations.deleteUnusedPieces(service);
       }

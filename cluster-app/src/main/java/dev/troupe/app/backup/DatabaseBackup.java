@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.Screen;
 import dev.troupe.app.aurora.SqlClient;
 import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.ops.KnownCluster;
@@ -17,12 +16,12 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /** One snapshot of Aurora's database: a SQLite file in gzip, whose header has the time. */
-record DatabaseBackup(Path file, Screen screen) implements ServiceBackup {
+record DatabaseBackup(Path file, Selection selection, Clients clients) implements ServiceBackup {
   private static final byte[] MAGIC = SqlClient.MAGIC.getBytes(UTF_8);
 
   @Override
   public Report save(KnownCluster cluster) throws IOException {
-    SqlClient client = new SqlClient(cluster, screen);
+    SqlClient client = new SqlClient(cluster, clients.screen());
     GzipFile.write(file, /* compressed= */ true, Instant.now(), client::save);
     return copied(check());
   }
@@ -48,7 +47,7 @@ record DatabaseBackup(Path file, Screen screen) implements ServiceBackup {
 
   @Override
   public void requireFree(KnownCluster cluster) throws IOException {
-    if (hasTables(new SqlClient(cluster, screen))) {
+    if (hasTables(new SqlClient(cluster, clients.screen()))) {
       throw new CommandFailure(
           ExitCode.FAILED, "aurora has tables; nothing was written. --resume keeps them");
     }
@@ -58,9 +57,9 @@ record DatabaseBackup(Path file, Screen screen) implements ServiceBackup {
   @Override
   public Report restore(KnownCluster cluster, boolean resume) throws IOException {
     Report report = check();
-    SqlClient client = new SqlClient(cluster, screen);
+    SqlClient client = new SqlClient(cluster, clients.screen());
     if (resume && hasTables(client)) {
-      screen.line("aurora has tables, and stays as it is");
+      clients.screen().line("aurora has tables, and stays as it is");
       return report;
     } else if (report.bytes() > 0) {
       try (InputStream in = GzipFile.open(file)) {

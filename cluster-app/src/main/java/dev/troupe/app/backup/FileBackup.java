@@ -5,13 +5,9 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.BackupFolder.Service;
-import dev.troupe.app.frangipani.FsConnection;
-import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.ops.KnownCluster;
 import java.io.Closeable;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Optional;
 
 /**
  * A file system's part of a generation: a list of files, whose pieces all generations share.
@@ -26,12 +22,9 @@ record FileBackup(
     String snapshot,
     Screen screen)
     implements ServiceBackup {
-  private static final Duration FRANGIPANI_LIMIT = Duration.ofSeconds(60);
 
   private FileService connect(KnownCluster cluster) {
-    return service == Service.GFS
-        ? new GfsBackup(GfsConnection.open(cluster), screen)
-        : new FrangipaniBackup(new FsConnection(cluster, Optional.empty(), FRANGIPANI_LIMIT));
+    return service.create(FileService.class, cluster, screen);
   }
 
   @Override

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What a backup needs of GFS or Frangipani. Several threads call it, for different files. */
+/**
+ * What a backup needs of GFS or Frangipani. Several threads call it, for different files. Its
+ * constructor takes the cluster and the screen.
+ */
 interface FileService extends AutoCloseable {
 
   /** A file, folder or link of a snapshot. */

@@ -9,11 +9,10 @@ import dev.troupe.gfs.GfsException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /** One run of {@code restore} from a folder. It checks everything before it writes anything. */
@@ -22,8 +21,8 @@ public final class FolderRestore {
   private final BackupFolder folder;
   private final Selection selection;
   private final Outcome outcome;
-  private final Map<Service, Generation> sources = new EnumMap<>(Service.class);
-  private final Map<Service, Report> checked = new EnumMap<>(Service.class);
+  private final Map<Service, Generation> sources = new TreeMap<>();
+  private final Map<Service, Report> checked = new TreeMap<>();
   private final boolean whole;
 
   /**
@@ -66,7 +65,7 @@ public final class FolderRestore {
   }
 
   private void nameMissing(Manifest newest) {
-    for (Service service : Service.values()) {
+    for (Service service : Service.ALL) {
       String why = newest.failed().get(service.toString());
       if (why != null && !sources.containsKey(service)) {
         outcome.failed(service.toString(), "its backup had failed: " + why);
@@ -95,7 +94,7 @@ public final class FolderRestore {
   }
 
   public boolean isOfStoreAlone() {
-    return sources.keySet().equals(Set.of(Service.STORE));
+    return sources.keySet().stream().allMatch(Service::isStore);
   }
 
   public void reportCheck() {
@@ -123,9 +122,9 @@ public final class FolderRestore {
         services.add(service);
       }
     }
-    services.sort(Comparator.comparing(service -> service == Service.STORE));
+    services.sort(Comparator.comparing(Service::isStore));
     for (Service service : services) {
-      if (!resume || service == Service.STORE) {
+      if (!resume || service.isStore()) {
         explained(service, () -> part(service).requireFree(cluster.known()));
       }
     }

@@ -6,12 +6,13 @@ import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.backup.Manifest.Part;
 import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.ops.ServiceSpecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,17 +27,11 @@ import org.apache.pekko.annotation.InternalApi;
 public final class FolderSave {
   public static final int USUAL_KEEP = 7;
 
-  private static final Map<String, String> NOT_COPIED =
-      Map.of(
-          "mapreduce", "its jobs and their history are in no backup; their output is in gfs",
-          "vm", "its guests are in no backup",
-          "tx", "the coordinator's decisions are in no backup");
-
   private final BackupFolder folder;
   private final Generations generations;
   private final LiveCluster cluster;
   private final Outcome outcome;
-  private final Map<Service, Report> saved = new EnumMap<>(Service.class);
+  private final Map<Service, Report> saved = new TreeMap<>();
   private final Map<String, String> failed = new TreeMap<>();
 
   public FolderSave(BackupFolder folder, LiveCluster cluster, Outcome outcome) {
@@ -116,7 +111,7 @@ public final class FolderSave {
   private List<Service> offered() throws IOException {
     Set<String> others = new TreeSet<>(cluster.roles());
     List<Service> offered = new ArrayList<>();
-    for (Service service : Service.values()) {
+    for (Service service : Service.ALL) {
       if (others.remove(service.toString())) {
         offered.add(service);
       } else if (generations.newestWith(service).isPresent()) {
@@ -129,8 +124,14 @@ public final class FolderSave {
           "no node of the cluster in " + cluster.known().data() + " offers a service to back up");
     }
     others.forEach(
-        role -> outcome.leftOut(role, NOT_COPIED.getOrDefault(role, "it has no backup")));
-    if (!cluster.silent().isEmpty() && offered.size() < Service.values().length) {
+        role ->
+            outcome.leftOut(
+                role,
+                ServiceSpecs.of(Set.of(role))
+                    .map(ServiceSpec::withoutBackup)
+                    .findFirst()
+                    .orElse("it has no backup")));
+    if (!cluster.silent().isEmpty() && offered.size() < Service.ALL.size()) {
       outcome.leftOut(
           "others", "any service that runs only on the silent nodes " + cluster.silent());
     }

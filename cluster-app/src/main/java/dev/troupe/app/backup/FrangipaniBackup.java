@@ -1,8 +1,10 @@
 package dev.troupe.app.backup;
 
+import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Entry.Kind;
 import dev.troupe.app.backup.Pieces.Piece;
 import dev.troupe.app.frangipani.FsConnection;
+import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.frangipani.Attributes;
 import dev.troupe.frangipani.DirectoryEntry;
 import dev.troupe.frangipani.FileKind;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,6 +33,7 @@ import java.util.Set;
  * change, which no program can set. It is compressed, so that holes take hardly any room.
  */
 final class FrangipaniBackup implements FileService {
+  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final byte[] ZEROS = new byte[FrangipaniClient.MOST_BYTES];
 
   private final FsConnection connection;
@@ -40,8 +44,8 @@ final class FrangipaniBackup implements FileService {
 
   private FrangipaniClient snapshot;
 
-  FrangipaniBackup(FsConnection connection) {
-    this.connection = connection;
+  FrangipaniBackup(KnownCluster cluster, Screen unused) {
+    this.connection = new FsConnection(cluster, Optional.empty(), LIMIT);
     this.live = connection.client();
     live.ignorePermissions();
   }

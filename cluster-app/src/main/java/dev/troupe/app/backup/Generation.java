@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The result of one run of {@code backup}. It never changes. */
 record Generation(int number, Path folder, Optional<Manifest> manifest) {
@@ -17,7 +16,7 @@ record Generation(int number, Path folder, Optional<Manifest> manifest) {
   }
 
   List<Service> services() {
-    return Stream.of(Service.values()).filter(this::has).toList();
+    return Service.ALL.stream().filter(this::has).toList();
   }
 
   Optional<Part> part(Service service) {

@@ -113,7 +113,7 @@ record Generations(Path top) {
 
   /** Brings the names at the top up to date. */
   void linkNewest() throws IOException {
-    for (Service service : Service.values()) {
+    for (Service service : Service.ALL) {
       Path name = service.fileIn(top);
       Optional<Path> newest = newestWith(service).map(it -> service.fileIn(it.folder()));
       if (newest.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.troupe.app.backup.Entry.Kind;
 import dev.troupe.app.backup.Pieces.Piece;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.gfs.GfsGlob;
+import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.gfs.FileAttributes;
 import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileKind;
@@ -43,9 +44,9 @@ final class GfsBackup implements FileService {
   /** The snapshot, or empty if the live files are read. */
   private String root;
 
-  GfsBackup(GfsConnection connection, Screen screen) {
+  GfsBackup(KnownCluster cluster, Screen screen) {
     this.screen = screen;
-    this.connection = connection;
+    this.connection = GfsConnection.open(cluster);
     this.gfs = connection.gfs();
   }
 

@@ -7,7 +7,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Report;
-import dev.troupe.app.ops.ChainsClient;
+import dev.troupe.app.craq.ChainsClient;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RouteSecret;
@@ -47,9 +47,9 @@ final class ItemBackup implements ServiceBackup {
   private long bytes;
 
   /** For one run. */
-  ItemBackup(Path file, Screen screen) {
+  ItemBackup(Path file, Selection unused, Clients clients) {
     this.file = file;
-    this.screen = screen;
+    this.screen = clients.screen();
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.VoterFolder;
+import dev.troupe.shards.StoreNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,8 +57,7 @@ public record LiveCluster(
   /** One of which the command knows only the address of a Redis port. */
   public static LiveCluster ofRemoteStore() {
     KnownCluster nowhere = new KnownCluster(Path.of(""), List.of(), Optional.empty());
-    return new LiveCluster(
-        nowhere, Set.of(), new TreeSet<>(Set.of(Service.STORE.toString())), List.of());
+    return new LiveCluster(nowhere, Set.of(), new TreeSet<>(Set.of(StoreNode.ROLE)), List.of());
   }
 
   List<String> ids() {

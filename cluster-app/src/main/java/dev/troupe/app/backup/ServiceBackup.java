@@ -5,7 +5,10 @@ import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.ops.KnownCluster;
 import java.io.IOException;
 
-/** One service's part of a {@link Generation}, for one run of saving, checking or restoring. */
+/**
+ * One service's part of a {@link Generation}, for one run of saving, checking or restoring. Its
+ * constructor takes its file, the {@link Selection} and the {@link Clients}.
+ */
 interface ServiceBackup {
   Report save(KnownCluster cluster) throws IOException;
 

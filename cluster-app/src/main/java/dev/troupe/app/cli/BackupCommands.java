@@ -21,22 +21,44 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code backup} and {@code restore}. */
 final class BackupCommands {
 
   private BackupCommands() {}
+
+  /** The values of {@code --only}. */
+  static final class Services implements ITypeConverter<Service>, Iterable<String> {
+    @Override
+    public Service convert(String role) {
+      return Service.ALL.stream()
+          .filter(it -> it.role().equalsIgnoreCase(role))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "expected one of " + Service.ALL + " but was '" + role + "'"));
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+      return Service.ALL.stream().map(Service::role).iterator();
+    }
+  }
 
   /** What both have. */
   abstract static class Base implements Callable<Integer> {
@@ -50,6 +72,8 @@ final class BackupCommands {
         names = "--only",
         split = ",",
         paramLabel = "SERVICE",
+        converter = Services.class,
+        completionCandidates = Services.class,
         description = "Only these services of a folder: ${COMPLETION-CANDIDATES}.")
     List<Service> only = new ArrayList<>();
 
@@ -151,7 +175,7 @@ final class BackupCommands {
     @Option(
         names = "--all",
         description =
-            "FILE is a folder for the store, GFS, Frangipani, ZooKeeper, CRAQ and Aurora. "
+            "FILE is a folder for all services that --only lists. "
                 + "Each backup adds a generation, and copies only the files' new bytes.")
     private boolean all;
 

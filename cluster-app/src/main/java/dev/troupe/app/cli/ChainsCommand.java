@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.ChainsClient;
+import dev.troupe.app.craq.ChainsClient;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.util.Locale;

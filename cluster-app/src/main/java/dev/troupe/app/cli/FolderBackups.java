@@ -33,7 +33,7 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
               command,
               screen,
               (service, report) ->
-                  service == Service.STORE
+                  service.isStore()
                       ? String.format(Locale.ROOT, "%,d bytes", report.bytes())
                       : String.format(Locale.ROOT, "%,d bytes copied", report.copied()));
       new FolderSave(folder, cluster, printer).run(chosen(), keep, force);
@@ -60,7 +60,7 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
   }
 
   private String restored(Service service) {
-    if (service != Service.STORE) {
+    if (!service.isStore()) {
       return "restored";
     }
     try (StoreClient store = command.options.client()) {
@@ -117,7 +117,7 @@ record FolderBackups(BackupCommands.Base command, Screen screen) {
               .put("taken", report.taken().toString())
               .put(service.things(), report.files());
       String size = "";
-      if (service != Service.STORE) {
+      if (!service.isStore()) {
         json.put("bytes", report.bytes()).put("copiedBytes", report.copied());
         size = String.format(Locale.ROOT, " with %,d bytes", report.bytes());
       }

@@ -1,7 +1,10 @@
 package dev.troupe.app.cli;
 
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.ServiceSpecs;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -16,22 +19,16 @@ import picocli.CommandLine.Spec;
           + "decides a run and repeats it."
     },
     synopsisSubcommandLabel = "WHAT",
-    subcommands = {
-      SimRaftCommand.class,
-      SimGfsCommand.class,
-      SimMapReduceCommand.class,
-      SimSingletonCommand.class,
-      SimTxCommand.class,
-      SimFrangipaniCommand.class,
-      SimZooKeeperCommand.class,
-      SimCraqCommand.class,
-      SimAuroraCommand.class,
-      SimVmCommand.class,
-      SimCommand.Listing.class
-    })
+    subcommands = SimCommand.Listing.class)
 final class SimCommand implements Runnable {
 
   @Spec private CommandSpec spec;
+
+  static void addSimulations(CommandLine sim) {
+    ServiceSpecs.all()
+        .flatMap(service -> Stream.of(service.simulations()))
+        .forEach(name -> sim.addSubcommand(new CommandLine(ServiceSpecs.type(name))));
+  }
 
   @Override
   public void run() {

@@ -2,6 +2,7 @@ package dev.troupe.app.cli;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.ServiceSpecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -11,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,25 +20,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The root of the command line. */
+/** The root of the command line. The services add their own commands. */
 @Command(
     subcommands = {
       UpCommand.class,
       DownCommand.class,
       StatusCommand.class,
       MembersCommand.class,
-      ShardsCommand.class,
-      ChainsCommand.class,
-      TxCommand.class,
-      KvCommand.class,
       BackupCommands.Save.class,
       BackupCommands.Load.class,
-      GfsCommand.class,
-      MrCommand.All.class,
-      FsCommand.class,
-      ZkCommand.class,
-      SqlCommand.class,
-      VmCommand.class,
       DemoCommand.class,
       SimCommand.class,
       BenchCommand.class,
@@ -52,7 +44,13 @@ public final class TroupeCommand extends RootCommand implements Runnable {
 
   /** The command line with all its commands; safe to execute once. */
   public static CommandLine commandLine() {
-    return configured(new CommandLine(new TroupeCommand()));
+    CommandLine root = new CommandLine(new TroupeCommand());
+    ofServices().forEach(command -> root.addSubcommand(new CommandLine(command)));
+    return configured(root);
+  }
+
+  private static Stream<Class<?>> ofServices() {
+    return ServiceSpecs.search().flatMap(it -> Stream.of(it.commands())).map(ServiceSpecs::type);
   }
 
   /**
@@ -89,12 +87,15 @@ public final class TroupeCommand extends RootCommand implements Runnable {
     if (at == 0 && args.length > 0 && args[0].equals("mr")) {
       return Optional.of(MrCommand.All.class); // spares loading all commands that stand before it
     }
-    return Arrays.stream(parent.getAnnotation(Command.class).subcommands())
+    return Stream.concat(
+            Arrays.stream(parent.getAnnotation(Command.class).subcommands()),
+            at == 0 ? ofServices() : Stream.<Class<?>>empty())
         .filter(one -> at < args.length && one.getAnnotation(Command.class).name().equals(args[at]))
         .findFirst();
   }
 
   private static CommandLine configured(CommandLine root) {
+    Optional.ofNullable(root.getSubcommands().get("sim")).ifPresent(SimCommand::addSimulations);
     return root.setCaseInsensitiveEnumValuesAllowed(true)
         // A key or value such as @home is what it says, not the name of a file with arguments.
         .setExpandAtFiles(false)

@@ -16,6 +16,7 @@ import dev.troupe.app.ops.NodeLauncher;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Processes;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.app.ops.ShardsClient;
 import dev.troupe.app.ops.StatusTable;
 import dev.troupe.shards.Shards;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -84,9 +86,9 @@ final class UpCommand implements Callable<Integer> {
       names = "--with",
       paramLabel = "ROLE",
       split = ",",
+      completionCandidates = OnDemand.class,
       description =
-          "Add a system that is off by default: craq (memcached), aurora (SQL), vm (guests) "
-              + "or tx (a coordinator for applications). "
+          "Add a system that is off by default: ${COMPLETION-CANDIDATES}. "
               + "It is remembered. Running nodes are restarted to add it.")
   private List<String> with = new ArrayList<>();
 
@@ -326,5 +328,16 @@ final class UpCommand implements Callable<Integer> {
     boolean asTold =
         started.values().stream().allMatch(process -> TOLD.contains(process.exitValue()));
     return asTold ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  /** The roles for the help of {@code --with}. */
+  static final class OnDemand implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return ServiceSpecs.all()
+          .filter(it -> !it.onDemand().isEmpty())
+          .map(it -> it.role() + " (" + it.onDemand() + ")")
+          .iterator();
+    }
   }
 }

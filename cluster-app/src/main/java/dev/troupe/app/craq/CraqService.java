@@ -8,36 +8,32 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.craq.ChainHandover;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqSettings;
 import dev.troupe.craq.memcached.MemcachedPort;
 import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Chain replication: members of chains and a memcached port on each node that has the role. */
 @InternalApi
+@ServiceSpec(
+    role = CraqNode.ROLE,
+    onDemand = "memcached",
+    needs = GfsNode.ROLE,
+    settings = "craq",
+    commands = "dev.troupe.app.cli.ChainsCommand",
+    simulations = "dev.troupe.app.cli.SimCraqCommand",
+    backup =
+        @ServiceSpec.Backup(
+            by = "dev.troupe.app.backup.ItemBackup",
+            file = "craq.gz",
+            things = "items"))
 public final class CraqService implements NodeService {
-
-  @Override
-  public String name() {
-    return CraqNode.ROLE;
-  }
-
-  @Override
-  public boolean isUsual() {
-    return false;
-  }
-
-  /** The manager is one of the masters, whose group comes with that role. */
-  @Override
-  public Set<String> needs() {
-    return Set.of(GfsNode.ROLE);
-  }
 
   /** A node without the role may still have to run the manager, or to ask it. */
   @Override

@@ -10,6 +10,7 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Roster;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.Masters;
 import dev.troupe.frangipani.FrangipaniSettings;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
@@ -27,23 +28,23 @@ import java.util.function.Consumer;
  * The shared file system: a Petal server and an SFTP port on each node that plays it. Petal's
  * manager and the lock server run beside the master of GFS.
  */
+@ServiceSpec(
+    role = FrangipaniService.NAME,
+    needs = GfsService.NAME,
+    settings = "frangipani",
+    commands = "dev.troupe.app.cli.FsCommand",
+    simulations = "dev.troupe.app.cli.SimFrangipaniCommand",
+    backup =
+        @ServiceSpec.Backup(
+            by = "dev.troupe.app.backup.FrangipaniBackup",
+            file = "frangipani",
+            things = "files"))
 public final class FrangipaniService implements NodeService {
   /** Its role. */
   public static final String NAME = FrangipaniNode.ROLE;
 
   private static final String WORKSTATION = NodeSettings.SECTION + ".workstation";
   private static final String ANY_WORKSTATION = "troupe.frangipani.workstation";
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  /** The nodes of GFS have the masters' journal. */
-  @Override
-  public Set<String> needs() {
-    return Set.of(GfsService.NAME);
-  }
 
   @Override
   public void check(Config config) {

@@ -8,6 +8,7 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsSettings;
@@ -17,15 +18,19 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The file system: a chunkserver on each node that plays it, and the master on one of them. */
+@ServiceSpec(
+    role = GfsService.NAME,
+    hostsMasters = true,
+    pinSetting = "troupe.gfs.master-node",
+    settings = {"gfs", "webhdfs"},
+    commands = "dev.troupe.app.cli.GfsCommand",
+    simulations = {"dev.troupe.app.cli.SimGfsCommand", "dev.troupe.app.cli.SimSingletonCommand"},
+    backup =
+        @ServiceSpec.Backup(by = "dev.troupe.app.backup.GfsBackup", file = "gfs", things = "files"))
 public final class GfsService implements NodeService {
 
   /** Its role. */
   public static final String NAME = GfsNode.ROLE;
-
-  @Override
-  public String name() {
-    return NAME;
-  }
 
   @Override
   public void check(Config config) {

@@ -5,6 +5,7 @@ import dev.troupe.app.gfs.GfsService;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.mapreduce.GfsJobFiles;
 import dev.troupe.mapreduce.MapReduceSettings;
@@ -14,27 +15,24 @@ import dev.troupe.mapreduce.cluster.WorkerSettings;
 import dev.troupe.mapreduce.cluster.WorkerSettings.ClassPathJobs;
 import dev.troupe.mapreduce.task.child.ChildSettings;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * MapReduce: a worker on each node that plays it, and the registry of jobs, with their
  * coordinators, on one of them.
  */
+@ServiceSpec(
+    role = MapReduceService.NAME,
+    needs = GfsService.NAME,
+    pinSetting = "troupe.mapreduce.registry-node",
+    processorsSetting = "troupe.mapreduce.slots",
+    settings = "mapreduce",
+    commands = "dev.troupe.app.cli.MrCommand$All",
+    simulations = "dev.troupe.app.cli.SimMapReduceCommand",
+    withoutBackup = "its jobs and their history are in no backup; their output is in gfs")
 public final class MapReduceService implements NodeService {
 
   /** Its role. */
   public static final String NAME = MapReduceNode.ROLE;
-
-  @Override
-  public String name() {
-    return NAME;
-  }
-
-  /** Jobs read from GFS and write to it. */
-  @Override
-  public Set<String> needs() {
-    return Set.of(GfsService.NAME);
-  }
 
   @Override
   public void check(Config config) {

@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.journal.budget.DiskBudget;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,22 +12,20 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * The systems that a node can run: the store, and those that {@code
+ * The systems that a node can run: those that {@code
  * META-INF/services/dev.troupe.app.node.NodeService} names. So this package imports none of theirs.
  */
 public final class AllServices {
 
   /** In the order in which they start. */
   private static final List<NodeService> ALL =
-      Stream.concat(
-              Stream.<NodeService>of(new StoreService()),
-              ServiceLoader.load(NodeService.class, NodeService.class.getClassLoader()).stream()
-                  .map(ServiceLoader.Provider::get))
+      ServiceLoader.load(NodeService.class, NodeService.class.getClassLoader()).stream()
+          .map(ServiceLoader.Provider::get)
+          .sorted(Comparator.comparing(service -> !(service instanceof StoreService)))
           .toList();
 
   private static final SortedSet<String> NAMES =

@@ -98,7 +98,7 @@ final class MasterGroup implements NodeService.Running {
   @Override
   public void bindTo(MeterRegistry registry) {
     Gauge.builder("troupe.masters.active", group, of -> of.leadership().term() > 0 ? 1 : 0)
-        .description("1 on the node that has the masters of GFS, MapReduce and Frangipani")
+        .description("1 on the node that has the masters")
         .register(registry);
   }
 

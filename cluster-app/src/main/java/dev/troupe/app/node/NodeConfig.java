@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.FoundPlace;
-import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.journal.JournalSettings;
 import dev.troupe.net.tls.MutualTls;
 import dev.troupe.replicated.RaftJournal;
@@ -135,12 +135,12 @@ public final class NodeConfig {
     if (Masters.arePinned(config, settings.data())
         && Files.exists(RoleVoters.MASTERS.file(settings))) {
       throw new BadSetting(
-          "troupe.gfs.master-node",
-          "must be auto, as must troupe.mapreduce.registry-node: this node's masters are replicated, and a pinned one would know no file. To pin them all the same, delete "
+          String.join(", ", Masters.SETTINGS.values()),
+          "must be auto: this node's masters are replicated, and a pinned one would know no file. To pin them all the same, delete "
               + RoleVoters.MASTERS.file(settings));
     }
     if (!settings.votes()
-        || !settings.roles().contains(GfsNode.ROLE)
+        || !settings.roles().contains(ServiceSpecs.mastersRole())
         || Masters.arePinned(config, settings.data())
         || !config.getString(JOURNAL_PLUGIN).equals("troupe.journal")) {
       return config;

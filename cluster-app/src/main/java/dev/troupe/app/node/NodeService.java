@@ -2,11 +2,13 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,7 +18,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * A system that nodes play, such as the replicated store. {@link AllServices} lists them all; which
- * of them a node has, its setting {@code troupe.node.roles} says.
+ * of them a node has, its setting {@code troupe.node.roles} says. Its {@link ServiceSpec} declares
+ * all that does not depend on the settings.
  *
  * <p>Its class is used before the node's log is open, so it must have no logger; its {@link
  * Running} part may.
@@ -24,11 +27,17 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public interface NodeService {
 
   /** Its name: its role, and its key in a node's status. Lower-case letters. */
-  String name();
+  default String name() {
+    return spec().orElseThrow(() -> new IllegalStateException(getClass() + " has no name")).role();
+  }
+
+  private Optional<ServiceSpec> spec() {
+    return Optional.ofNullable(getClass().getAnnotation(ServiceSpec.class));
+  }
 
   /** False for one that nodes run only on demand, as by {@code up --with}. */
   default boolean isUsual() {
-    return true;
+    return spec().map(it -> it.onDemand().isEmpty()).orElse(true);
   }
 
   /** Adds those of its settings that follow from the node's, also on a node without its role. */
@@ -38,7 +47,7 @@ public interface NodeService {
 
   /** The services that a node must play besides, if it plays this one. */
   default Set<String> needs() {
-    return Set.of();
+    return spec().map(it -> Set.of(it.needs())).orElse(Set.of());
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.node.NonVoterFormation.View;
-import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.net.NodeClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ final class NonVoterJoin extends AbstractBehavior<Object> {
             && system.settings().config().getBoolean("troupe.shards.holds-keys");
     Optional<VoterIds> own =
         Optional.of(settings.data())
-            .filter(data -> mayHoldKeys || settings.roles().contains(GfsNode.ROLE))
+            .filter(data -> mayHoldKeys || settings.roles().contains(ServiceSpecs.mastersRole()))
             .map(VoterIds::new);
     Behavior<Object> behavior =
         Behaviors.setup(

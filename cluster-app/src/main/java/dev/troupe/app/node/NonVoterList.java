@@ -3,8 +3,8 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.cluster.Directory;
-import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import java.io.IOException;
@@ -63,7 +63,7 @@ final class NonVoterList implements Extension {
 
     /** Every other service with data needs the role of GFS. */
     boolean holdsData() {
-      return roles.contains(GfsNode.ROLE) || roles.contains(KEYS);
+      return roles.contains(ServiceSpecs.mastersRole()) || roles.contains(KEYS);
     }
   }
 

@@ -4,9 +4,9 @@ import dev.troupe.app.metrics.JournalMeters;
 import dev.troupe.app.metrics.LaneMeters;
 import dev.troupe.app.metrics.RemotingMeters;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.ClusterSettings;
-import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.journal.TroupeJournal;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.DataLane;
@@ -83,7 +83,10 @@ final class PlayedServices implements NodeServices {
       masterGroup =
           Optional.of(
               new MasterGroup(
-                  system, settings, cluster, () -> member.masters().node(GfsNode.ROLE)));
+                  system,
+                  settings,
+                  cluster,
+                  () -> member.masters().node(ServiceSpecs.mastersRole())));
     } else {
       member.masters(); // notes the homes of pinned ones
     }
@@ -91,7 +94,7 @@ final class PlayedServices implements NodeServices {
         new NodeContext(system, settings, member.network(), cluster, new NodeMasters(member));
     retirement = new Retirement(node, services);
     for (NodeService service : services) {
-      if (masterGroup.isPresent() && service.name().equals(GfsNode.ROLE)) {
+      if (masterGroup.isPresent() && service.name().equals(ServiceSpecs.mastersRole())) {
         running.put(MasterGroup.NAME, masterGroup.get().start());
       }
       if (settings.roles().contains(service.name())) {
@@ -108,13 +111,15 @@ final class PlayedServices implements NodeServices {
     if (!Masters.arePinned(system.settings().config(), settings.data())) {
       RoleVoters.MASTERS.noteOthers(settings, Raft.get(system));
     }
-    RoleVoters.ZOOKEEPER.noteOthers(settings, Raft.get(system));
+    for (String role : ServiceSpecs.withOwnGroup()) {
+      new RoleVoters(role, role).noteOthers(settings, Raft.get(system));
+    }
   }
 
   /** A pinned participant without a setting of its own lives with the master of GFS. */
   private boolean mayHaveMasters(NodeSettings settings, NodeService service) {
     return running.containsKey(MasterGroup.NAME)
-        || (settings.roles().contains(GfsNode.ROLE)
+        || (settings.roles().contains(ServiceSpecs.mastersRole())
             && !Masters.SETTINGS.containsKey(service.name()));
   }
 

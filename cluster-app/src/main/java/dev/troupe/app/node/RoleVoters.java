@@ -3,13 +3,11 @@ package dev.troupe.app.node;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.Json;
-import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
-import dev.troupe.zookeeper.ZooKeeperMember;
-import dev.troupe.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,16 +26,19 @@ import org.slf4j.LoggerFactory;
  * its log says who is in the cluster, so {@code troupe members} changes all these groups.
  */
 public record RoleVoters(String group, String role) {
-  static final RoleVoters MASTERS = new RoleVoters(MasterGroup.NAME, GfsNode.ROLE);
+  static final RoleVoters MASTERS = new RoleVoters(MasterGroup.NAME, ServiceSpecs.mastersRole());
 
-  public static final RoleVoters ZOOKEEPER =
-      new RoleVoters(ZooKeeperMember.GROUP, ZooKeeperNode.ROLE);
+  /** Part of the released API; the node does not use it. */
+  public static final RoleVoters ZOOKEEPER = new RoleVoters("zookeeper", "zookeeper");
+
+  static final List<String> GROUPS =
+      Stream.concat(Stream.of(MasterGroup.NAME), ServiceSpecs.withOwnGroup().stream()).toList();
 
   private static final Duration STORE_RECOVERY = Duration.ofMinutes(2);
 
   /** Whether the voters of a group of this name are kept so. */
   static boolean keep(String group) {
-    return group.equals(MASTERS.group) || group.equals(ZOOKEEPER.group);
+    return GROUPS.contains(group);
   }
 
   /**

@@ -6,8 +6,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.net.tls.PemFiles;
-import dev.troupe.zookeeper.ZooKeeperNode;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -89,16 +89,19 @@ final class SettingsReader {
     return new Member(name, host, clusterPort, redisPort, rolesWithoutVote());
   }
 
-  /** ZooKeeper's port needs a member on its node. */
+  /** A service with its own group needs a member on its node. */
   private SortedSet<String> rolesWithoutVote() {
     SortedSet<String> roles = roles("roles");
     List<String> usual =
         ConfigFactory.defaultReference().getStringList(NodeSettings.SECTION + ".roles");
-    require(
-        !roles.contains(ZooKeeperNode.ROLE) || roles.equals(new TreeSet<>(usual)),
-        "roles",
-        "must not have zookeeper on a node with seeds, as ZooKeeper's port needs a vote: give its clients the voters' ports");
-    roles.remove(ZooKeeperNode.ROLE);
+    boolean isDefault = roles.equals(new TreeSet<>(usual));
+    for (String role : ServiceSpecs.withOwnGroup()) {
+      require(
+          !roles.remove(role) || isDefault,
+          "roles",
+          "must not have %s on a node with seeds, as its port needs a vote: give its clients the voters' ports"
+              .formatted(role));
+    }
     return withAdded(roles);
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.PortBinding;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
@@ -23,23 +24,30 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The replicated store: this node's members or its way to the voters, and the Redis ports in front
  * of it.
  */
-final class StoreService implements NodeService {
+@InternalApi
+@ServiceSpec(
+    role = StoreService.NAME,
+    settings = "shards",
+    commands = {"dev.troupe.app.cli.KvCommand", "dev.troupe.app.cli.ShardsCommand"},
+    simulations = "dev.troupe.app.cli.SimRaftCommand",
+    backup =
+        @ServiceSpec.Backup(
+            by = "dev.troupe.app.backup.KeyBackup",
+            file = "store.bak",
+            things = "keys"))
+public final class StoreService implements NodeService {
 
   /** Its role. */
   static final String NAME = StoreNode.ROLE;
 
   /** After a node has come or gone, the others need two such steps to agree on the slots. */
   private static final Duration SLOTS_INTERVAL = Duration.ofMillis(200);
-
-  @Override
-  public String name() {
-    return NAME;
-  }
 
   @Override
   public void check(Config config) {

@@ -14,8 +14,6 @@ import java.util.TreeSet;
 
 /** Whether the Raft groups can do without a node's votes. Each voter has all of a group's data. */
 final class VoterHandover {
-  private static final List<String> ROLE_GROUPS =
-      List.of(RoleVoters.MASTERS.group(), RoleVoters.ZOOKEEPER.group());
 
   private VoterHandover() {}
 
@@ -31,7 +29,7 @@ final class VoterHandover {
       return Handover.refused("a group cannot be without voters");
     }
     Handover handover = withoutVote(node, store.get(), cluster.away(ClusterView.STORE), "");
-    for (String group : ROLE_GROUPS) {
+    for (String group : RoleVoters.GROUPS) {
       Optional<JsonNode> status = latest(group, cluster).filter(it -> it.path("voters").has(node));
       if (handover.equals(Handover.DONE) && status.isPresent()) {
         handover = ofRoleGroup(node, playsStore, group, status.get(), cluster);
@@ -87,7 +85,7 @@ final class VoterHandover {
 
   /** Also in a group of which the asked node has no member. */
   static boolean votesInARoleGroup(String node, ClusterView cluster) {
-    return ROLE_GROUPS.stream()
+    return RoleVoters.GROUPS.stream()
         .flatMap(group -> latest(group, cluster).stream())
         .anyMatch(status -> status.path("voters").has(node) || status.path("outgoing").has(node));
   }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.annotation.InternalApi;
@@ -54,12 +55,16 @@ public final class AddedRoles {
     }
   }
 
-  /** The roles that a file of settings names for a node; none if it is broken or missing. */
-  static List<String> namedIn(Path file, String node) {
+  /**
+   * The roles that a file of settings names for a node, by default its own; none if it is broken or
+   * missing.
+   */
+  static List<String> namedIn(Path file, Optional<String> node) {
     try {
       Config config =
           ConfigFiles.parseIfThere(file).withFallback(ConfigFactory.defaultReference()).resolve();
-      String own = ConfigUtil.joinPath("troupe", "node", "members", node, "roles");
+      String name = node.orElse(config.getString("troupe.node.name"));
+      String own = ConfigUtil.joinPath("troupe", "node", "members", name, "roles");
       List<String> keys =
           config.hasPath(own) ? List.of(own) : List.of("troupe.node.roles", "troupe.node.with");
       return keys.stream().flatMap(key -> config.getStringList(key).stream()).toList();

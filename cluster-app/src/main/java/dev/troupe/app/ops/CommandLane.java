@@ -5,7 +5,9 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.Address;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -75,14 +77,19 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
     return new CommandLane(system, DataLane.open(system, self), nodes);
   }
 
-  private static Config config(String role) {
+  static Config config(String role) {
     Config defaults = ConfigFactory.defaultReference(LOADER);
     Config messages = defaults.withOnlyPath("troupe.kryo.modules." + role);
+    // Pekko adds the defaults of all libraries again, so the other modules are switched off by
+    // name.
+    Map<String, String> off = new HashMap<>();
+    defaults.getObject("troupe.kryo.modules").keySet().forEach(name -> off.put(name, ""));
     for (String costly : UNUSED) {
       defaults = defaults.withoutPath(costly);
     }
     return messages
         .withFallback(ConfigFactory.parseResources(LOADER, "troupe-client.conf"))
+        .withFallback(ConfigFactory.parseMap(off).atPath("troupe.kryo.modules"))
         .withFallback(defaults)
         .resolve();
   }

@@ -6,10 +6,11 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The heaps, in MiB, of the nodes of one machine whose operator has given no options. They share a
- * quarter of its memory. The script has the same rule for {@code troupe node}.
+ * quarter of its memory.
  */
 record DefaultHeap(long voter, long worker) {
   static final String FILE = "default-heap";
@@ -19,23 +20,32 @@ record DefaultHeap(long voter, long worker) {
 
   private static final long LEAST_OF_WORKER = 256;
 
-  /** What SQLite's engines with the volume may take, or the guests. */
-  private static final long FOR_A_LARGE_ROLE = 768;
-
   /** SerialGC pauses for seconds with more. */
   private static final long MOST = 1024;
 
   /** The JVM tells its cgroup's limit as the machine's memory. */
-  static DefaultHeap onThisMachine(Path data, int nodes) {
-    var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-    return of(data, nodes, machine.getTotalMemorySize());
+  static long memoryBytes() {
+    return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+        .getTotalMemorySize();
+  }
+
+  private static long share(long bytesForNode) {
+    return Math.min(MOST, (bytesForNode >> 20) / 4);
+  }
+
+  /**
+   * For {@code troupe node}. Its roles get at most half the memory, or the kernel might kill it.
+   */
+  static long ofSingleNode(long bytesForNode, List<String> roles) {
+    long usual = Math.max(LEAST_OF_VOTER, share(bytesForNode));
+    return Math.max(usual, Math.min(withRoles(usual, roles), (bytesForNode >> 20) / 2));
   }
 
   /**
    * The store may have filled the voters' heap, so the cluster's folder keeps it from shrinking.
    */
   static DefaultHeap of(Path data, int nodes, long memoryBytes) {
-    long share = Math.min(MOST, (memoryBytes >> 20) / 4 / Math.max(1, nodes));
+    long share = share(memoryBytes / Math.max(1, nodes));
     Path file = data.resolve(FILE);
     try {
       String noted = Files.exists(file) ? Files.readString(file).strip() : "";
@@ -47,9 +57,10 @@ record DefaultHeap(long voter, long worker) {
     }
   }
 
-  /** A node's heap if it has so many of the roles aurora and vm. */
-  static long withRoles(long usual, long roles) {
-    return roles == 0 ? usual : Math.max(usual, LEAST_OF_VOTER + roles * FOR_A_LARGE_ROLE);
+  /** Enlarges a heap that is too small for these roles. */
+  static long withRoles(long usual, List<String> roles) {
+    long more = ServiceSpecs.of(roles).mapToLong(ServiceSpec::heapMegabytes).sum();
+    return more == 0 ? usual : Math.max(usual, LEAST_OF_VOTER + more);
   }
 
   /** A full disk ends no start: the heap then grows at a later one. */

@@ -2,8 +2,6 @@ package dev.troupe.app.ops;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.List;
-import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.LoggerFactory;
 
@@ -16,18 +14,11 @@ public final class HugeMethods {
   private static final String FLAG = "DontCompileHugeMethods";
 
   /** Else loading so much code starts a full collection, whose pause can pass for a failure. */
-  private static final String METASPACE = "-XX:MetaspaceSize=256m";
+  public static final String METASPACE = "-XX:MetaspaceSize=256m";
 
-  /** For the JVM of a node that has such a role. */
-  static final List<String> OPTIONS = List.of("-XX:-" + FLAG, METASPACE);
+  public static final String COMPILE = "-XX:-" + FLAG;
 
   private HugeMethods() {}
-
-  /** How many of the roles that need this a node has, whose file is written. */
-  static long rolesOf(Place place) {
-    List<String> roles = AddedRoles.namedIn(place.configFile(), place.name());
-    return Stream.of("aurora", "vm").filter(roles::contains).count();
-  }
 
   /** Warns in the node's log if this JVM was started without the option. */
   public static void expect(String role) {

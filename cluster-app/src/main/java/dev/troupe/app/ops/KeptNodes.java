@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.CommandFailure;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Nodes of {@code up} that the store's group has removed, and that {@code up} starts all the same,
@@ -13,7 +14,8 @@ import java.util.List;
  */
 public final class KeptNodes {
   /** The roles whose groups a removed node has left. */
-  private static final List<String> LEFT = List.of("store", "zookeeper");
+  private static final List<String> LEFT =
+      Stream.concat(Stream.of("store"), ServiceSpecs.withOwnGroup().stream()).toList();
 
   private KeptNodes() {}
 
@@ -45,8 +47,8 @@ public final class KeptNodes {
   static boolean hasMaster(ClusterFile cluster, Place place) {
     try {
       Config config = settings(cluster);
-      return configuredRoles(config, place).contains("gfs")
-          && home(cluster, config, "gfs").equals(place.name());
+      return configuredRoles(config, place).contains(ServiceSpecs.mastersRole())
+          && home(cluster, config, ServiceSpecs.mastersRole()).equals(place.name());
     } catch (ConfigException e) {
       throw CommandFailure.usage(e.getMessage());
     }

@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Asks a node to change who is in the store's group: {@code POST /members} with an object of {@code
@@ -120,7 +121,8 @@ public final class MembersClient {
     }
   }
 
-  JsonNode post(Place place, String path, ObjectNode change, Duration limit) {
+  @InternalApi
+  public JsonNode post(Place place, String path, ObjectNode change, Duration limit) {
     try {
       Answer answer = exchange(place, path, change, limit);
       if (!answer.isDone()) {

@@ -5,7 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the configuration files of the nodes that {@code up} starts. */
 public final class NodeConfigWriter {
@@ -19,8 +22,8 @@ public final class NodeConfigWriter {
   /** The common file may say something of single voters. Only null ends HOCON's merging. */
   private static final String NO_MEMBERS = "troupe.node.members = null\ntroupe.node.members {}\n";
 
-  /** So that guests may have ports next to each other. */
-  private static final int GATEWAYS_APART = 100;
+  /** So that a service may have ports next to each other. */
+  private static final int OFFSETS_APART = 100;
 
   private NodeConfigWriter() {}
 
@@ -73,7 +76,7 @@ public final class NodeConfigWriter {
   /** A worker's file does not tell it how many nodes share the machine's processors. */
   private static String workerDefaults(ClusterFile cluster) {
     int share = Runtime.getRuntime().availableProcessors() / cluster.places().size();
-    return "troupe.mapreduce.slots = " + Math.max(1, share) + "\n";
+    return lines(ServiceSpecs.all().map(ServiceSpec::processorsSetting), Math.max(1, share));
   }
 
   private static String members(ClusterFile cluster) {
@@ -109,18 +112,24 @@ public final class NodeConfigWriter {
                 ports(place),
                 others,
                 password,
-                defaults + gatewayOffset(cluster, place),
+                defaults + portOffsets(cluster, place),
                 "file(" + quoted(cluster.data().resolve(COMMON_FILE).toString()) + ")")
         + AddedRoles.setting(cluster.data());
   }
 
-  /** The nodes share one loopback, so only the first can open a guest's own port. */
-  private static String gatewayOffset(ClusterFile cluster, Place place) {
-    boolean runsGuests =
-        AddedRoles.read(cluster.data()).contains("vm")
-            || AddedRoles.namedIn(cluster.data().resolve(COMMON_FILE), place.name()).contains("vm");
+  /** The nodes share one loopback, so only the first can open a port under its own number. */
+  private static String portOffsets(ClusterFile cluster, Place place) {
+    Set<String> roles = AddedRoles.read(cluster.data());
+    roles.addAll(
+        AddedRoles.namedIn(cluster.data().resolve(COMMON_FILE), Optional.of(place.name())));
     int index = (place.redis() - cluster.basePort()) / Place.PORTS_A_NODE - 1;
-    return runsGuests ? "troupe.vm.gateway.port-offset = " + GATEWAYS_APART * index + "\n" : "";
+    return lines(ServiceSpecs.of(roles).map(ServiceSpec::portOffsetSetting), OFFSETS_APART * index);
+  }
+
+  private static String lines(Stream<String> keys, int value) {
+    return keys.filter(key -> !key.isEmpty())
+        .map(key -> key + " = " + value + "\n")
+        .collect(Collectors.joining());
   }
 
   /** In this node's file alone: the others still list the store's first voters. */

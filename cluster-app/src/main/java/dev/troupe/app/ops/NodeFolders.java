@@ -27,7 +27,7 @@ public final class NodeFolders {
       if (lost.size() < all.size() && KeptNodes.hasMaster(cluster, place)) {
         lines.add(
             place.name()
-                + " had the master of GFS: all names of files are lost with its journal. The chunks stay on the disks (docs/operate/backup.md)");
+                + " had the pinned masters: all names of files are lost with its journal. The chunks stay on the disks (docs/operate/backup.md)");
       }
     }
     if (!lost.isEmpty()) {

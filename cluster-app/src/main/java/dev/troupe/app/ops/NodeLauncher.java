@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Starts the JVM of a node, in a session of its own where the system can. */
 public final class NodeLauncher {
@@ -71,6 +72,7 @@ public final class NodeLauncher {
           "-Dsun.misc.unsafe.memory.access=allow",
           "-Dio.netty.tryReflectionSetAccessible=true");
 
+  private static final String HEAP = "-Xms%sm -Xmx%<sm -XX:+UseSerialGC";
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
   private final Optional<String> javaOptions;
@@ -93,10 +95,43 @@ public final class NodeLauncher {
   }
 
   private static String defaultOptions(Place place, ClusterFile cluster) {
-    DefaultHeap heap = DefaultHeap.onThisMachine(cluster.data(), cluster.places().size());
+    DefaultHeap heap =
+        DefaultHeap.of(cluster.data(), cluster.places().size(), DefaultHeap.memoryBytes());
     long size = cluster.isWorker(place.name()) ? heap.worker() : heap.voter();
-    return "-Xms%sm -Xmx%<sm -XX:+UseSerialGC"
-        .formatted(DefaultHeap.withRoles(size, HugeMethods.rolesOf(place)));
+    return HEAP.formatted(DefaultHeap.withRoles(size, roles(place.configFile())));
+  }
+
+  private static List<String> roles(Path file) {
+    return AddedRoles.namedIn(file, Optional.empty());
+  }
+
+  /**
+   * Prints the JVM's options for the script's {@code troupe node}.
+   *
+   * @param args the number of nodes on this machine, the operator's options, and the command line
+   */
+  @InternalApi
+  public static void main(String[] args) {
+    List<String> roles =
+        Stream.of(args)
+            .skip(3)
+            .flatMap(word -> roles(Path.of(word.replaceFirst("^--config=", ""))).stream())
+            .toList();
+    long heap =
+        DefaultHeap.ofSingleNode(DefaultHeap.memoryBytes() / Long.parseLong(args[0]), roles);
+    options(roles, args[1].isEmpty() ? HEAP.formatted(heap) : args[1]).forEach(System.out::println);
+  }
+
+  private static List<String> options(List<String> roles, String given) {
+    List<String> declared =
+        ServiceSpecs.of(roles).flatMap(it -> Stream.of(it.javaOptions())).distinct().toList();
+    List<String> all = new ArrayList<>(OF_ALL);
+    all.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
+    all.addAll(OF_G1);
+    all.addAll(declared.isEmpty() ? LESS_INLINING : declared);
+    Stream.of(given.split("\\s+")).filter(option -> !option.isEmpty()).forEach(all::add);
+    all.addAll(OPENED);
+    return all;
   }
 
   private static Process start(Place place, String options) {
@@ -125,12 +160,7 @@ public final class NodeLauncher {
       command.add(SETSID.toString());
     }
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(OF_ALL);
-    command.addAll(System.getProperty("os.name").equals("Linux") ? OF_LINUX : List.of());
-    command.addAll(OF_G1);
-    command.addAll(HugeMethods.rolesOf(place) > 0 ? HugeMethods.OPTIONS : LESS_INLINING);
-    Stream.of(options.split("\\s+")).filter(option -> !option.isEmpty()).forEach(command::add);
-    command.addAll(OPENED);
+    command.addAll(options(roles(place.configFile()), options));
     command.addAll(classArchive());
     command.add("-cp");
     command.add(System.getProperty("java.class.path"));

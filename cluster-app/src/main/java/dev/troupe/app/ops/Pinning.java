@@ -3,7 +3,10 @@ package dev.troupe.app.ops;
 import com.typesafe.config.Config;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Whether the masters are pinned to one node. A node and the commands that start it must agree. */
@@ -11,7 +14,11 @@ import org.apache.pekko.annotation.InternalApi;
 public final class Pinning {
   /** By role, the setting that pins its master. */
   public static final Map<String, String> SETTINGS =
-      Map.of("gfs", "troupe.gfs.master-node", "mapreduce", "troupe.mapreduce.registry-node");
+      Collections.unmodifiableMap(
+          new TreeMap<>(
+              ServiceSpecs.all()
+                  .filter(service -> !service.pinSetting().isEmpty())
+                  .collect(Collectors.toMap(ServiceSpec::role, ServiceSpec::pinSetting))));
 
   private Pinning() {}
 

@@ -1,13 +1,8 @@
 package dev.troupe.app.ops;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Every key that an operator may set, all of them commented out: this module's own text, and behind
@@ -16,49 +11,26 @@ import java.util.Map;
 public final class SettingsTemplate {
 
   private static final String OWN = "troupe-template.conf";
-
-  /** Sections that stand in the {@code reference.conf} of their modules, and nowhere else. */
-  private static final List<String> SECTIONS =
-      List.of(
-          "net",
-          "gfs",
-          "webhdfs",
-          "mapreduce",
-          "shards",
-          "frangipani",
-          "zookeeper",
-          "craq",
-          "aurora",
-          "vmft",
-          "tx");
-
-  /** Files of further keys, which the {@code reference.conf} of a section's module includes. */
-  private static final Map<String, List<String>> INCLUDED =
-      Map.of(
-          "aurora", List.of("aurora-sql.conf", "aurora-ports.conf"),
-          "vmft", List.of("troupe-vm-wasm.conf"));
+  private static final ClassLoader LOADER = SettingsTemplate.class.getClassLoader();
 
   private SettingsTemplate() {}
 
   /** The whole text. */
   public static String text() {
-    try {
-      ClassLoader loader = SettingsTemplate.class.getClassLoader();
-      StringBuilder text = new StringBuilder(read(loader.getResource(OWN)));
-      List<URL> defaults = Collections.list(loader.getResources("reference.conf"));
-      for (String section : SECTIONS) {
-        for (URL file : defaults) {
-          text.append(section(section, read(file)));
-        }
-        for (String file : INCLUDED.getOrDefault(section, List.of())) {
-          String own = read(loader.getResource(file)).replaceAll("troupe.kryo.modules.*\n+", "");
-          text.append('\n').append(commentedOut(own));
-        }
-      }
-      return text.toString();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    List<String> defaults = LOADER.resources("reference.conf").map(ServiceSpecs::read).toList();
+    return Stream.concat(
+            Stream.of("net"), ServiceSpecs.all().flatMap(it -> Stream.of(it.settings())))
+        .flatMap(
+            name ->
+                name.endsWith(".conf")
+                    ? Stream.of(included(name))
+                    : defaults.stream().map(file -> section(name, file)))
+        .collect(Collectors.joining("", ServiceSpecs.read(LOADER.getResource(OWN)), ""));
+  }
+
+  private static String included(String file) {
+    String all = ServiceSpecs.read(LOADER.getResource(file));
+    return "\n" + commentedOut(all.replaceAll("troupe.kryo.modules.*\n+", ""));
   }
 
   /**
@@ -76,11 +48,5 @@ public final class SettingsTemplate {
 
   private static String commentedOut(String settings) {
     return settings.replaceAll("(?m)^( *)(?=[a-z][a-z0-9.-]* *=)", "$1#");
-  }
-
-  private static String read(URL file) throws IOException {
-    try (InputStream in = file.openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
   }
 }

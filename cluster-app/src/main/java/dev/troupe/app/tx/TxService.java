@@ -3,36 +3,28 @@ package dev.troupe.app.tx;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.tx.HostedCoordinator;
 import dev.troupe.tx.TxSettings;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** A coordinator of two-phase commit, for applications outside the cluster. */
 @InternalApi
+@ServiceSpec(
+    role = TxService.ROLE,
+    onDemand = "a coordinator for applications",
+    needs = GfsNode.ROLE,
+    settings = "tx",
+    commands = "dev.troupe.app.cli.TxCommand",
+    simulations = "dev.troupe.app.cli.SimTxCommand",
+    withoutBackup = "the coordinator's decisions are in no backup")
 public final class TxService implements NodeService {
-  private static final String ROLE = "tx";
+  static final String ROLE = "tx";
 
   /** Twice in the coordinator's trees, and once in a snapshot that is being written. */
   private static final long BYTES_OF_AN_OUTCOME = 400;
-
-  @Override
-  public String name() {
-    return ROLE;
-  }
-
-  @Override
-  public boolean isUsual() {
-    return false;
-  }
-
-  /** The coordinator is one of the masters, whose group comes with that role. */
-  @Override
-  public Set<String> needs() {
-    return Set.of(GfsNode.ROLE);
-  }
 
   /** Other nodes may have a troupe.net.max-message-bytes that its defaults do not fit. */
   @Override

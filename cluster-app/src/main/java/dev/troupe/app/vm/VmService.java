@@ -9,6 +9,8 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.HugeMethods;
+import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.vmft.GuestHandover;
 import dev.troupe.vmft.Guests;
@@ -16,36 +18,31 @@ import dev.troupe.vmft.VmNode;
 import dev.troupe.vmft.VmSettings;
 import dev.troupe.vmft.wasm.WasmLoader;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
 
 /** VMware FT: copies of guests, and a gateway to all guests, on each node that has the role. */
 @InternalApi
+@ServiceSpec(
+    role = VmNode.ROLE,
+    onDemand = "guests",
+    needs = GfsNode.ROLE,
+    heapMegabytes = 768,
+    javaOptions = {HugeMethods.COMPILE, HugeMethods.METASPACE},
+    portOffsetSetting = "troupe.vm.gateway.port-offset",
+    settings = {"vmft", "troupe-vm-wasm.conf"},
+    commands = "dev.troupe.app.cli.VmCommand",
+    simulations = "dev.troupe.app.cli.SimVmCommand",
+    withoutBackup = "its guests are in no backup")
 public final class VmService implements NodeService {
   private static final String HEAP_PERCENT = "troupe.vm.wasm.heap-percent";
-
-  @Override
-  public String name() {
-    return VmNode.ROLE;
-  }
-
-  @Override
-  public boolean isUsual() {
-    return false;
-  }
-
-  /** The arbiter is one of the masters, whose group comes with that role. */
-  @Override
-  public Set<String> needs() {
-    return Set.of(GfsNode.ROLE);
-  }
 
   /** The library's default would leave the node's other services too little. */
   @Override
   public Config complete(Config config, NodeSettings node) {
     boolean isSet = config.getValue(HEAP_PERCENT).origin().resource() == null;
-    int percent = node.roles().contains("aurora") ? 25 : 35;
+    long large = ServiceSpecs.of(node.roles()).filter(it -> it.heapMegabytes() > 0).count();
+    int percent = large > 1 ? 25 : 35;
     return isSet ? config : config.withValue(HEAP_PERCENT, ConfigValueFactory.fromAnyRef(percent));
   }
 

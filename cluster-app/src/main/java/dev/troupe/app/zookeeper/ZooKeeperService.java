@@ -3,6 +3,7 @@ package dev.troupe.app.zookeeper;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
@@ -11,14 +12,20 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The coordination service: each node that plays it has a member of its group, and a port. */
+@ServiceSpec(
+    role = ZooKeeperService.NAME,
+    ownGroup = true,
+    settings = "zookeeper",
+    commands = "dev.troupe.app.cli.ZkCommand",
+    simulations = "dev.troupe.app.cli.SimZooKeeperCommand",
+    backup =
+        @ServiceSpec.Backup(
+            by = "dev.troupe.app.backup.TreeBackup",
+            file = "zookeeper.gz",
+            things = "znodes"))
 public final class ZooKeeperService implements NodeService {
   /** Its role. */
   public static final String NAME = ZooKeeperNode.ROLE;
-
-  @Override
-  public String name() {
-    return NAME;
-  }
 
   @Override
   public void check(Config config) {

@@ -14,7 +14,7 @@ class ClientMessagesTest {
 
   private static final String MODULES = "troupe.kryo.modules";
 
-  private final Config client = ConfigFactory.load("troupe-client.conf");
+  private final Config client = ConfigFactory.load(CommandLane.config("gfs"));
 
   /** A new module would slow down each command, or end it if it needs one that is off. */
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,5 +39,20 @@ class DefaultHeapTest {
   void aDamagedNoteCountsAsNone() throws IOException {
     Files.writeString(data.resolve(DefaultHeap.FILE), "much");
     assertThat(DefaultHeap.of(data, 3, 8L << 30).voter()).isEqualTo(682);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, gfs, 512",
+    "3, gfs, 768",
+    "64, craq, 1024",
+    "8, vm, 1280",
+    "8, aurora vm, 2048",
+    "2, aurora vm, 1024",
+    "1, aurora, 512"
+  })
+  void aSingleNodesHeapFollowsItsMachineAndItsRoles(long gigabytes, String roles, long heap) {
+    assertThat(DefaultHeap.ofSingleNode(gigabytes << 30, List.of(roles.split(" ", -1))))
+        .isEqualTo(heap);
   }
 }

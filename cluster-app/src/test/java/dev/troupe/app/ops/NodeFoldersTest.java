@@ -32,7 +32,7 @@ class NodeFoldersTest {
         .contains("n1 is missing", "no majority")
         .doesNotContain("GFS");
     Files.writeString(folder.resolve("troupe.conf"), "troupe.gfs.master-node = n1");
-    assertThat(NodeFolders.losses(cluster()).toString()).contains("master of GFS");
+    assertThat(NodeFolders.losses(cluster()).toString()).contains("pinned masters");
   }
 
   @Test

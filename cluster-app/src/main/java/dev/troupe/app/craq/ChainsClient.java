@@ -1,6 +1,10 @@
-package dev.troupe.app.ops;
+package dev.troupe.app.craq;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.MembersClient;
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.ServiceClient;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;

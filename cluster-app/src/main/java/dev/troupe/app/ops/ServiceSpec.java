@@ -1,0 +1,82 @@
+package dev.troupe.app.ops;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Declares a service on its {@code NodeService} class. The launcher and the commands read it
+ * without loading the system. Classes are given by name, because their packages depend on the
+ * service's.
+ */
+@InternalApi
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface ServiceSpec {
+
+  String role();
+
+  /**
+   * What {@code up --with} adds by this role, in a few words; empty if nodes have it by default.
+   */
+  String onDemand() default "";
+
+  /** The roles that its nodes must have too. */
+  String[] needs() default {};
+
+  /** Whether its nodes vote in the masters' group. Exactly one service says so. */
+  boolean hostsMasters() default false;
+
+  /** The setting that pins its master to a node, if there is one. */
+  String pinSetting() default "";
+
+  /** Whether its nodes vote in a Raft group of the role's name, which needs voters. */
+  boolean ownGroup() default false;
+
+  /** By how much it enlarges a node's default heap. */
+  int heapMegabytes() default 0;
+
+  /** Options that its JVM needs. They replace the launcher's limits for the compiler. */
+  String[] javaOptions() default {};
+
+  /** For the operators' template: sections of a {@code reference.conf}, or included files. */
+  String[] settings() default {};
+
+  /** A setting that {@code up} gives a worker's share of the machine's processors. */
+  String processorsSetting() default "";
+
+  /**
+   * A setting that {@code up} gives an offset, so that the nodes of a machine open different ports.
+   */
+  String portOffsetSetting() default "";
+
+  /** The classes of its commands. */
+  String[] commands() default {};
+
+  /** The classes of its commands below {@code sim}. */
+  String[] simulations() default {};
+
+  /** Its part of {@code backup --all}: one, or none. */
+  Backup[] backup() default {};
+
+  /** What {@code backup --all} says if there is none. */
+  String withoutBackup() default "it has no backup";
+
+  /** A service's part of a backup. */
+  @InternalApi
+  @Target({})
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Backup {
+
+    /** A class that implements {@code ServiceBackup} or {@code FileService}. */
+    String by();
+
+    /** Its file or folder in a generation. */
+    String file();
+
+    /** What a report counts. */
+    String things();
+  }
+}
