@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.MapReduceEvent.JobFinished;
 import dev.troupe.mapreduce.MapReduceEvent.OfCoordinator;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.ReportReader.Draft;
+import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskId;
@@ -48,6 +49,8 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
 
   /** A worker's attempts, of all jobs. */
   record Seen(WorkerReport report) implements Command, StashGuard.Droppable {}
+
+  record Offered(Offer offer) implements Command, StashGuard.Droppable {}
 
   /** A node seems to have failed. */
   record NodeLost(String node) implements Command, StashGuard.Droppable {}
@@ -161,6 +164,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     handlers
         .forState(state -> scheduler == null)
         .onCommand(Seen.class, this::postpone)
+        .onCommand(Offered.class, this::postpone)
         .onAnyCommand(this::ignore);
 
     handlers.forStateType(Mapping.class).onCommand(Kill.class, this::onKill);
@@ -174,6 +178,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
         .onCommand(Placed.class, this::onPlaced)
         .onCommand(LocateAgain.class, this::onLocateAgain)
         .onCommand(Seen.class, this::onSeen)
+        .onCommand(Offered.class, this::onOffered)
         .onCommand(ReadReports.class, this::onReadReports)
         .onCommand(NodeLost.class, this::onNodeLost)
         .onCommand(Check.class, this::onCheck)
@@ -256,6 +261,7 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
       moving = true;
       context.pipeToSelf(moveOutput(), (done, failure) -> new OutputMoved(failure));
     }
+    scheduler.declineUnused(state instanceof Mapping ? TaskId.Kind.MAP : TaskId.Kind.REDUCE);
   }
 
   // ---- workers
@@ -263,6 +269,13 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
   private Effect<OfCoordinator, JobState> onSeen(Running state, Seen seen) {
     scheduler.take(seen.report());
     readSoon();
+    return Effect().none();
+  }
+
+  private Effect<OfCoordinator, JobState> onOffered(Running state, Offered offered) {
+    if (scheduler.take(offered.offer())) {
+      goOn(state);
+    }
     return Effect().none();
   }
 

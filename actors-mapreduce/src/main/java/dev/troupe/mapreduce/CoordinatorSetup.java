@@ -1,11 +1,13 @@
 package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -18,6 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param acceptedMillis time of day at which the job was accepted
  * @param registry is told regularly how the job stands, the last time again and again
  * @param attempts is told of each attempt that begins or ends
+ * @param declined is told of offered slots that the job cannot use
  */
 record CoordinatorSetup(
     int number,
@@ -31,7 +34,8 @@ record CoordinatorSetup(
     Network network,
     JobFiles files,
     ActorRef<JobStatus> registry,
-    AttemptListener attempts) {
+    AttemptListener attempts,
+    Consumer<Offer> declined) {
 
   boolean isCurrent() {
     return format == JobFormat.CURRENT;

@@ -2,12 +2,16 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.MapReduceEvent.JobAccepted;
 import dev.troupe.mapreduce.MapReduceMessage.AskTimeline;
+import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.share.Offer;
+import dev.troupe.mapreduce.share.SlotAllocator;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -22,6 +26,8 @@ final class Coordinators {
   private final KnownWorkers workers;
   private final ActorRef<JobStatus> statuses;
   private final Map<Integer, ActorRef<Coordinator.Command>> byNumber = new TreeMap<>();
+  private final Map<String, ActorRef<Coordinator.Command>> byJob = new TreeMap<>();
+  private final SlotAllocator allocator;
   private ActorRef<AttemptHistory.Command> history;
   private int spawned;
 
@@ -43,11 +49,14 @@ final class Coordinators {
     this.files = files;
     this.workers = workers;
     this.statuses = statuses;
+    this.allocator = new SlotAllocator(settings.heartbeatInterval(), settings.workerTimeout());
   }
 
   /** At each recovery of the registry, because a restart ends all its children. */
   void beginAnew(List<String> resumedJobs) {
     byNumber.clear();
+    byJob.clear();
+    share();
     history =
         registry.spawn(AttemptHistory.create(settings, clock, network), "history-" + spawned++);
     resumedJobs.forEach(job -> history.tell(AttemptChange.takeover(job, clock.wallMillis())));
@@ -63,6 +72,7 @@ final class Coordinators {
   }
 
   private ActorRef<Coordinator.Command> spawn(int number, JobAccepted job) {
+    ActorRef<JobRegistry.Command> self = registry.getSelf();
     CoordinatorSetup setup =
         new CoordinatorSetup(
             number,
@@ -76,7 +86,8 @@ final class Coordinators {
             network,
             files,
             statuses,
-            AttemptHistory.listener(history, clock));
+            AttemptHistory.listener(history, clock),
+            offer -> self.tell(new JobRegistry.Declined(offer)));
     ActorRef<Coordinator.Command> coordinator =
         registry.spawn(Coordinator.create(setup), "coordinator-" + number + "-" + spawned++);
     registry.watchWith(coordinator, new JobRegistry.CoordinatorStopped(number, coordinator));
@@ -84,7 +95,38 @@ final class Coordinators {
     workers
         .heardWithin(settings.heartbeatInterval().multipliedBy(2))
         .forEach(report -> coordinator.tell(new Coordinator.Seen(report)));
+    byJob.put(job.job(), coordinator);
+    share();
     return coordinator;
+  }
+
+  /** Gives each coordinator the report, and its share of that worker's free slots. */
+  void passOn(WorkerReport report) {
+    List<String> holders =
+        Stream.concat(report.attempts().stream(), report.current().stream())
+            .filter(attempt -> attempt.state() == AttemptState.RUNNING && !attempt.fetches())
+            .map(attempt -> attempt.id().job())
+            .toList();
+    SlotAllocator.Slots slots =
+        new SlotAllocator.Slots(
+            report.worker().node(), report.life(), report.number(), report.freeSlots(), holders);
+    List<Offer> offers = allocator.take(slots, clock.monotonicNanos());
+    if (byJob.size() > 1) {
+      send(offers);
+    }
+    tellAll(new Coordinator.Seen(report));
+  }
+
+  void declined(Offer offer) {
+    send(allocator.decline(offer));
+  }
+
+  private void share() {
+    send(allocator.share(byJob.keySet(), clock.monotonicNanos()));
+  }
+
+  private void send(List<Offer> offers) {
+    offers.forEach(offer -> byJob.get(offer.job()).tell(new Coordinator.Offered(offer)));
   }
 
   void tellAll(Coordinator.Command command) {
@@ -106,6 +148,8 @@ final class Coordinators {
 
   /** Whether its journal is free for another writer: not if it has one already, after a restart. */
   boolean forget(JobRegistry.CoordinatorStopped stopped) {
+    byJob.values().remove(stopped.coordinator());
+    share();
     return byNumber.remove(stopped.number(), stopped.coordinator());
   }
 

@@ -21,6 +21,7 @@ import dev.troupe.mapreduce.MapReduceMessage.ReportSeen;
 import dev.troupe.mapreduce.MapReduceMessage.Submit;
 import dev.troupe.mapreduce.MapReduceMessage.ToRegistry;
 import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
+import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.JobFormat;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -61,6 +62,8 @@ public final class JobRegistry
   private record Planned(Submit submit, JobPlan plan, Throwable failure) implements Command {}
 
   private record Standing(JobStatus status) implements Command, StashGuard.Droppable {}
+
+  record Declined(Offer offer) implements Command, StashGuard.Droppable {}
 
   record CoordinatorStopped(int number, ActorRef<Coordinator.Command> coordinator)
       implements Command {}
@@ -187,12 +190,18 @@ public final class JobRegistry
         .onCommand(Recovered.class, (state, recovered) -> onRecovered(state))
         .onCommand(FromNetwork.class, (state, from) -> onMessage(state, from.message()))
         .onCommand(Planned.class, this::onPlanned)
+        .onCommand(Declined.class, this::onDeclined)
         .onCommand(Standing.class, (state, now) -> onStanding(state, now.status()))
         .onCommand(CoordinatorStopped.class, this::onCoordinatorStopped)
         .onCommand(StartNext.class, (state, next) -> startNext(state))
         .onCommand(TidyUp.class, tidyUp -> onTidyUp())
         .onCommand(Found.class, this::onFound)
         .onAnyCommand(() -> Effect().none());
+  }
+
+  private Effect<OfRegistry, RegistryState> onDeclined(Declined declined) {
+    coordinators.declined(declined.offer());
+    return Effect().none();
   }
 
   private Effect<OfRegistry, RegistryState> onMessage(RegistryState state, ToRegistry message) {
@@ -205,7 +214,7 @@ public final class JobRegistry
               List.copyOf(state.jobs().keySet()),
               JobFormat.CURRENT));
       workers.take(report);
-      coordinators.tellAll(new Coordinator.Seen(report));
+      coordinators.passOn(report);
       watch.accept(new RegistryStatus(state.jobs().size() - state.waiting(), state.waiting()));
     } else if (message instanceof NodeReachable hint && !hint.reachable()) {
       coordinators.tellAll(new Coordinator.NodeLost(hint.node()));

@@ -7,6 +7,7 @@ import dev.troupe.mapreduce.MapReduceMessage.WorkerReport;
 import dev.troupe.mapreduce.MapReduceRules.Assignment;
 import dev.troupe.mapreduce.MapReduceRules.Free;
 import dev.troupe.mapreduce.TaskTable.Attempt;
+import dev.troupe.mapreduce.share.Offer;
 import dev.troupe.mapreduce.task.AttemptId;
 import dev.troupe.mapreduce.task.AttemptPolicy;
 import dev.troupe.mapreduce.task.JobFormat;
@@ -42,6 +43,7 @@ final class Scheduler {
   private final OutputDirectory outputs;
   private final WorkerTable workers = new WorkerTable();
   private final TaskTable tasks;
+  private final OfferedSlots slots;
 
   /** Empty until the file system has told where the input is. */
   private final Map<Kind, WaitingTasks> waiting = new EnumMap<>(Kind.class);
@@ -65,6 +67,7 @@ final class Scheduler {
     this.state = state;
     this.outputs = new OutputDirectory(setup, state);
     this.tasks = new TaskTable(total(Kind.MAP), total(Kind.REDUCE));
+    this.slots = new OfferedSlots(setup, workers, tasks);
     for (Kind kind : Kind.values()) {
       mayBeFree.put(kind, new TreeSet<>());
     }
@@ -122,6 +125,7 @@ final class Scheduler {
     if (tooOld || !workers.take(report, now)) {
       return;
     }
+    slots.take(report);
     if (report.noRoomFor(setup.job()).isEmpty()) {
       withRoom.add(report.worker().node());
     } else {
@@ -137,6 +141,20 @@ final class Scheduler {
         end(attempt, AttemptOutcome.STOPPED, "");
       }
     }
+  }
+
+  /** Returns whether tasks can be given out on the offer now. */
+  boolean take(Offer offer) {
+    slots.take(offer);
+    boolean usable = offer.slots() > 0 && slots.isUsable(offer);
+    if (usable) {
+      mayBeFree.values().forEach(nodes -> nodes.add(offer.node()));
+    }
+    return usable;
+  }
+
+  void declineUnused(Kind phase) {
+    slots.declineUnused(phase);
   }
 
   private Duration twoReports() {
@@ -281,9 +299,9 @@ final class Scheduler {
 
   /** Gives map tasks to free slots. Reduce tasks that need none begin to fetch meanwhile. */
   void giveOutWhileMapping() {
-    boolean gaveMaps = giveOut(Kind.MAP);
+    boolean gaveMaps = giveOut(Kind.MAP, Kind.MAP);
     if (outputs.isWorthFetching()) {
-      giveOut(Kind.REDUCE);
+      giveOut(Kind.REDUCE, Kind.MAP);
     } else if (!setup.isCurrent() && !gaveMaps) {
       makeWay();
     }
@@ -291,18 +309,18 @@ final class Scheduler {
   }
 
   void giveOutWhileReducing() {
-    giveOut(Kind.REDUCE);
+    giveOut(Kind.REDUCE, Kind.REDUCE);
     outputs.tellNews(tasks);
   }
 
-  private boolean giveOut(Kind kind) {
+  private boolean giveOut(Kind kind, Kind phase) {
     if (!waits(kind)) {
       return false;
     }
     List<Free> free = new ArrayList<>();
     for (String node : List.copyOf(mayBeFree.get(kind))) {
       WorkerReport worker = workers.report(node);
-      int room = withRoom.contains(node) ? room(worker, kind) : 0;
+      int room = withRoom.contains(node) ? slots.room(worker, kind, phase) : 0;
       if (room > 0) {
         free.add(new Free(worker.worker(), worker.rack(), room));
       } else {
@@ -323,18 +341,6 @@ final class Scheduler {
 
   private boolean waits(Kind kind) {
     return waiting.containsKey(kind) && waiting.get(kind).size() > 0;
-  }
-
-  /** How many more tasks of the kind the worker takes; {@link Worker} counts in the same way. */
-  private int room(WorkerReport worker, Kind kind) {
-    List<Attempt> there = tasks.on(worker.worker().node());
-    if (setup.isCurrent() && kind == Kind.REDUCE) {
-      return worker.slots()
-          - (int) there.stream().filter(all -> all.is(kind) && all.runs()).count();
-    }
-    long ordered =
-        there.stream().filter(all -> !all.isSeen() && (all.is(kind) || !setup.isCurrent())).count();
-    return worker.freeSlots() - (int) ordered;
   }
 
   private void run(TaskId task, Address worker) {

@@ -40,6 +40,10 @@ final class WorkerTable {
     return true;
   }
 
+  boolean isUnread(String node) {
+    return unread.contains(node);
+  }
+
   boolean hasUnread() {
     return !unread.isEmpty();
   }

@@ -52,7 +52,7 @@ class SchedulingTest {
     return jobs.world.ran.stream().filter(id -> id.task().kind() == TaskId.Kind.MAP).count();
   }
 
-  /** Two coordinators give the same free slot a task, so one of the orders is always declined. */
+  /** An offer or an order that is declined must lead to the next one at once. */
   @Test
   void noTaskWaitsForATimer() {
     String rareTimers =

@@ -27,6 +27,9 @@ final class Children implements JobProcesses {
   /** Longer than the usual pause between two tasks of a job. */
   private static final Duration IDLE = Duration.ofSeconds(1);
 
+  /** Jobs that take turns in a slot keep their JVMs, but memory must not grow with their number. */
+  private static final int IDLE_FOR_EACH_SLOT = 4;
+
   /** A JVM without a task; without a job if it is a warm one. */
   private record Idle(Optional<String> job, ChildProcess child, long until) {}
 
@@ -101,7 +104,7 @@ final class Children implements JobProcesses {
   void giveBack(Optional<String> owner, ChildProcess child, boolean keep) {
     synchronized (this) {
       count(owner, -1);
-      if (keep && !closed) {
+      if (keep && !closed && idle.size() < IDLE_FOR_EACH_SLOT * mostBusy) {
         if (owner.isEmpty()) {
           release(child);
         }
