@@ -22,6 +22,10 @@
       <artifactId>actors-journal</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>actors-net</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-typed_${scala.binary.version}</artifactId>
     </dependency>

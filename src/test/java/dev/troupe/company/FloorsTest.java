@@ -179,6 +179,7 @@ class FloorsTest {
           Floor.of(
               "net",
               "app",
+              "raft",
               "cluster",
               "craq",
               "aurora",

@@ -1,18 +1,19 @@
 package dev.troupe.vmft;
 
 import dev.troupe.net.NioLoops;
+import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.port.Loops;
 import dev.troupe.vmft.GuestStatus.Endpoint;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,9 +25,6 @@ import org.slf4j.LoggerFactory;
 /** The gateways' real sockets. One thread serves them all, and does nothing but move bytes. */
 final class NettyPorts implements Ports, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NettyPorts.class);
-
-  /** After a node's death all its clients come at once. */
-  private static final int BACKLOG = 4096;
 
   /** A guest that has just been removed may hold the port for a moment. */
   private static final int ATTEMPTS = 3;
@@ -48,8 +46,8 @@ final class NettyPorts implements Ports, AutoCloseable {
   NettyPorts(VmSettings settings, String node, String nodeHost) {
     this.settings = settings;
     this.node = node;
-    this.shownHost =
-        settings.host().isAnyLocalAddress() ? nodeHost : settings.host().getHostAddress();
+    InetAddress host = settings.access().address();
+    this.shownHost = host.isAnyLocalAddress() ? nodeHost : host.getHostAddress();
   }
 
   @Override
@@ -81,17 +79,26 @@ final class NettyPorts implements Ports, AutoCloseable {
     var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
   }
 
-  private final class Listener extends ChannelInitializer<SocketChannel> {
+  private static void setOptions(ServerBootstrap server) {
+    server.childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    // A failed write must not discard the client's unread input.
+    server.childOption(ChannelOption.AUTO_CLOSE, false);
+    // Each end but the guest's own close is a reset, also when this process is killed.
+    server.childOption(ChannelOption.SO_LINGER, 0);
+  }
+
+  private final class Listener {
     private final String guest;
     private final Consumer<Gateway.Input> gateway;
     private final int port;
+    private final ClientPort sockets;
     private Channel server;
     private boolean isClosed;
     private int failures;
-    private int connections;
 
     Listener(String guest, int port, Consumer<Gateway.Input> gateway) {
       this.guest = guest;
+      this.sockets = new ClientPort("guest " + guest, settings.access(), Loops.nio(loop, false));
       this.port = port;
       this.gateway = gateway;
     }
@@ -122,21 +129,7 @@ final class NettyPorts implements Ports, AutoCloseable {
     }
 
     private void bind(int at, String problem, Consumer<String> refused) {
-      ChannelFuture bound =
-          new ServerBootstrap()
-              .group(loop)
-              .channel(NioServerSocketChannel.class)
-              .option(ChannelOption.SO_BACKLOG, BACKLOG)
-              .option(ChannelOption.SO_REUSEADDR, true)
-              .childOption(ChannelOption.TCP_NODELAY, true)
-              .childOption(ChannelOption.SO_KEEPALIVE, true)
-              .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-              // A failed write must not discard the client's unread input.
-              .childOption(ChannelOption.AUTO_CLOSE, false)
-              // Each end but the guest's own close is a reset, also when this process is killed.
-              .childOption(ChannelOption.SO_LINGER, 0)
-              .childHandler(this)
-              .bind(settings.host(), at);
+      ChannelFuture bound = sockets.listen(at, NettyPorts::setOptions, this::serve);
       var unused =
           bound.addListener(
               done -> {
@@ -173,20 +166,16 @@ final class NettyPorts implements Ports, AutoCloseable {
       }
     }
 
-    @Override
-    protected void initChannel(SocketChannel channel) {
-      boolean isAllowed =
-          settings
-              .allowedNetworks()
-              .admit(channel.remoteAddress().getAddress(), channel.localAddress().getAddress());
-      if (!isAllowed || connections >= settings.maxConnections()) {
+    private void serve(Channel client, boolean admitted) {
+      SocketChannel channel = (SocketChannel) client;
+      if (!admitted) {
         var unused = channel.close();
         return;
       }
-      connections++;
+
       channels.add(channel);
       channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(Packet.WINDOW / 2));
-      var unused = channel.closeFuture().addListener(closed -> connections--);
+
       channel
           .pipeline()
           .addLast(

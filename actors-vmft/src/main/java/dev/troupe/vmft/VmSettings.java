@@ -2,9 +2,7 @@ package dev.troupe.vmft;
 
 import com.typesafe.config.Config;
 import dev.troupe.net.CheckedConfig;
-import dev.troupe.net.IpNetworks;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import dev.troupe.net.port.PortAccess;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -21,8 +19,7 @@ public record VmSettings(
     Duration callTimeout,
     int maxGuests,
     int maxProgramBytes,
-    InetAddress host,
-    IpNetworks allowedNetworks,
+    PortAccess access,
     int portOffset,
     int maxConnections,
     Duration gatewayTimeout,
@@ -45,20 +42,11 @@ public record VmSettings(
     if (config.duration("gateway.timeout").compareTo(failureTimeout.multipliedBy(2)) < 0) {
       throw config.bad("gateway.timeout", "must be at least twice failure-timeout");
     }
-    IpNetworks allowed =
-        IpNetworks.parse(whole.getStringList("troupe.vm.gateway.allowed-networks"))
-            .orElseThrow(
-                () -> config.bad("gateway.allowed-networks", "must list " + IpNetworks.FORMS));
-    InetAddress host;
-    try {
-      host = InetAddress.getByName(config.text("gateway.host"));
-    } catch (UnknownHostException e) {
-      throw config.bad("gateway.host", "is unknown: " + e.getMessage());
+    PortAccess access = PortAccess.of(whole, "troupe.vm.gateway");
+    if (!config.has("gateway.host") && access.networks().isEmpty()) { // no login protects a guest
+      access = access.at("127.0.0.1");
     }
-    if (!host.isLoopbackAddress() && allowed.isEmpty()) {
-      throw config.bad(
-          "gateway.host", "is beyond loopback, which demands troupe.vm.gateway.allowed-networks");
-    }
+    access.demandBeyondLoopback(!access.networks().isEmpty(), "troupe.vm.gateway.allowed-networks");
     return new VmSettings(
         failureTimeout,
         config.duration("max-lag"),
@@ -70,8 +58,7 @@ public record VmSettings(
         config.duration("call-timeout"),
         config.count("max-guests", 1, 64),
         (int) config.bytes("max-program-bytes", 1024, 1024 * MIB),
-        host,
-        allowed,
+        access,
         config.count("gateway.port-offset", 0, 65_535),
         config.count("gateway.max-connections", 1, 65_536),
         config.duration("gateway.timeout"),

@@ -35,10 +35,11 @@ class VmSettingsTest {
 
   @Test
   void onlyAListOfNetworksOpensThePortsBeyondLoopback() {
-    assertThat(of("").host().isLoopbackAddress()).isTrue();
+    assertThat(of("").access().address().isLoopbackAddress()).isTrue();
     assertThat(
             of("gateway { host = \"0.0.0.0\", allowed-networks = [\"10.0.0.0/8\"] }")
-                .host()
+                .access()
+                .address()
                 .isAnyLocalAddress())
         .isTrue();
   }

@@ -30,6 +30,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One member of the service in an ActorSystem: its part of the Raft group, and its server. A {@code
@@ -159,6 +160,12 @@ public final class ZooKeeperMember {
   /** The thread of that actor, which a port may share. */
   public NodeLoop loop() {
     return loop;
+  }
+
+  /** The ActorSystem that it runs on. */
+  @InternalApi
+  public ActorSystem<?> system() {
+    return system;
   }
 
   /** How this member stands. It needs no leader. */

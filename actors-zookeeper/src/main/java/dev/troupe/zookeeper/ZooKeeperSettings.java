@@ -3,13 +3,12 @@ package dev.troupe.zookeeper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
-import dev.troupe.net.IpNetworks;
+import dev.troupe.net.CheckedConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** The typed view of {@code troupe.zookeeper}; {@code reference.conf} explains each key. */
@@ -113,7 +112,8 @@ public record ZooKeeperSettings(
         users(config, "auth.users"),
         users(config, "auth.super-users"),
         saslUsers(config),
-        allowedNetworks(config));
+        new AllowedNetworks(
+            new CheckedConfig(config, "troupe.zookeeper").networks("allowed-networks")));
   }
 
   /** The heap to set aside for the tree, the watches and the requests under way. */
@@ -129,7 +129,7 @@ public record ZooKeeperSettings(
 
   /** Whether strangers are kept out, as a port beyond loopback demands. */
   public boolean restrictsClients() {
-    return authRequired || !allowedNetworks.isEmpty();
+    return authRequired || !allowedNetworks.networks().isEmpty();
   }
 
   ZooKeeperEvent.Limits limits() {
@@ -169,13 +169,6 @@ public record ZooKeeperSettings(
     require(
         config, "auth.sasl.super-users", passwords.keySet().containsAll(supers), "users of " + key);
     return new SaslUsers(passwords, supers);
-  }
-
-  private static AllowedNetworks allowedNetworks(Config config) {
-    Optional<IpNetworks> networks =
-        IpNetworks.parse(config.getStringList(PATH + "allowed-networks"));
-    require(config, "allowed-networks", networks.isPresent(), IpNetworks.FORMS);
-    return new AllowedNetworks(networks.orElseThrow());
   }
 
   private static Duration time(Config config, String key, Duration least, Duration most) {

@@ -81,7 +81,8 @@ class AllowedNetworksTest {
   void aNetworkAdmitsItsAddressesAndTheMembersOwn(String network, String client, boolean admitted) {
     ZooKeeperSettings settings = allowing(network);
     assertThat(settings.restrictsClients()).isTrue();
-    assertThat(settings.allowedNetworks().admit(address(client), address("198.51.100.1")))
+    assertThat(
+            settings.allowedNetworks().networks().admit(address(client), address("198.51.100.1")))
         .isEqualTo(admitted);
   }
 

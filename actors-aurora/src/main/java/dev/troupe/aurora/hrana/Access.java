@@ -5,6 +5,7 @@ import static io.netty.handler.codec.http.HttpResponseStatus.UNAUTHORIZED;
 import static io.netty.handler.codec.http.HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.port.BrowserGuard;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.security.MessageDigest;
@@ -14,8 +15,6 @@ import java.util.regex.Pattern;
 /** Who may send statements. It judges by a request's headers, before the body is read. */
 final class Access {
   private static final String BEARER = "Bearer ";
-  private static final Pattern LOOPBACK =
-      Pattern.compile("(?i)(localhost|127(\\.[0-9]{1,3}){3}|\\[::1])(:[0-9]+)?");
 
   /** What a page may post anywhere, without the browser asking the server first. */
   private static final Pattern FORM =
@@ -35,10 +34,8 @@ final class Access {
       return;
     }
     // Without a token all on this machine are let in, but not a web page in its user's browser.
-    // The host's name gives away a page whose own name has been pointed at loopback.
-    if (headers.contains(HttpHeaderNames.ORIGIN)
-        || headers.contains("sec-fetch-site")
-        || !LOOPBACK.matcher(headers.get(HttpHeaderNames.HOST, "")).matches()) {
+    if (BrowserGuard.PROGRAMS.refuses(name -> Optional.ofNullable(headers.get(name)))
+        || BrowserGuard.isForeign(headers.get(HttpHeaderNames.HOST, ""))) {
       throw new Refusal(
           FORBIDDEN,
           "FORBIDDEN",

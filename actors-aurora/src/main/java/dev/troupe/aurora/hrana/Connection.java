@@ -12,8 +12,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.aurora.hrana.Streams.Stream;
 import dev.troupe.aurora.port.Budget;
-import dev.troupe.aurora.port.Listener;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.net.port.ClientPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.ByteBufOutputStream;
@@ -103,7 +103,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-    Listener.broken(channel, failure);
+    ClientPort.broken(channel, failure);
   }
 
   /** Its client will never get the next baton, so a running stream ends too. */
@@ -231,7 +231,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (cause instanceof Refusal refusal) {
       refuse(refusal);
     } else {
-      Listener.broken(channel, cause);
+      ClientPort.broken(channel, cause);
     }
     return null;
   }

@@ -3,14 +3,12 @@ package dev.troupe.aurora.hrana;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.port.Budget;
-import dev.troupe.aurora.port.Listener;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
-import dev.troupe.net.tls.ClientPortTls;
+import dev.troupe.net.port.ClientPort;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import java.io.IOException;
-import java.util.Optional;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 
 /**
@@ -20,7 +18,7 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 public final class HranaPort implements AutoCloseable {
   private final Budget budget;
   private final Streams streams;
-  private final Listener listener;
+  private final ClientPort listener;
 
   /**
    * Starts the system's {@link AuroraNode} if need be, and listens as {@code troupe.aurora.clients}
@@ -37,23 +35,21 @@ public final class HranaPort implements AutoCloseable {
   }
 
   HranaPort(Aurora aurora, PortSettings settings, int port) throws IOException {
-    Optional<ClientPortTls> tls = Listener.tls("hrana", settings);
+
     budget = new Budget(settings.maxBufferBytes());
     streams = new Streams(aurora, settings, budget);
     listener =
-        new Listener(
+        ClientPort.open(
             "hrana",
-            settings,
+            settings.access(),
             port,
-            (channel, admitted) -> {
-              tls.ifPresent(it -> it.accept(channel.pipeline()));
-              channel
-                  .pipeline()
-                  .addLast(
-                      new HttpRequestDecoder(),
-                      new HttpResponseEncoder(),
-                      new Connection(channel, settings, streams, budget, admitted));
-            });
+            (channel, admitted) ->
+                channel
+                    .pipeline()
+                    .addLast(
+                        new HttpRequestDecoder(),
+                        new HttpResponseEncoder(),
+                        new Connection(channel, settings, streams, budget, admitted)));
   }
 
   /** The port that it listens at. */

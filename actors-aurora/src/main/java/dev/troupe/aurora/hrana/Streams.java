@@ -41,7 +41,7 @@ final class Streams {
     this.aurora = aurora;
     this.settings = settings;
     this.budget = budget;
-    room = new Semaphore(settings.maxConnections());
+    room = new Semaphore(settings.access().maxConnections());
   }
 
   /** A new one if the baton is null. */

@@ -4,8 +4,8 @@ import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.Budget;
-import dev.troupe.aurora.port.Listener;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.tls.ClientPortTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -15,10 +15,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslHandler;
-import java.net.InetSocketAddress;
 import java.util.Map;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -91,7 +88,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-    Listener.broken(channel, failure);
+    ClientPort.broken(channel, failure);
   }
 
   @Override
@@ -119,7 +116,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         failed(PgError.of(e));
       } catch (RuntimeException e) {
         stop();
-        Listener.broken(channel, e);
+        ClientPort.broken(channel, e);
       }
       if (!ended && replies.isFull()) {
         var unused = replies.send();
@@ -206,13 +203,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
     replies.oneByte('S');
     var unused = replies.send();
-    // Signing takes a millisecond or more, for which other connections would wait.
-    channel.pipeline().addFirst(new SslHandler(tls.engine(), ForkJoinPool.commonPool()));
+    channel.pipeline().addFirst(tls.handler());
   }
 
-  boolean isOfThisMachine() {
-    return channel.remoteAddress() instanceof InetSocketAddress peer
-        && peer.getAddress().equals(((InetSocketAddress) channel.localAddress()).getAddress());
+  boolean mustEncrypt() {
+    return shared.tls().filter(tls -> tls.isRequiredOf(channel)).isPresent();
   }
 
   void loggedIn(Map<String, String> wanted) {

@@ -2,9 +2,9 @@ package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
-import dev.troupe.aurora.port.Listener;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
+import dev.troupe.net.port.ClientPort;
 import java.io.IOException;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 
@@ -14,7 +14,7 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
  */
 public final class PostgresPort implements AutoCloseable {
   private final Shared shared;
-  private final Listener listener;
+  private final ClientPort listener;
 
   /**
    * Starts the system's {@link AuroraNode} if need be, and listens as {@code troupe.aurora.clients}
@@ -33,12 +33,11 @@ public final class PostgresPort implements AutoCloseable {
   PostgresPort(Aurora aurora, PortSettings settings, int port) throws IOException {
     shared = Shared.of(aurora, settings);
     listener =
-        new Listener(
-            "sql",
-            settings,
-            port,
-            (channel, admitted) ->
-                channel.pipeline().addLast(new Connection(channel, shared, admitted)));
+        new ClientPort("sql", settings.access())
+            .bind(
+                port,
+                (channel, admitted) ->
+                    channel.pipeline().addLast(new Connection(channel, shared, admitted)));
   }
 
   /** The port that it listens at. */

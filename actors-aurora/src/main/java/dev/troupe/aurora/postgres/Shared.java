@@ -3,7 +3,6 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.Budget;
-import dev.troupe.aurora.port.Listener;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.net.tls.ClientPortTls;
 import java.io.IOException;
@@ -31,7 +30,7 @@ record Shared(
     return new Shared(
         aurora,
         settings,
-        Listener.tls("sql", settings),
+        settings.access().openTls("sql"),
         settings.password().map(Scram::new),
         new Budget(settings.maxBufferBytes()),
         new ConcurrentHashMap<>());

@@ -85,7 +85,7 @@ final class Startup {
       throw PgError.fatal(
           "53300", "too many clients already: see " + PortSettings.SECTION + ".max-connections");
     }
-    if (shared.tls().isPresent() && !encrypted && !connection.isOfThisMachine()) {
+    if (!encrypted && connection.mustEncrypt()) {
       throw PgError.fatal("28000", "this port demands TLS: connect with sslmode=verify-full");
     }
     List<String> extensions =

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.net.port.ClientPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ public final class Ports {
   public static PortSettings settings(String changes) {
     return PortSettings.of(
         ConfigFactory.parseString(PortSettings.SECTION + " {" + changes + "\n}")
-            .withFallback(ConfigFactory.parseResources("aurora-ports.conf")));
+            .withFallback(ConfigFactory.defaultReference()));
   }
 
   /** Settings for TLS and a password, whose file is as an editor of Windows saves it. */
@@ -74,7 +75,7 @@ public final class Ports {
 
   /** Hears of each connection that has ended by an exception which no code expected. */
   public static final class Surprises implements AutoCloseable {
-    private final Logger log = (Logger) LoggerFactory.getLogger(Listener.class);
+    private final Logger log = (Logger) LoggerFactory.getLogger(ClientPort.class);
     private final ListAppender<ILoggingEvent> heard = new ListAppender<>();
 
     public Surprises() {
@@ -84,7 +85,10 @@ public final class Ports {
 
     public List<String> all() {
       synchronized (heard) {
-        return heard.list.stream().map(it -> it.getThrowableProxy().getClassName()).toList();
+        return heard.list.stream()
+            .filter(it -> it.getThrowableProxy() != null)
+            .map(it -> it.getThrowableProxy().getClassName())
+            .toList();
       }
     }
 

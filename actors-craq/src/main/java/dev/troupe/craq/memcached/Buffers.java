@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a port's connections within their number and, all together, within their memory. */
+/** Keeps a port's connections within their memory. */
 final class Buffers {
   private static final Logger LOG = LoggerFactory.getLogger(Buffers.class);
 
@@ -24,15 +24,10 @@ final class Buffers {
     this.values = new ValueBudget(settings.valueBudgetBytes());
   }
 
-  synchronized boolean admit(Connection connection) {
-    if (open.size() >= settings.maxConnections()) {
-      stats.add(Count.REJECTED_CONNECTIONS, 1);
-      return false;
-    }
+  void add(Connection connection) {
     open.add(connection);
     stats.add(Count.CURR_CONNECTIONS, 1);
     stats.add(Count.TOTAL_CONNECTIONS, 1);
-    return true;
   }
 
   void remove(Connection connection) {

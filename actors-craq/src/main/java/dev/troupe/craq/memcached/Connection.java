@@ -1,10 +1,10 @@
 package dev.troupe.craq.memcached;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.craq.MetaCraq;
 import dev.troupe.craq.memcached.Request.Access;
+import dev.troupe.net.port.ClientPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -12,10 +12,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,12 +102,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    if (!buffers.admit(this)) {
-      ending = true;
-      ByteBuf error = Unpooled.copiedBuffer("ERROR Too many open connections\r\n", ISO_8859_1);
-      var unused = channel.writeAndFlush(error);
-      close();
-    }
+    buffers.add(this);
   }
 
   @Override
@@ -142,12 +135,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-    if (failure instanceof IOException || failure.getCause() instanceof SSLException) {
-      LOG.debug("the memcached client {} is lost", peer(), failure);
-    } else {
-      LOG.warn("closing the memcached client {}", peer(), failure);
-    }
-    close();
+    ClientPort.broken(channel, failure);
   }
 
   /** Writing calls back into this handler, so a nested call only asks for another pass. */

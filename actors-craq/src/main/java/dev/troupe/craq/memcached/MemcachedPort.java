@@ -4,17 +4,10 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.MetaCraq;
-import dev.troupe.net.ClientPort;
-import dev.troupe.net.tls.BadTlsFile;
-import dev.troupe.net.tls.ClientPortTls;
+import dev.troupe.net.port.ClientPort;
 import io.netty.channel.ChannelOption;
-import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.Optional;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 
 /** A port that speaks memcached's text and binary protocols; a client's first byte chooses. */
@@ -41,38 +34,24 @@ public final class MemcachedPort implements AutoCloseable {
   MemcachedPort(
       MetaCraq craq, Supplier<CraqCounters> counters, MemcachedSettings settings, int port)
       throws IOException {
-    Optional<ClientPortTls> tls = tls(settings);
+
     stats = new Stats(settings, ClientPort.THREADS, counters);
     buffers = new Buffers(settings, stats);
     // Its own threads, because a read may wait for the disk.
     socket =
-        new ClientPort(
+        ClientPort.open(
             "memcached",
-            new InetSocketAddress(settings.host(), port),
-            channel -> {
-              channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-              tls.ifPresent(it -> channel.pipeline().addLast(demandingCertificate(it)));
-              channel.pipeline().addLast(new Connection(craq, settings, stats, buffers));
+            settings.access(),
+            port,
+            (channel, admitted) -> {
+              if (admitted) {
+                channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+                channel.pipeline().addLast(new Connection(craq, settings, stats, buffers));
+              } else {
+                stats.add(Stats.Count.REJECTED_CONNECTIONS, 1);
+                ClientPort.refuse(channel, "ERROR Too many open connections\r\n");
+              }
             });
-  }
-
-  private static Optional<ClientPortTls> tls(MemcachedSettings settings) throws IOException {
-    if (settings.tls().isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          ClientPortTls.askingForCertificates("memcached", settings.tls().get(), true));
-    } catch (BadTlsFile e) {
-      throw new IOException("troupe.craq.memcached: " + e.getMessage(), e);
-    }
-  }
-
-  private static SslHandler demandingCertificate(ClientPortTls tls) {
-    SSLEngine engine = tls.engine();
-    engine.setNeedClientAuth(true);
-    // Signing takes a millisecond or more, for which other connections would wait.
-    return new SslHandler(engine, ForkJoinPool.commonPool());
   }
 
   /** The port that it listens at. */

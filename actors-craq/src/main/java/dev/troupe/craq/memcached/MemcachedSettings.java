@@ -4,24 +4,16 @@ import com.typesafe.config.Config;
 import dev.troupe.craq.CraqSettings;
 import dev.troupe.craq.Item;
 import dev.troupe.net.CheckedConfig;
+import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.PemFiles;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The section {@code troupe.craq.memcached}; {@code reference.conf} explains each key. */
 @InternalApi
 public record MemcachedSettings(
-    InetAddress host,
-    Optional<PemFiles> tls,
-    int maxConnections,
-    long maxBufferBytes,
-    boolean orderAcrossKeys,
-    CraqSettings node) {
+    PortAccess access, long maxBufferBytes, boolean orderAcrossKeys, CraqSettings node) {
+
+  public static final String SECTION = "troupe.craq.memcached";
 
   /**
    * Reads the section from a whole configuration.
@@ -29,21 +21,18 @@ public record MemcachedSettings(
    * @throws com.typesafe.config.ConfigException if a setting is wrong; names its key
    */
   public static MemcachedSettings of(Config whole) {
-    CheckedConfig config = new CheckedConfig(whole, "troupe.craq.memcached");
-    InetAddress host;
-    try {
-      host = InetAddress.getByName(config.text("host"));
-    } catch (UnknownHostException e) {
-      throw config.bad("host", "is unknown: " + e.getMessage());
+    CheckedConfig config = new CheckedConfig(whole, SECTION);
+    PortAccess access = PortAccess.of(whole, SECTION);
+    if (config.has("client-ca") && access.tls().isEmpty()) {
+      throw config.bad("client-ca", "demands certificate and key");
     }
-    Optional<PemFiles> tls = tls(config);
-    if (!host.isLoopbackAddress() && tls.isEmpty()) {
-      throw config.bad("host", "is beyond loopback, which demands certificate, key and client-ca");
-    }
+    access.demandBeyondLoopback(
+        !access.networks().isEmpty()
+            || config.has("client-ca")
+            || (access.tls().isPresent() && access.loginRequired()),
+        "allowed-networks, or TLS with client-ca or troupe.clients.login-required");
     return new MemcachedSettings(
-        host,
-        tls,
-        config.count("max-connections", 1, 1_000_000),
+        access,
         config.bytes("max-buffer-bytes", 8 << 20, Long.MAX_VALUE),
         whole.getBoolean("troupe.craq.memcached.order-across-keys"),
         CraqSettings.of(whole));
@@ -54,22 +43,8 @@ public record MemcachedSettings(
     return Math.max(Item.MAX_BYTES, Math.min(node.maxWaitingBytes() / 4, maxBufferBytes / 8));
   }
 
-  private static Optional<PemFiles> tls(CheckedConfig config) {
-    if (Stream.of("certificate", "key", "client-ca").allMatch(it -> config.text(it).isEmpty())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new PemFiles(
-            file(config, "certificate"),
-            file(config, "key"),
-            Optional.of(file(config, "client-ca"))));
-  }
-
-  private static Path file(CheckedConfig config, String key) {
-    Path file = Path.of(config.text(key));
-    if (Files.isDirectory(file) || !Files.isReadable(file)) {
-      throw config.bad(key, "must be a readable file: TLS needs certificate, key and client-ca");
-    }
-    return file;
+  /** Whether only clients with a certificate get a connection. */
+  public boolean demandsCertificates() {
+    return access.tls().flatMap(PemFiles::ca).isPresent();
   }
 }

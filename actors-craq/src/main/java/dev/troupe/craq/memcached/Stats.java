@@ -130,7 +130,7 @@ final class Stats {
     lines.put("version", VERSION);
     lines.put("pointer_size", Long.SIZE);
     lines.put("threads", threads);
-    lines.put("max_connections", settings.maxConnections());
+    lines.put("max_connections", settings.access().maxConnections());
     lines.put("accepting_conns", 1);
     counts.forEach((count, sum) -> lines.put(count.name().toLowerCase(Locale.ROOT), sum.sum()));
     CraqCounters now = node.get();
@@ -145,14 +145,14 @@ final class Stats {
   private Map<String, Object> settings() {
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("maxbytes", maxBytes());
-    lines.put("maxconns", settings.maxConnections());
+    lines.put("maxconns", settings.access().maxConnections());
     lines.put("num_threads", threads);
     lines.put("item_size_max", Item.MAX_BYTES);
     lines.put("evictions", settings.node().evicts() ? "on" : "off");
     lines.put("cas_enabled", "yes");
     lines.put("lru_crawler", "no");
     lines.put("binding_protocol", "auto-negotiate");
-    lines.put("ssl_enabled", settings.tls().isPresent() ? "yes" : "no");
+    lines.put("ssl_enabled", settings.access().tls().isPresent() ? "yes" : "no");
     return lines;
   }
 }

@@ -114,11 +114,18 @@ class MemcachedPortTest {
   }
 
   @Test
-  void beyondLoopbackOnlyClientsWithACertificateAreServed() throws IOException {
+  void beyondLoopbackNetworksOrCertificatesAreDemanded() throws IOException {
     assertThatThrownBy(() -> Calls.settings("host = \"0.0.0.0\""))
-        .hasMessageContaining("demands certificate, key and client-ca");
+        .hasMessageContaining("demands allowed-networks, or TLS");
+    assertThat(
+            Calls.settings("host = \"0.0.0.0\", allowed-networks = [\"192.0.2.0/24\"]")
+                .access()
+                .tls())
+        .isEmpty();
     String own = "certificate = \"" + PEM + "/localhost.pem\", key = \"" + PEM + "/ec.key\"";
-    assertThatThrownBy(() -> Calls.settings(own)).hasMessageContaining("memcached.client-ca");
+    try (MemcachedPort port = open(own, 0)) {
+      assertThat(version(tls(SslContextBuilder.forClient()), port)).isEqualTo(VERSION);
+    }
 
     try (MemcachedPort port = open(own + ", client-ca = \"" + PEM + "/ca.pem\"", 0)) {
       SslContextBuilder known =

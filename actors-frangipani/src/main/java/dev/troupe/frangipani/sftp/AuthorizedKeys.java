@@ -1,5 +1,6 @@
 package dev.troupe.frangipani.sftp;
 
+import dev.troupe.net.port.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -44,7 +45,10 @@ final class AuthorizedKeys {
   static Set<String> read(Path file) throws IOException {
     Set<String> keys = new HashSet<>();
     List<String> lines =
-        CredentialFile.text("authorized-keys", file).lines().map(String::strip).toList();
+        SecretFile.text(SftpSettings.PATH + "authorized-keys", file)
+            .lines()
+            .map(String::strip)
+            .toList();
     for (int at = 0; at < lines.size(); at++) {
       String line = lines.get(at);
       Matcher key = KEY.matcher(line);

@@ -2,7 +2,11 @@ package dev.troupe.frangipani.sftp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.net.IpNetworks;
+import dev.troupe.net.port.PortAccess;
+import dev.troupe.net.port.SecretFile;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -17,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +41,7 @@ public final class SftpServer implements AutoCloseable {
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
   private final SftpSettings settings;
+  private final IpNetworks networks;
   private final Path folderForHostKey;
   private final SharedHostKeys sharedKeys;
   private final Supplier<FrangipaniFileSystem> files;
@@ -51,11 +57,13 @@ public final class SftpServer implements AutoCloseable {
   private SftpServer(
       SftpSettings settings,
       InetSocketAddress address,
+      IpNetworks networks,
       Path folderForHostKey,
       SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> files)
       throws IOException {
     this.settings = settings;
+    this.networks = networks;
     this.folderForHostKey = folderForHostKey;
     this.sharedKeys = sharedKeys;
     this.files = files;
@@ -99,22 +107,37 @@ public final class SftpServer implements AutoCloseable {
       SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> mountedAtFirstUse)
       throws IOException {
-    InetAddress address = InetAddress.getAllByName(host)[0];
+    PortAccess access = PortAccess.of(ConfigFactory.empty(), PortAccess.DEFAULTS).at(host);
+    return bind(settings, access, port, folderForHostKey, sharedKeys, mountedAtFirstUse);
+  }
+
+  /** The same, for the allowed networks. */
+  @InternalApi
+  public static SftpServer bind(
+      SftpSettings settings,
+      PortAccess access,
+      int port,
+      Path folderForHostKey,
+      SharedHostKeys sharedKeys,
+      Supplier<FrangipaniFileSystem> mountedAtFirstUse)
+      throws IOException {
+    InetAddress address = InetAddress.getAllByName(access.host())[0];
     if (!address.isLoopbackAddress() && !settings.demandsAuthentication()) {
       throw new IOException(
           "SFTP on %s, beyond loopback, needs %sauthorized-keys or %<spassword-file"
-              .formatted(host, SftpSettings.PATH));
+              .formatted(access.host(), SftpSettings.PATH));
     }
     if (settings.authorizedKeys().isPresent()) {
       AuthorizedKeys.read(settings.authorizedKeys().get());
     }
     if (settings.passwordFile().isPresent()) {
-      CredentialFile.password(settings.passwordFile().get());
+      SecretFile.firstLine(SftpSettings.PATH + "password-file", settings.passwordFile().get());
     }
     SftpServer server =
         new SftpServer(
             settings,
             new InetSocketAddress(address, port),
+            access.networks(),
             folderForHostKey,
             sharedKeys,
             mountedAtFirstUse);
@@ -168,7 +191,8 @@ public final class SftpServer implements AutoCloseable {
 
   private synchronized void serve(AsynchronousSocketChannel socket)
       throws IOException, InterruptedException {
-    if (!listener.isOpen()) {
+    if (!listener.isOpen()
+        || !networks.admit(socket.getRemoteAddress(), socket.getLocalAddress(), "SFTP")) {
       socket.close();
     } else if (sessions() >= settings.maxSessions()) {
       LOG.warn(

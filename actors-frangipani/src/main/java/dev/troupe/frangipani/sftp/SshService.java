@@ -3,6 +3,7 @@ package dev.troupe.frangipani.sftp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.net.port.SecretFile;
 import java.io.IOException;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousSocketChannel;
@@ -112,7 +113,9 @@ final class SshService extends SshServer {
           (user, key, session) -> AuthorizedKeys.admit(file, PublicKeyEntry.toString(key)));
     }
     if (settings.passwordFile().isPresent()) {
-      byte[] password = CredentialFile.password(settings.passwordFile().get()).getBytes(UTF_8);
+      byte[] password =
+          SecretFile.firstLine(SftpSettings.PATH + "password-file", settings.passwordFile().get())
+              .getBytes(UTF_8);
       methods.add(UserAuthPasswordFactory.INSTANCE);
       setPasswordAuthenticator(
           (user, given, session) -> MessageDigest.isEqual(given.getBytes(UTF_8), password));

@@ -2,12 +2,9 @@ package dev.troupe.raft.lane;
 
 import dev.troupe.kryo.KryoCodec;
 import dev.troupe.kryo.LinkConditions;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -60,18 +57,8 @@ final class LaneDoor {
     this.settings = settings;
     this.open = new DefaultChannelGroup(node.loop());
     this.listening =
-        new ServerBootstrap()
-            .group(node.loop())
-            .channel(node.serverChannel())
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(
-                new ChannelInitializer<Channel>() {
-                  @Override
-                  protected void initChannel(Channel channel) {
-                    welcome(channel);
-                  }
-                })
+        node.loops()
+            .server(this::welcome)
             .bind(settings.bindHost(), settings.own().port())
             .syncUninterruptibly()
             .channel();

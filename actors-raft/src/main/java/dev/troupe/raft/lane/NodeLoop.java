@@ -1,5 +1,6 @@
 package dev.troupe.raft.lane;
 
+import dev.troupe.net.port.Loops;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The one thread on which a node's members run and its {@link Lanes} read and write: what comes out
@@ -89,5 +91,11 @@ public final class NodeLoop {
   /** What listens on it. */
   public Class<? extends ServerChannel> serverChannel() {
     return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+  }
+
+  /** For a port whose sockets share this thread, so that a request wakes no other. */
+  @InternalApi
+  public Loops loops() {
+    return new Loops(loop(), loop(), serverChannel(), false);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.port.Loops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -23,7 +24,7 @@ final class DeadClients {
 
   /** For all connections that a server takes. */
   static void probe(ServerBootstrap server, Loops loops) {
-    server.childOption(ChannelOption.SO_KEEPALIVE, true);
+
     options(loops).forEach((option, value) -> server.childOption(option, value));
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.port.ClientPort;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.CommandException;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -31,11 +31,12 @@ final class Front {
   final KvSettings limits;
   final KvUsage usage;
   final Budget budget;
-  final AtomicInteger connections = new AtomicInteger();
+
   final AtomicLong lastClientId = new AtomicLong();
   final Map<Long, ClientState> connected = new ConcurrentSkipListMap<>();
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
+  volatile ClientPort sockets;
   volatile int port;
   volatile int slotsPort;
   volatile Stats stats; // replaced by CONFIG RESETSTAT

@@ -72,7 +72,7 @@ final class InfoSections {
   }
 
   private void clients() {
-    line("connected_clients", front.connections.get());
+    line("connected_clients", front.sockets.connections());
     line("maxclients", front.settings.maxConnections());
     zeros("blocked_clients", "tracking_clients");
   }

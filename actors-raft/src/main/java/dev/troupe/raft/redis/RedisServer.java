@@ -1,18 +1,26 @@
 package dev.troupe.raft.redis;
 
+import com.typesafe.config.Config;
+import dev.troupe.net.IpNetworks;
+import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.port.Loops;
+import dev.troupe.net.port.PortAccess;
+import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
+import dev.troupe.raft.lane.EventLoops;
 import dev.troupe.raft.lane.NodeLoop;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.Epoll;
 import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -58,7 +66,6 @@ public final class RedisServer {
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisServer.class);
-  private static final int BACKLOG = 1024;
 
   private RedisServer() {}
 
@@ -119,79 +126,58 @@ public final class RedisServer {
       Consumer<ChannelPipeline> between,
       IntSupplier revision) {
     Front front = new Front(group, settings, limits, usage, status, removed, revision);
-    return bind(front, () -> loops(system, settings), between);
+    Supplier<Loops> loops =
+        () -> settings.onMembersThread() ? NodeLoop.of(system).loops() : ownLoops(settings);
+    return bind(front, system.settings().config(), loops, between);
   }
 
-  private static Loops loops(ActorSystem<?> system, RedisSettings settings) {
-    return settings.onMembersThread() ? Loops.ofMembers(NodeLoop.of(system)) : Loops.own(settings);
+  static Loops ownLoops(RedisSettings settings) {
+    boolean epoll = settings.nativeTransport() && Epoll.isAvailable();
+    return EventLoops.ofPort("troupe-redis", Math.max(1, settings.eventLoopThreads()), epoll);
   }
 
   /** The same on any loops. */
-  static CompletionStage<Bound> bind(Front front, Supplier<Loops> threads) {
-    return bind(front, threads, connection -> {});
-  }
-
-  private static CompletionStage<Bound> bind(
-      Front front, Supplier<Loops> threads, Consumer<ChannelPipeline> between) {
-    if (front.settings.maxOutputBytes() < front.limits.maxReplyBytes()) {
-      return CompletableFuture.failedFuture(
-          new RedisSettings.InvalidSetting(
-              "troupe.redis.max-output-bytes",
-              "must not be less than troupe.kv.max-reply-bytes = " + front.limits.maxReplyBytes()));
+  static CompletionStage<Bound> bind(
+      Front front, Config config, Supplier<Loops> threads, Consumer<ChannelPipeline> between) {
+    try {
+      RedisSettings settings = front.settings.protectedBy(config);
+      if (settings.maxOutputBytes() < front.limits.maxReplyBytes()) {
+        throw new RedisSettings.InvalidSetting(
+            "troupe.redis.max-output-bytes",
+            "must not be less than troupe.kv.max-reply-bytes = " + front.limits.maxReplyBytes());
+      }
+      PortAccess access =
+          PortAccess.of(config, "troupe.redis")
+              .with(settings.host(), IpNetworks.NONE, settings.maxConnections());
+      var secured = access.openTls("Redis").map(between::andThen).orElse(between);
+      Loops loops = threads.get();
+      front.sockets = new ClientPort("Redis", access, loops);
+      return new Listening(front, loops, secured).open();
+    } catch (RedisSettings.InvalidSetting | BadTlsFile e) {
+      return CompletableFuture.failedFuture(e);
     }
-    Loops loops = threads.get();
-    ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    ChannelFuture binding =
-        bootstrap(front, loops, new Connections(front, open, between, false))
-            .bind(front.settings.host(), front.settings.port());
-    CompletableFuture<Bound> bound = new CompletableFuture<>();
-    binding.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            bound.complete(new Listening(front, binding.channel(), loops, open, between));
-          } else {
-            loops.end(() -> bound.completeExceptionally(done.cause()));
-          }
-        });
-    return bound;
   }
 
-  private static ServerBootstrap bootstrap(Front front, Loops loops, Connections connections) {
-    int high = front.settings.outputHighWater();
-    ServerBootstrap server = new ServerBootstrap();
-    DeadClients.probe(server, loops);
-    return server
-        .group(loops.group())
-        .channel(loops.channel())
-        .option(ChannelOption.SO_BACKLOG, BACKLOG)
-        .option(ChannelOption.SO_REUSEADDR, true)
-        .childOption(ChannelOption.TCP_NODELAY, true)
-        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-        .childOption(
-            ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(high / 2, high))
-        .childHandler(connections);
-  }
+  private record Listening(Front front, Loops loops, Consumer<ChannelPipeline> between)
+      implements Bound {
 
-  private static final class Listening implements Bound {
-    private final Front front;
-    private final Channel server;
-    private final Loops loops;
-    private final ChannelGroup open;
-    private final Consumer<ChannelPipeline> between;
-    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    CompletionStage<Bound> open() {
+      CompletableFuture<Bound> bound = new CompletableFuture<>();
+      ChannelFuture binding = listen(front.settings.port(), false);
+      binding.addListener(
+          done -> {
+            if (done.isSuccess()) {
+              opened(binding.channel());
+              bound.complete(this);
+            } else {
+              loops.end().addListener(ended -> bound.completeExceptionally(done.cause()));
+            }
+          });
+      return bound;
+    }
 
-    Listening(
-        Front front,
-        Channel server,
-        Loops loops,
-        ChannelGroup open,
-        Consumer<ChannelPipeline> between) {
-      this.front = front;
-      this.server = server;
-      this.loops = loops;
-      this.open = open;
-      this.between = between;
-      front.port = port();
+    private void opened(Channel server) {
+      front.port = ((InetSocketAddress) server.localAddress()).getPort();
       var sampling =
           server
               .eventLoop()
@@ -200,23 +186,43 @@ public final class RedisServer {
       LOG.info("Redis protocol at {}", Addresses.text(server.localAddress()));
     }
 
+    private ChannelFuture listen(int port, boolean forSlots) {
+      return front.sockets.listen(
+          port,
+          this::setOptions,
+          (client, admitted) -> {
+            if (admitted) {
+              front.stats.accepted.increment();
+              between.accept(client.pipeline());
+              client.pipeline().addLast(new RedisConnection(front, forSlots));
+            } else {
+              front.stats.refused.increment();
+              ClientPort.refuse(client, "-ERR max number of clients reached\r\n");
+            }
+          });
+    }
+
+    private void setOptions(ServerBootstrap server) {
+      int high = front.settings.outputHighWater();
+      DeadClients.probe(server, loops);
+      server.childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+      server.childOption(
+          ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(high / 2, high));
+    }
+
     @Override
     public int port() {
-      return ((InetSocketAddress) server.localAddress()).getPort();
+      return front.port;
     }
 
     @Override
     public CompletionStage<Integer> openSlotsPort(int port) {
-      ChannelFuture binding =
-          bootstrap(front, loops, new Connections(front, open, between, true))
-              .bind(front.settings.host(), port);
+      ChannelFuture binding = listen(port, true);
       Channel second = binding.channel();
-      server.closeFuture().addListener(done -> second.close());
       CompletableFuture<Integer> bound = new CompletableFuture<>();
       binding.addListener(
           done -> {
             if (done.isSuccess()) {
-              open.add(second); // the server has ended only when this one has, too
               front.slotsPort = ((InetSocketAddress) second.localAddress()).getPort();
               LOG.info("Redis Cluster protocol at {}", Addresses.text(second.localAddress()));
               bound.complete(front.slotsPort);
@@ -229,23 +235,26 @@ public final class RedisServer {
 
     @Override
     public int connections() {
-      return front.connections.get();
+      return front.sockets.connections();
     }
 
     private static void shutDown(Channel channel) {
       RedisConnection connection = channel.pipeline().get(RedisConnection.class);
-      if (connection != null) { // else it is being closed already
+      if (connection != null) { // else it listens, or is being closed already
         connection.shutDown();
       }
     }
 
     @Override
     public CompletionStage<Void> close(Duration grace) {
-      server.close();
+      CompletableFuture<Void> closed = new CompletableFuture<>();
+      ChannelGroup open = front.sockets.channels();
+      open.close(channel -> channel instanceof ServerChannel);
       open.forEach(Listening::shutDown);
       GlobalEventExecutor.INSTANCE.schedule(
           () -> open.close(), grace.toMillis(), TimeUnit.MILLISECONDS);
-      open.newCloseFuture().addListener(done -> loops.end(() -> closed.complete(null)));
+      open.newCloseFuture()
+          .addListener(done -> loops.end().addListener(ended -> closed.complete(null)));
       return closed;
     }
   }

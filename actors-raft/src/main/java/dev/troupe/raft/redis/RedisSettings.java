@@ -1,6 +1,7 @@
 package dev.troupe.raft.redis;
 
 import com.typesafe.config.Config;
+import dev.troupe.net.port.PortAccess;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -100,10 +101,17 @@ public record RedisSettings(
     within("max-transaction-commands", maxTransactionCommands, 1, 1 << 20);
     within("max-transaction-bytes", maxTransactionBytes, 1024, GIBIBYTE);
     within("max-watched-keys", maxWatchedKeys, 1, 1 << 20);
-    if (password.isEmpty() && !isLoopback(host)) {
+  }
+
+  /** Throws if the port would take anybody from beyond loopback. */
+  RedisSettings protectedBy(Config root) {
+    if (password.isEmpty()
+        && !isLoopback(host)
+        && !PortAccess.of(root, PortAccess.DEFAULTS).loginRequired()) {
       throw new InvalidSetting(
           SECTION + "password", "must be set, as troupe.redis.host = " + host + " is not loopback");
     }
+    return this;
   }
 
   /**
@@ -114,26 +122,27 @@ public record RedisSettings(
   public static RedisSettings of(Config root) {
     Config redis = root.getConfig("troupe.redis");
     return new RedisSettings(
-        redis.getString("host"),
-        redis.getInt("port"),
-        redis.getString("password"),
-        eventLoopThreads(redis.getString("event-loop-threads")),
-        redis.getBoolean("native-transport"),
-        redis.getInt("max-connections"),
-        bytes(redis, "max-inline-bytes"),
-        redis.getDuration("inline-timeout"),
-        redis.getInt("max-outstanding-commands"),
-        bytes(redis, "max-outstanding-bytes"),
-        bytes(redis, "output-high-water"),
-        bytes(redis, "max-output-bytes"),
-        redis.getDuration("stall-timeout"),
-        redis.getBytes("max-bytes-in-flight"),
-        redis.getDuration("request-timeout"),
-        unknownOutcome(redis.getString("unknown-outcome")),
-        redis.getInt("max-session-window"),
-        redis.getInt("max-transaction-commands"),
-        bytes(redis, "max-transaction-bytes"),
-        redis.getInt("max-watched-keys"));
+            redis.getString("host"),
+            redis.getInt("port"),
+            redis.getString("password"),
+            eventLoopThreads(redis.getString("event-loop-threads")),
+            redis.getBoolean("native-transport"),
+            redis.getInt("max-connections"),
+            bytes(redis, "max-inline-bytes"),
+            redis.getDuration("inline-timeout"),
+            redis.getInt("max-outstanding-commands"),
+            bytes(redis, "max-outstanding-bytes"),
+            bytes(redis, "output-high-water"),
+            bytes(redis, "max-output-bytes"),
+            redis.getDuration("stall-timeout"),
+            redis.getBytes("max-bytes-in-flight"),
+            redis.getDuration("request-timeout"),
+            unknownOutcome(redis.getString("unknown-outcome")),
+            redis.getInt("max-session-window"),
+            redis.getInt("max-transaction-commands"),
+            bytes(redis, "max-transaction-bytes"),
+            redis.getInt("max-watched-keys"))
+        .protectedBy(root);
   }
 
   private static int eventLoopThreads(String number) {

@@ -2,9 +2,9 @@ package dev.troupe.raft.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.net.port.Loops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
 import java.net.InetAddress;
@@ -19,17 +19,12 @@ class DeadClientsTest {
 
   @Test
   void aSilentClientIsProbedAfterFiveMinutes() throws Exception {
-    Loops loops = Loops.own(RedisSettings.of(Redis.config("troupe.redis.native-transport = off")));
+    Loops loops =
+        RedisServer.ownLoops(RedisSettings.of(Redis.config("troupe.redis.native-transport = off")));
     CompletableFuture<Channel> taken = new CompletableFuture<>();
-    ServerBootstrap server = new ServerBootstrap().group(loops.group()).channel(loops.channel());
+    ServerBootstrap server = loops.server(taken::complete);
     DeadClients.probe(server, loops);
-    server.childHandler(
-        new ChannelInitializer<>() {
-          @Override
-          protected void initChannel(Channel channel) {
-            taken.complete(channel);
-          }
-        });
+
     Channel listening = server.bind(InetAddress.getLoopbackAddress(), 0).sync().channel();
     int port = ((InetSocketAddress) listening.localAddress()).getPort();
     try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -44,7 +39,7 @@ class DeadClientsTest {
           .isEqualTo(3);
     } finally {
       listening.close().sync();
-      loops.end(() -> {});
+      loops.end().sync();
     }
   }
 }

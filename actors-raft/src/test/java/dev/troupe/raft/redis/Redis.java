@@ -43,7 +43,9 @@ final class Redis implements AutoCloseable {
                       () -> Optional.of(status),
                       () -> false,
                       () -> revision),
-                  () -> Loops.own(settings))
+                  config,
+                  () -> RedisServer.ownLoops(settings),
+                  connection -> {})
               .toCompletableFuture()
               .get(10, TimeUnit.SECONDS);
     } catch (Exception e) {

@@ -103,7 +103,9 @@ class RedisSettingsTest {
                 KvSettings.of(Redis.config()),
                 new KvUsage(),
                 Optional::empty),
-            () -> Loops.own(settings))
+            Redis.config(),
+            () -> RedisServer.ownLoops(settings),
+            connection -> {})
         .toCompletableFuture()
         .orTimeout(10, TimeUnit.SECONDS)
         .handle((bound, failure) -> failure)

@@ -43,6 +43,11 @@ import org.apache.pekko.annotation.InternalApi;
 public final class AuroraService implements NodeService {
 
   @Override
+  public Map<NodePort, String> ports() {
+    return Map.of(NodePort.SQL, PortSettings.SECTION, NodePort.HRANA, PortSettings.SECTION);
+  }
+
+  @Override
   public void check(Config config) {
     VolumeSettings.of(config);
     SqlSettings.of(config);

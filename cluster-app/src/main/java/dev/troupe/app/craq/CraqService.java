@@ -15,6 +15,7 @@ import dev.troupe.craq.CraqSettings;
 import dev.troupe.craq.memcached.MemcachedPort;
 import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.annotation.InternalApi;
@@ -41,6 +42,11 @@ public final class CraqService implements NodeService {
     return node.roles().contains(name())
         ? config
         : config.withValue("troupe.craq.hold-chains", ConfigValueFactory.fromAnyRef(false));
+  }
+
+  @Override
+  public Map<NodePort, String> ports() {
+    return Map.of(NodePort.MEMCACHED, MemcachedSettings.SECTION);
   }
 
   @Override

@@ -50,7 +50,7 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> a
 
   /** Where the memcached port demands certificates, the route demands the {@link RouteSecret}. */
   static ItemsRoute of(ActorSystem<?> system, CraqNode craq, Path data) {
-    boolean open = MemcachedSettings.of(system.settings().config()).tls().isEmpty();
+    boolean open = !MemcachedSettings.of(system.settings().config()).demandsCertificates();
     return new ItemsRoute(system, craq, RouteGuard.of(new RouteSecret(data, CraqNode.ROLE), open));
   }
 

@@ -14,6 +14,7 @@ import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.petal.Server;
 import dev.troupe.frangipani.sftp.SftpServer;
 import dev.troupe.frangipani.sftp.SftpSettings;
+import dev.troupe.net.port.PortAccess;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -46,9 +47,10 @@ final class FrangipaniPart implements NodeService.Running {
     frangipani = FrangipaniService.embed(node, true, this::onPetal);
     hostKeys = new ClusterHostKeys(node);
     SftpSettings settings = SftpSettings.of(config);
-    sftpHost = node.settings().clientHost(settings.demandsAuthentication());
+    PortAccess access = node.access(NodePort.SFTP, settings.demandsAuthentication());
+    sftpHost = access.host();
     int port = node.settings().ports().get(NodePort.SFTP);
-    sftp = SftpServer.bind(settings, sftpHost, port, folder, hostKeys, this::files);
+    sftp = SftpServer.bind(settings, access, port, folder, hostKeys, this::files);
   }
 
   private FrangipaniFileSystem files() {

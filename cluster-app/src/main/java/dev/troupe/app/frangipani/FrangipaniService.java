@@ -10,6 +10,7 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Roster;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.Masters;
 import dev.troupe.frangipani.FrangipaniSettings;
@@ -19,6 +20,7 @@ import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.sftp.SftpSettings;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +47,11 @@ public final class FrangipaniService implements NodeService {
 
   private static final String WORKSTATION = NodeSettings.SECTION + ".workstation";
   private static final String ANY_WORKSTATION = "troupe.frangipani.workstation";
+
+  @Override
+  public Map<NodePort, String> ports() {
+    return Map.of(NodePort.SFTP, "troupe.frangipani.sftp");
+  }
 
   @Override
   public void check(Config config) {

@@ -8,13 +8,16 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Retirement;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** The file system: a chunkserver on each node that plays it, and the master on one of them. */
@@ -31,6 +34,11 @@ public final class GfsService implements NodeService {
 
   /** Its role. */
   public static final String NAME = GfsNode.ROLE;
+
+  @Override
+  public Map<NodePort, String> ports() {
+    return Map.of(NodePort.WEBHDFS, WebHdfsSettings.SECTION);
+  }
 
   @Override
   public void check(Config config) {

@@ -109,9 +109,7 @@ final class WebHdfsPort {
     String host =
         settings.host().isLoopbackAddress()
             ? NetUtil.toAddressString(settings.host())
-            : settings.host().isAnyLocalAddress()
-                ? node.self().host()
-                : config.getString(WebHdfsSettings.SECTION + ".host");
+            : settings.host().isAnyLocalAddress() ? node.self().host() : settings.access().host();
     return Optional.ofNullable(node.ports().get(NodePort.WEBHDFS))
         .map(port -> URI.create(scheme + Ports.inAddress(host) + ":" + port));
   }

@@ -1,10 +1,9 @@
 package dev.troupe.app.kv;
 
 import dev.troupe.app.CommandFailure;
-import dev.troupe.app.ops.TextFiles;
+import dev.troupe.net.port.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** A password in a file, so that it stands on no command line. */
 public final class Password {
@@ -16,17 +15,20 @@ public final class Password {
 
   /** The first line of a file; wrong usage, with the key named, if there is none. */
   public static String read(String key, Path file) {
-    List<String> lines;
     try {
-      lines = TextFiles.read(file).lines().toList();
+      String password = SecretFile.firstLine(key, file);
+      if (password.length() > MAX_LENGTH || password.contains("\uFFFD")) {
+        throw CommandFailure.usage(
+            key
+                + ": the first line of "
+                + file
+                + " must be text of 1 to "
+                + MAX_LENGTH
+                + " characters");
+      }
+      return password;
     } catch (IOException e) {
-      throw CommandFailure.usage(key + ": cannot read " + file + ": " + e.getMessage());
+      throw CommandFailure.usage(e.getMessage());
     }
-    String password = lines.isEmpty() ? "" : lines.get(0);
-    if (password.isEmpty() || password.length() > MAX_LENGTH) {
-      throw CommandFailure.usage(
-          key + ": the first line of " + file + " must have 1 to " + MAX_LENGTH + " characters");
-    }
-    return password;
   }
 }

@@ -89,7 +89,7 @@ final class CertificateWatch implements NodeService.Running {
   private void warn(String why) {
     Instant now = clock.instant();
     if (!why.isEmpty() && (!why.equals(warning) || now.isAfter(remindAt))) {
-      LOG.warn("troupe.node.{}: {}", section, why);
+      LOG.warn("{}: {}", section, why);
       remindAt = now.plus(REMIND);
     }
     warning = why;

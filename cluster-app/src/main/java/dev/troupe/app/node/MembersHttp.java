@@ -7,6 +7,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.MembersClient;
 import dev.troupe.cluster.voters.Handover;
+import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
@@ -74,24 +75,22 @@ final class MembersHttp {
 
   /** A page's GET has no Origin, but a browser tells it from an address that its user typed. */
   static boolean isOfAWebPage(HttpRequest request) {
-    return isFromOutside(request, Set.of("none"));
+    return isFromOutside(request, BrowserGuard.TYPED_URLS);
   }
 
   /** The same, but the port's own pages pass. Another port of this machine is "same-site". */
   static boolean isOfAnotherSite(HttpRequest request) {
-    return isFromOutside(request, Set.of("none", "same-origin"));
+    return isFromOutside(request, BrowserGuard.OWN_PAGES);
   }
 
-  private static boolean isFromOutside(HttpRequest request, Set<String> sites) {
-    return request.getHeader("Origin").isPresent()
-        || request.getHeader("Sec-Fetch-Site").filter(it -> !sites.contains(it.value())).isPresent()
+  private static boolean isFromOutside(HttpRequest request, BrowserGuard guard) {
+    return guard.refuses(name -> request.getHeader(name).map(HttpHeader::value))
         || isForAnotherHost(request);
   }
 
   /** As when another site has made its own name lead to this machine's loopback. */
   static boolean isForAnotherHost(HttpRequest request) {
-    String host = request.getUri().getHost().address();
-    return !(host.equals(NodeHttp.HOST) || host.equals("localhost"));
+    return BrowserGuard.isForeign(request.getUri().getHost().address());
   }
 
   private CompletionStage<HttpResponse> carryOut(HttpRequest request, byte[] body) {

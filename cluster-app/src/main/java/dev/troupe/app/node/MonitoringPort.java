@@ -1,7 +1,6 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -19,16 +18,12 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An HTTP port for the machines of some networks. A connection carries one request within a time
  * limit, and one from elsewhere is closed at once, so neither keeps a probe out for long.
  */
 final class MonitoringPort {
-  private static final Logger LOG = LoggerFactory.getLogger(MonitoringPort.class);
-  private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
 
   /** A load balancer's check may speak HTTP/1.0 without a host. */
   private static final String HTTP =
@@ -44,7 +39,6 @@ final class MonitoringPort {
   private final MonitoringSettings settings;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> pages;
   private final Materializer streams;
-  private long warnedNanos = System.nanoTime() - BETWEEN_WARNINGS.toNanos();
 
   private MonitoringPort(
       ActorSystem<?> system,
@@ -75,9 +69,9 @@ final class MonitoringPort {
 
   /** Completes at the connection's end, and never fails: that would end the listening. */
   private CompletionStage<Done> serve(IncomingConnection connection) {
-    var client = connection.remoteAddress().getAddress();
-    if (!settings.networks().admit(client, connection.localAddress().getAddress())) {
-      warn(client.getHostAddress());
+    if (!settings
+        .networks()
+        .admit(connection.remoteAddress(), connection.localAddress(), "monitoring")) {
       connection.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), streams);
       return CompletableFuture.completedFuture(Done.done());
     }
@@ -90,12 +84,5 @@ final class MonitoringPort {
                 .watchTermination(Keep.right()),
             streams)
         .exceptionally(broken -> Done.done());
-  }
-
-  private void warn(String client) {
-    if (System.nanoTime() - warnedNanos >= BETWEEN_WARNINGS.toNanos()) {
-      warnedNanos = System.nanoTime();
-      LOG.warn("{} is refused: troupe.node.monitoring.allowed-networks does not name it", client);
-    }
   }
 }

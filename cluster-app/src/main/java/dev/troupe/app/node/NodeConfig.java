@@ -87,6 +87,8 @@ public final class NodeConfig {
    * @throws BadSetting if a number of bytes is none
    */
   public static Config complete(Config config, NodeSettings settings) {
+    boolean logins =
+        settings.passwordFile().isPresent() || new SettingsReader(config).clients().loginRequired();
     Config all =
         config
             .withValue(
@@ -99,8 +101,7 @@ public final class NodeConfig {
             .withValue("troupe.journal.dir", text(settings.data().resolve("journal").toString()))
             .withValue(
                 "troupe.raft.snapshot-dir", text(settings.data().resolve("snapshots").toString()))
-            .withValue(
-                "troupe.redis.host", text(settings.clientHost(settings.passwordFile().isPresent())))
+            .withValue("troupe.redis.host", text(settings.clientHost(logins)))
             .withValue("troupe.redis.port", number(settings.redisPort()))
             .withValue("troupe.redis.password", text(password(settings)));
     Config shared =

@@ -1,7 +1,9 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.ops.NodePort;
 import dev.troupe.net.Network;
+import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
@@ -43,13 +45,27 @@ public record NodeContext(
    * @param port what the log calls it
    */
   public Consumer<ChannelPipeline> clientTls(String port) throws BadTlsFile {
+    return clientTls(port, settings.tls().map(TlsFiles::ca));
+  }
+
+  Consumer<ChannelPipeline> clientTls(String port, Optional<Path> ca) throws BadTlsFile {
     SettingsReader in = new SettingsReader(system.settings().config());
     Optional<PemFiles> files =
-        in.redisTls()
-            .map(own -> new PemFiles(own.certificate(), own.key(), in.tls().map(TlsFiles::ca)));
+        in.redisTls().map(own -> new PemFiles(own.certificate(), own.key(), ca));
+    boolean required = in.bool("redis-tls.required") || in.clients().tlsRequired();
     return files.isPresent()
-        ? ClientPortTls.askingForCertificates(port, files.get(), in.bool("redis-tls.required"))
+        ? ClientPortTls.askingForCertificates(port, files.get(), required)
         : connection -> {};
+  }
+
+  /** For a declared port without a host of its own, which takes the node's if it is protected. */
+  @InternalApi
+  public PortAccess access(NodePort port, boolean hasSecret) {
+    Config config = system.settings().config();
+    PortAccess access = PortAccess.of(config, AllServices.ports().get(port));
+    return config.getString(PortAccess.DEFAULTS + ".host").isEmpty()
+        ? access.at(settings.clientHost(hasSecret))
+        : access;
   }
 
   /** The certificate that the client ports of a node with these settings show, if it has one. */

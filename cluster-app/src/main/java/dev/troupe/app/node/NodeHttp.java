@@ -138,6 +138,8 @@ final class NodeHttp {
     if (PageRoutes.has(path)) {
       request.discardEntityBytes(node.system());
       return pageRoutes.answer(request);
+    } else if (MembersHttp.isForAnotherHost(request)) {
+      return reject(request, MembersHttp.notForWebPages());
     }
     int second = path.indexOf('/', 1);
     NodeService.Route route = routes.get(second < 0 ? path : path.substring(0, second));

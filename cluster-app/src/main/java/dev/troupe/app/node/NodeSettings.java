@@ -206,12 +206,12 @@ public record NodeSettings(
         settings.restartLeast.compareTo(settings.restartGreatest) <= 0,
         "restart-wait.least",
         "is greater than restart-wait.greatest");
-    settings.demandProtectionBeyondLoopback();
+    settings.demandProtectionBeyondLoopback(in.clients().loginRequired());
     return settings;
   }
 
   /** Safe by default: what leaves this machine is encrypted or at least has a password. */
-  private void demandProtectionBeyondLoopback() {
+  private void demandProtectionBeyondLoopback(boolean loginRequired) {
     List<Map.Entry<String, String>> hosts =
         List.of(
             Map.entry(SECTION + (votes ? ".members." + name : "") + ".host", self().host()),
@@ -226,7 +226,9 @@ public record NodeSettings(
             SECTION + ".tls.certificate",
             where + "the cluster port demands mutual TLS (tls.certificate, tls.key, tls.ca)");
       }
-      if (passwordFile.isEmpty() && (votes || roles().contains(StoreService.NAME))) {
+      if (passwordFile.isEmpty()
+          && !loginRequired
+          && (votes || roles().contains(StoreService.NAME))) {
         throw new BadSetting(
             SECTION + ".redis-password-file", where + "the Redis port demands a password");
       }

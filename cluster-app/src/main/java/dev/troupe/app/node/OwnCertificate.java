@@ -1,10 +1,14 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.Credentials;
 import dev.troupe.net.tls.PemFiles;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,6 +26,32 @@ final class OwnCertificate {
         .filter(files -> in.optionalText("redis-tls.certificate").isPresent())
         .ifPresent(own -> all.put("redis-tls", own));
     return all;
+  }
+
+  /**
+   * Those, and each further one that a client port of the node shows, by its name in the status.
+   */
+  static SortedMap<String, PemFiles> watched(Config config, Set<String> roles) {
+    SortedMap<String, PemFiles> all = of(config);
+    add(all, "clients", PortAccess.of(config, PortAccess.DEFAULTS));
+    for (var port : AllServices.ports().entrySet()) {
+      if (port.getKey().isFor(roles)) {
+        add(all, port.getKey().key(), PortAccess.of(config, port.getValue()));
+      }
+    }
+    return all;
+  }
+
+  private static void add(Map<String, PemFiles> all, String name, PortAccess access) {
+    access
+        .tls()
+        .map(it -> new PemFiles(it.certificate().toAbsolutePath(), it.key(), Optional.empty()))
+        .filter(
+            it ->
+                all.values().stream()
+                    .map(PemFiles::certificate)
+                    .noneMatch(it.certificate()::equals))
+        .ifPresent(it -> all.put(name + "-tls", it));
   }
 
   /**

@@ -62,7 +62,7 @@ final class PlayedServices implements NodeServices {
     TroupeJournal.get(system); // a damaged one is said before anything is served
     PlayedServices played = new PlayedServices(system, settings);
     try {
-      OwnCertificate.of(system.settings().config())
+      OwnCertificate.watched(system.settings().config(), settings.roles())
           .forEach(
               (section, files) ->
                   played.running.put(section, CertificateWatch.start(system, section, files)));

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.PemFiles;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -35,8 +36,10 @@ final class SettingsReader {
   static final Duration LONGEST_WAIT = Duration.ofDays(24);
 
   private final Config section;
+  private final Config whole;
 
   SettingsReader(Config config) {
+    this.whole = config;
     try {
       this.section = config.getConfig(NodeSettings.SECTION);
     } catch (ConfigException e) {
@@ -176,7 +179,16 @@ final class SettingsReader {
     return Optional.of(new TlsFiles(certificate.get(), key.get(), ca.get()));
   }
 
-  /** What the Redis port shows: files of its own, or else those of the node. */
+  /** The defaults of all client ports. */
+  PortAccess clients() {
+    try {
+      return PortAccess.of(whole, PortAccess.DEFAULTS);
+    } catch (ConfigException e) {
+      throw new BadSetting(e.getMessage());
+    }
+  }
+
+  /** What the Redis port shows: files of its own, those of all client ports, or the node's. */
   Optional<PemFiles> redisTls() {
     Optional<Path> certificate = optionalFile("redis-tls.certificate");
     Optional<Path> key = optionalFile("redis-tls.key");
@@ -187,7 +199,15 @@ final class SettingsReader {
     Optional<PemFiles> files =
         certificate.isPresent()
             ? Optional.of(new PemFiles(certificate.get(), key.get(), Optional.empty()))
-            : tls().map(node -> new PemFiles(node.certificate(), node.key(), Optional.empty()));
+            : clients()
+                .tls()
+                .or(
+                    () ->
+                        tls()
+                            .map(
+                                node ->
+                                    new PemFiles(
+                                        node.certificate(), node.key(), Optional.empty())));
     require(
         files.isPresent() || !bool("redis-tls.required"),
         "redis-tls.required",

@@ -5,9 +5,6 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.PortBinding;
-import dev.troupe.net.tls.BadTlsFile;
-import dev.troupe.net.tls.ClientPortTls;
-import dev.troupe.net.tls.PemFiles;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.redis.RedisServer;
@@ -18,6 +15,7 @@ import io.netty.channel.ChannelPipeline;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,6 +48,11 @@ public final class StoreService implements NodeService {
   private static final Duration SLOTS_INTERVAL = Duration.ofMillis(200);
 
   @Override
+  public Map<NodePort, String> ports() {
+    return Map.of(NodePort.REDIS, "troupe.redis", NodePort.SLOTS, "troupe.redis");
+  }
+
+  @Override
   public void check(Config config) {
     StoreNode.check(config);
   }
@@ -79,7 +82,7 @@ public final class StoreService implements NodeService {
   @Override
   public Running start(NodeContext node) throws Exception {
     NodeSettings settings = node.settings();
-    Consumer<ChannelPipeline> tls = tls(node.system().settings().config());
+    Consumer<ChannelPipeline> tls = node.clientTls("Redis", Optional.empty());
     Part part = new Part(new NodeStoreHost(node.system(), settings));
     NodePort opening = NodePort.REDIS;
     try {
@@ -100,15 +103,6 @@ public final class StoreService implements NodeService {
       part.close();
       throw e;
     }
-  }
-
-  /** With a certificate at hand clients may speak TLS. */
-  private static Consumer<ChannelPipeline> tls(Config config) throws BadTlsFile {
-    SettingsReader in = new SettingsReader(config);
-    Optional<PemFiles> files = in.redisTls();
-    return files.isPresent()
-        ? new ClientPortTls("Redis", files.get(), in.bool("redis-tls.required"))
-        : connection -> {};
   }
 
   /** What a node adds to the store: the slot map, status and meters. */

@@ -49,7 +49,7 @@ final class ZooKeeperPart implements NodeService.Running {
     ZooKeeperNode own = ZooKeeperNode.start(node.system(), group::start, upgraded::all);
     member = own.member();
     meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
-    host = node.settings().clientHost(settings.restrictsClients());
+    host = node.access(NodePort.ZOOKEEPER, settings.restrictsClients()).host();
     int number = node.settings().ports().get(NodePort.ZOOKEEPER);
     try {
       port = own.listen(host, number, tls);

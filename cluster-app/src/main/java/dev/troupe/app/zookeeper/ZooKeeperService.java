@@ -3,6 +3,7 @@ package dev.troupe.app.zookeeper;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
+import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
@@ -26,6 +27,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class ZooKeeperService implements NodeService {
   /** Its role. */
   public static final String NAME = ZooKeeperNode.ROLE;
+
+  @Override
+  public Map<NodePort, String> ports() {
+    return Map.of(NodePort.ZOOKEEPER, "troupe.zookeeper");
+  }
 
   @Override
   public void check(Config config) {

@@ -2,7 +2,13 @@ package dev.troupe.net;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.net.port.SecretFile;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -23,6 +29,46 @@ public record CheckedConfig(Config config, String section) {
 
   public String text(String key) {
     return config.getString(path(key));
+  }
+
+  /** Whether the key exists, and is neither "" nor []. */
+  public boolean has(String key) {
+    return config.hasPath(path(key))
+        && !List.of("", List.of()).contains(config.getAnyRef(path(key)));
+  }
+
+  public boolean isOn(String key) {
+    return has(key) && config.getBoolean(path(key));
+  }
+
+  public IpNetworks networks(String key) {
+    return IpNetworks.parse(has(key) ? config.getStringList(path(key)) : List.of())
+        .orElseThrow(() -> bad(key, "must be " + IpNetworks.FORMS));
+  }
+
+  public Optional<Path> file(String key) {
+    Optional<File> file = has(key) ? Optional.of(new File(text(key))) : Optional.empty();
+    if (file.filter(it -> it.isDirectory() || !it.canRead()).isPresent()) {
+      throw bad(key, "cannot read " + text(key));
+    }
+    return file.map(File::toPath);
+  }
+
+  /** The secret in the file that the key names. It must match the pattern, as the rule explains. */
+  public Optional<String> secret(String key, String pattern, String rule) {
+    try {
+      return !has(key)
+          ? Optional.empty()
+          : Optional.of(
+              SecretFile.text(key, file(key).orElseThrow())
+                  .strip()
+                  .lines()
+                  .findFirst()
+                  .filter(line -> line.matches(pattern))
+                  .orElseThrow(() -> bad(key, "must hold one line of " + rule)));
+    } catch (IOException e) {
+      throw bad(key, e.getMessage());
+    }
   }
 
   /** From 1 ms to 365 days. */

@@ -1,12 +1,16 @@
 package dev.troupe.net;
 
+import dev.troupe.net.tls.Complaints;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.LoggerFactory;
 
 /** The networks whose machines may connect to a port. An empty list lets all connect. */
 @InternalApi
@@ -17,6 +21,7 @@ public record IpNetworks(List<IpRange> ranges) {
   /** What {@link #parse} takes, for a message about a bad setting. */
   public static final String FORMS = "addresses or networks such as 10.0.0.0/8 and fd00::/8";
 
+  private static final Complaints COMPLAINTS = new Complaints();
   private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
   private static final Pattern IPV4 = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
   private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]+");
@@ -69,5 +74,19 @@ public record IpNetworks(List<IpRange> ranges) {
     }
     IpRange address = IpRange.of(client.getAddress());
     return ranges.stream().anyMatch(range -> range.covers(address));
+  }
+
+  /** The same for the two ends of a new connection to a port. It logs a refusal. */
+  public boolean admit(SocketAddress client, SocketAddress own, String port) {
+    if (!(client instanceof InetSocketAddress from && own instanceof InetSocketAddress to)) {
+      return false; // it is gone already
+    }
+    boolean admitted = admit(from.getAddress(), to.getAddress());
+    if (!admitted && COMPLAINTS.may(port + from.getHostString())) {
+      LoggerFactory.getLogger(IpNetworks.class)
+          .warn(
+              "the {} port refuses {}: it is not in allowed-networks", port, from.getHostString());
+    }
+    return admitted;
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.net;
 
+import dev.troupe.net.port.Loops;
 import io.netty.bootstrap.Bootstrap;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -10,7 +10,6 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -56,13 +55,9 @@ final class LaneSockets {
    */
   int bind(LaneSettings.Listen at) {
     ChannelFuture bound =
-        new ServerBootstrap()
-            .group(loops)
-            .channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_REUSEADDR, true)
+        Loops.nio(loops, true)
+            .server(peer -> peer.pipeline().addLast(pipeline(null)))
             .option(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(pipeline(null))
             .bind(at.bindHost(), at.port())
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import dev.troupe.gfs.webhdfs.WebHdfsServer.Node;
+import dev.troupe.net.port.BrowserGuard;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Map;
@@ -23,8 +24,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Who may use the port: no web page, and on a port that authenticates no stranger. */
 final class Admission {
 
-  private static final Pattern LOOPBACK =
-      Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[?(::1|0:0:0:0:0:0:0:1)]?");
   private static final Pattern WEBHDFS_URL =
       Pattern.compile(
           "https?://(?<authority>(?<host>[^/@]+?)(:(?<port>\\d+))?)" + Request.PREFIX + "/");
@@ -50,21 +49,14 @@ final class Admission {
     }
   }
 
-  /**
-   * A browser reaches loopback, and shows its user's certificate, for any page. It marks such
-   * requests, but not a URL that the user has typed. A page whose own name leads to loopback passes
-   * for the port's own, and only the host gives it away.
-   */
+  /** A browser shows its user's certificate for any page, so this holds with a login too. */
   void refuseWebPages(HttpRequest http) {
-    if (http.getHeader("Origin").isPresent()
-        || http.getHeader("Referer").filter(from -> !isFirstStep(from.value(), http)).isPresent()
-        || http.getHeader("Sec-Fetch-Site")
-            .filter(site -> !site.value().equals("none"))
-            .isPresent()) {
+    if (BrowserGuard.TYPED_URLS.refuses(name -> http.getHeader(name).map(HttpHeader::value))
+        || http.getHeader("Referer").filter(from -> !isFirstStep(from.value(), http)).isPresent()) {
       throw Kind.DENIED.because("this port takes no requests of web pages");
     }
     String host = http.getUri().getHost().address();
-    if (!settings.authenticates() && !LOOPBACK.matcher(host).matches()) {
+    if (!settings.authenticates() && BrowserGuard.isForeign(host)) {
       throw Kind.DENIED.because("this port answers only as localhost or 127.0.0.1, not as " + host);
     }
   }
@@ -81,7 +73,7 @@ final class Admission {
     }
     String own = http.getHeader("Host").map(HttpHeader::value).orElse("");
     return own.equalsIgnoreCase(url.group("authority"))
-        || ((!settings.host().isLoopbackAddress() || LOOPBACK.matcher(url.group("host")).matches())
+        || ((!settings.host().isLoopbackAddress() || !BrowserGuard.isForeign(url.group("host")))
             && nodes.get().values().stream()
                 .flatMap(node -> node.url().stream())
                 .anyMatch(other -> Integer.toString(other.getPort()).equals(url.group("port"))));

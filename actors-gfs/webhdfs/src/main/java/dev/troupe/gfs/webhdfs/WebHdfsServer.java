@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -24,7 +25,9 @@ import org.apache.pekko.io.TcpSO;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.Tcp;
 
 /** A WebHDFS port. Any node's port answers every request, through its own client of GFS. */
@@ -130,6 +133,14 @@ public final class WebHdfsServer implements AutoCloseable {
   }
 
   private CompletionStage<Done> serve(Tcp.IncomingConnection socket) {
+    if (!setup
+        .settings()
+        .access()
+        .networks()
+        .admit(socket.remoteAddress(), socket.localAddress(), "WebHDFS")) {
+      socket.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), system);
+      return CompletableFuture.completedFuture(Done.done());
+    }
     ClientConnection connection = new ClientConnection(system, setup, this::isCrowded);
     connections.add(connection);
     if (closed) {

@@ -6,11 +6,8 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.net.CheckedConfig;
-import java.io.IOException;
+import dev.troupe.net.port.PortAccess;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record WebHdfsSettings(
     boolean enabled,
+    PortAccess access,
     InetAddress host,
     Optional<String> token,
     Optional<Path> clientCa,
@@ -51,12 +49,15 @@ public record WebHdfsSettings(
    */
   public static WebHdfsSettings of(Config application) {
     CheckedConfig config = new CheckedConfig(application, SECTION);
+    PortAccess access = PortAccess.of(application, SECTION);
     WebHdfsSettings settings =
         new WebHdfsSettings(
             application.getBoolean(SECTION + ".enabled"),
-            host(config),
-            file(config, "token-file").map(file -> token(config, file)),
-            file(config, "client-ca"),
+            access,
+            access.address(),
+            config.secret(
+                "token-file", "[A-Za-z0-9._~+/=-]{16,512}", "16 to 512 of A-Za-z0-9._~+/=-"),
+            config.file("client-ca"),
             application.getBoolean(SECTION + ".check-permissions"),
             application.getBoolean(SECTION + ".redirect-to-others"),
             config.count("max-connections", 1, 100_000),
@@ -67,9 +68,7 @@ public record WebHdfsSettings(
             config.timer("request-wait"),
             config.timer("stall-timeout"),
             ClientSettings.of(ConfigFactory.parseString(WINDOWS).withFallback(application)));
-    if (!settings.host.isLoopbackAddress() && !settings.authenticates()) {
-      throw config.bad("host", "is beyond loopback, which demands token-file or client-ca");
-    }
+    access.demandBeyondLoopback(settings.authenticates(), "token-file or client-ca");
     return settings;
   }
 
@@ -78,46 +77,14 @@ public record WebHdfsSettings(
     return maxTransfers * TRANSFER_BYTES;
   }
 
-  /** Whether each client must show the token or a certificate. */
+  /** Whether each client must log in. */
   public boolean authenticates() {
-    return token.isPresent() || clientCa.isPresent();
+    return token.isPresent() || clientCa.isPresent() || access.loginRequired();
   }
 
   /** Whether the port must not open without a certificate of its own. */
   public boolean needsTls() {
     return clientCa.isPresent() || !host.isLoopbackAddress();
-  }
-
-  private static InetAddress host(CheckedConfig config) {
-    try {
-      return InetAddress.getByName(config.text("host"));
-    } catch (UnknownHostException e) {
-      throw config.bad("host", "is no known host");
-    }
-  }
-
-  private static Optional<Path> file(CheckedConfig config, String key) {
-    String name = config.text(key);
-    try {
-      if (!name.isEmpty() && !Files.isReadable(Path.of(name))) {
-        throw config.bad(key, "cannot read " + name);
-      }
-      return name.isEmpty() ? Optional.empty() : Optional.of(Path.of(name));
-    } catch (InvalidPathException e) {
-      throw config.bad(key, e.getMessage());
-    }
-  }
-
-  private static String token(CheckedConfig config, Path file) {
-    try {
-      String token = Files.readString(file).lines().findFirst().orElse("");
-      if (!token.matches("[A-Za-z0-9._~+/=-]{16,512}")) {
-        throw config.bad("token-file", "must begin with a line of 16 to 512 of A-Za-z0-9._~+/=-");
-      }
-      return token;
-    } catch (IOException e) {
-      throw config.bad("token-file", "cannot read " + file + ": " + e);
-    }
   }
 
   /** Without the token. */

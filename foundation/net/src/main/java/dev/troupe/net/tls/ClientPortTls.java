@@ -81,7 +81,9 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
 
   @Override
   public void accept(ChannelPipeline connection) {
-    connection.addLast(new Door((InetSocketAddress) connection.channel().remoteAddress()));
+    if (connection.get(Door.class) == null) { // an application's own comes before the defaults
+      connection.addLast(new Door((InetSocketAddress) connection.channel().remoteAddress()));
+    }
   }
 
   /** For a new connection of a port that Netty does not serve. */
@@ -93,9 +95,19 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
     return engine;
   }
 
-  private SslHandler tls() {
+  /** For a connection that is known to begin TLS now. */
+  @InternalApi
+  public SslHandler handler() {
     // Signing takes a millisecond or more, for which other connections would wait.
     return new SslHandler(engine(), ForkJoinPool.commonPool());
+  }
+
+  /** Whether this client must speak TLS. */
+  @InternalApi
+  public boolean isRequiredOf(Channel client) {
+    InetSocketAddress here = (InetSocketAddress) client.localAddress();
+    return required
+        && !here.getAddress().equals(((InetSocketAddress) client.remoteAddress()).getAddress());
   }
 
   private void refuse(Channel client, InetSocketAddress peer, String why) {
@@ -129,19 +141,14 @@ public final class ClientPortTls implements Consumer<ChannelPipeline> {
       ByteBuf first = (ByteBuf) message;
       if (first.getByte(first.readerIndex()) == HANDSHAKE) {
         encrypted = true;
-        context.pipeline().addFirst(tls()).fireChannelRead(message);
-      } else if (required && !isOfThisMachine(context.channel())) {
+        context.pipeline().addFirst(handler()).fireChannelRead(message);
+      } else if (isRequiredOf(context.channel())) {
         first.release();
         refuse(context.channel(), peer, "it does not speak TLS, which is required");
       } else {
         context.pipeline().remove(this);
         context.fireChannelRead(message);
       }
-    }
-
-    private boolean isOfThisMachine(Channel client) {
-      InetSocketAddress here = (InetSocketAddress) client.localAddress();
-      return here.getAddress().equals(peer.getAddress());
     }
 
     @Override

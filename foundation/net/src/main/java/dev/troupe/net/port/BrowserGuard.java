@@ -1,0 +1,35 @@
+package dev.troupe.net.port;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Keeps web pages from an HTTP port, which their user's browser reaches even on loopback. */
+@InternalApi
+public enum BrowserGuard {
+  /** Admits no browser. */
+  PROGRAMS,
+  /** Also admits an address that the user has typed. */
+  TYPED_URLS,
+  /** Also admits the port's own pages. Another port of this machine is another site. */
+  OWN_PAGES;
+
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[?(::1|0:0:0:0:0:0:0:1)]?)(:\\d+)?");
+
+  /** Judges by a request's headers. A page's GET has no Origin, but the browser names its site. */
+  public boolean refuses(Function<String, Optional<String>> header) {
+    return header.apply("Origin").isPresent()
+        || !header.apply("Sec-Fetch-Site").map(this::admits).orElse(true);
+  }
+
+  private boolean admits(String site) {
+    return site.equals("none") ? this != PROGRAMS : site.equals("same-origin") && this == OWN_PAGES;
+  }
+
+  /** A page whose name leads to loopback passes for the port's own; only its Host gives it away. */
+  public static boolean isForeign(String host) {
+    return !LOOPBACK.matcher(host).matches();
+  }
+}

@@ -1,0 +1,172 @@
+package dev.troupe.net.port;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.net.NioLoops;
+import dev.troupe.net.tls.ClientPortTls;
+import dev.troupe.net.tls.Complaints;
+import dev.troupe.net.tls.PemFiles;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Listens for outside clients, and takes those that its {@link PortAccess} allows. */
+@InternalApi
+public final class ClientPort implements AutoCloseable {
+  /** How many threads a port has, unless it is given some. */
+  public static final int THREADS =
+      Math.max(1, Math.min(8, Runtime.getRuntime().availableProcessors() / 2));
+
+  private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
+  private static final long CLOSE_MILLIS = 5_000;
+
+  /** Connections beyond the limit that stay long enough to be told so, or to cancel a statement. */
+  private static final int SPARE = 64;
+
+  /** Sets up a new connection. One that is not admitted is beyond the limit, and must end soon. */
+  public interface Protocol {
+    void serve(Channel client, boolean admitted);
+  }
+
+  private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+  private final AtomicInteger admitted = new AtomicInteger();
+  private final AtomicInteger spare = new AtomicInteger();
+  private final Complaints complaints = new Complaints();
+  private final String name;
+  private final PortAccess access;
+  private final Loops loops;
+  private volatile int port;
+
+  public ClientPort(String name, PortAccess access) {
+    this(name, access, Loops.nio(NioLoops.create("troupe-" + name, THREADS), true));
+  }
+
+  public ClientPort(String name, PortAccess access, Loops loops) {
+    this.name = name;
+    this.access = access;
+    this.loops = loops;
+  }
+
+  /**
+   * Listens with TLS before the protocol. With {@code client-ca} each client needs a certificate.
+   */
+  public static ClientPort open(String name, PortAccess access, int number, Protocol protocol)
+      throws IOException {
+    Optional<ClientPortTls> tls = access.openTls(name);
+    Protocol secured =
+        (client, admitted) -> {
+          if (access.tls().flatMap(PemFiles::ca).isPresent()) {
+            SslHandler handler = tls.orElseThrow().handler();
+            handler.engine().setNeedClientAuth(true);
+            client.pipeline().addLast(handler);
+          } else {
+            tls.ifPresent(it -> it.accept(client.pipeline()));
+          }
+          protocol.serve(client, admitted);
+        };
+    return new ClientPort(name, access).bind(number, secured);
+  }
+
+  /** Listens for a protocol that begins TLS itself, or closes and throws. */
+  public ClientPort bind(int number, Protocol protocol) throws IOException {
+    ChannelFuture bound = listen(number, options -> {}, protocol).awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      close();
+      String where = "the %s port %s:%s".formatted(name, access.host(), number);
+      IOException failure =
+          new BindException("cannot open " + where + ": " + bound.cause().getMessage());
+      failure.initCause(bound.cause());
+      throw failure;
+    }
+    port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    return this;
+  }
+
+  /** Begins to listen at one more number. All numbers share the limit of connections. */
+  public ChannelFuture listen(int number, Consumer<ServerBootstrap> options, Protocol protocol) {
+    ServerBootstrap server = loops.server(client -> accept(client, protocol));
+    options.accept(server);
+    ChannelFuture binding = server.bind(access.host(), number);
+    channels.add(binding.channel());
+    return binding;
+  }
+
+  private void accept(Channel client, Protocol protocol) {
+    channels.add(client); // closes it if the port has closed
+    if (client.isOpen()
+        && access.networks().admit(client.remoteAddress(), client.localAddress(), name)) {
+      boolean within = count(client, admitted, access.maxConnections());
+      if (!within && complaints.may("full")) {
+        LOG.warn(
+            "the {} port refuses connections beyond {}.max-connections", name, access.section());
+      }
+      if (within || count(client, spare, SPARE)) {
+        protocol.serve(client, within);
+        return;
+      }
+    }
+    var unused = client.close();
+  }
+
+  private static boolean count(Channel client, AtomicInteger count, int most) {
+    if (count.getAndUpdate(now -> Math.min(now + 1, most)) == most) {
+      return false;
+    }
+    var unused = client.closeFuture().addListener(closed -> count.decrementAndGet());
+    return true;
+  }
+
+  /** Tells a new connection why it ends. */
+  public static void refuse(Channel client, String answer) {
+    client.config().setAutoRead(false);
+    var unused = client.writeAndFlush(Unpooled.copiedBuffer(answer, UTF_8));
+    var unusedToo = client.close();
+  }
+
+  /** Ends a connection. What a client can cause at will stays out of the log. */
+  public static void broken(Channel client, Throwable failure) {
+    if (!(failure instanceof IOException) && !(failure.getCause() instanceof SSLException)) {
+      LOG.warn("closing {}", client.remoteAddress(), failure);
+    }
+    var unused = client.close();
+  }
+
+  /** The number that {@link #bind} listens at. */
+  public int port() {
+    return port;
+  }
+
+  /** How many admitted clients are connected. */
+  public int connections() {
+    return admitted.get();
+  }
+
+  /** All open sockets, with those that listen. */
+  public ChannelGroup channels() {
+    return channels;
+  }
+
+  /** Ends all connections. */
+  @Override
+  public void close() {
+    if (!loops.acceptor().isShuttingDown()) { // else it closes its sockets itself
+      var unused = channels.close().awaitUninterruptibly(CLOSE_MILLIS);
+    }
+    var unused = loops.end().awaitUninterruptibly(CLOSE_MILLIS);
+  }
+}

@@ -1,0 +1,58 @@
+package dev.troupe.net.port;
+
+import dev.troupe.net.NioLoops;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The threads that accept a port's sockets, and those that read and write them.
+ *
+ * @param own whether the latter end with the port
+ */
+@InternalApi
+public record Loops(
+    EventLoopGroup acceptor,
+    EventLoopGroup group,
+    Class<? extends ServerChannel> channel,
+    boolean own) {
+
+  /** For a group of {@link NioLoops}. */
+  public static Loops nio(EventLoopGroup group, boolean own) {
+    return new Loops(group, group, NioServerSocketChannel.class, own);
+  }
+
+  /** Prepares a server, which hands each connection to {@code serve} before it reads from it. */
+  public ServerBootstrap server(Consumer<Channel> serve) {
+    return new ServerBootstrap()
+        .group(acceptor, group)
+        .channel(channel)
+        .option(ChannelOption.SO_BACKLOG, 4096) // after a node's death all its clients come at once
+        .option(ChannelOption.SO_REUSEADDR, true)
+        .childOption(ChannelOption.TCP_NODELAY, true)
+        .childOption(ChannelOption.SO_KEEPALIVE, true)
+        .childHandler(
+            new ChannelInitializer<Channel>() {
+              @Override
+              protected void initChannel(Channel client) {
+                serve.accept(client);
+              }
+            });
+  }
+
+  /** Ends the port's own threads. */
+  public Future<?> end() {
+    return own
+        ? group.shutdownGracefully(0, 1, TimeUnit.SECONDS)
+        : ImmediateEventExecutor.INSTANCE.newSucceededFuture(null);
+  }
+}
