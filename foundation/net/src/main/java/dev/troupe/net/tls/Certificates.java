@@ -25,8 +25,9 @@ import javax.security.auth.x500.X500Principal;
 /** Reads certificates, and names them in messages. */
 final class Certificates {
 
+  
   private static final Set<String> KINDS = Set.of("CERTIFICATE", "X509 CERTIFICATE");
-  private static final int LONGEST_NAME = 200;
+private static final int LONGEST_NAME = 200;
   private static final Integer DNS_NAME = 2;
 
   private Certificates() {}
@@ -34,15 +35,14 @@ final class Certificates {
   /** All certificates of a file, of which there must be one. */
   static List<X509Certificate> in(Path file, Part part) throws BadTlsFile {
     try {
-      List<PemBlock> blocks = PemBlock.in(file);
       List<X509Certificate> found = new ArrayList<>();
-      for (PemBlock block : blocks) {
-        if (KINDS.contains(block.kind())) {
-          found.add(certificate(block.der()));
+      for (var block : PemFile.read(file, "CERTIFICATE")) {
+        if (KINDS.contains(block.label())) {
+          found.add(certificate(block.bytes()));
         }
       }
       if (found.isEmpty()) {
-        throw new IOException("has no certificate; it begins with " + blocks.get(0).kind());
+        throw new IOException("has no plain CERTIFICATE: openssl x509 converts it");
       }
       return found;
     } catch (IOException e) {

@@ -57,6 +57,19 @@ public final class ClientTls {
     }
   }
 
+  /** For a port that demands a certificate of the files' authorities, and shows one. */
+  @InternalApi
+  public static SSLContext mutual(PemFiles files) throws BadTlsFile {
+    Credentials own = Credentials.checked(files);
+    return RenewedContext.context(own, new TrustManager[] {PeerTrust.path(own.authorities())});
+  }
+
+  /** Trusts whom the context does, if the certificate names the host. */
+  @InternalApi
+  public static ClientTls of(SSLContext context) {
+    return new ClientTls(context.getSocketFactory(), true);
+  }
+
   /** Connects, and completes the handshake; the read limit holds for the handshake too. */
   public Socket connect(String host, int port, Duration connectLimit, Duration readLimit)
       throws IOException {

@@ -51,13 +51,7 @@ public record Credentials(
 
   private static PrivateKey key(Path file) throws BadTlsFile {
     try {
-      List<PemBlock> blocks = PemBlock.in(file);
-      for (PemBlock block : blocks) {
-        if (PrivateKeys.isKey(block)) {
-          return PrivateKeys.of(block);
-        }
-      }
-      throw new IOException("has no private key; it begins with " + blocks.get(0).kind());
+      return PrivateKeys.of(PemFile.read(file, "PRIVATE KEY").get(0));
     } catch (IOException e) {
       throw Certificates.unusable(Part.KEY, file, e);
     }

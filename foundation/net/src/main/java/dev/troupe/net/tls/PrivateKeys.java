@@ -10,7 +10,7 @@ import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Map;
 import org.apache.pekko.pki.pem.DERPrivateKeyLoader;
-import org.apache.pekko.pki.pem.PEMDecoder;
+import org.apache.pekko.pki.pem.PEMDecoder.DERData;
 
 /** Private keys from PEM files. */
 final class PrivateKeys {
@@ -23,34 +23,27 @@ final class PrivateKeys {
 
   private PrivateKeys() {}
 
-  static boolean isKey(PemBlock block) {
-    return block.kind().endsWith("PRIVATE KEY");
-  }
+  
 
   /**
    * The key.
    *
    * @throws IOException if it is of no kind that is read; the message is the end of a sentence
    */
-  static PrivateKey of(PemBlock block) throws IOException {
-    if (block.encrypted() || block.kind().startsWith("ENCRYPTED")) {
-      throw new IOException(
-          "is encrypted, and nobody is there to say its password: write it without one"
-              + " (openssl pkey -in OLD -out NEW), and let only the node's user read it");
-    }
-    return switch (block.kind()) {
-      case "PRIVATE KEY" -> pkcs8(block.der());
+  static PrivateKey of(DERData block) throws IOException {
+ return switch (block.label()) {
+      case "PRIVATE KEY" -> pkcs8(block.bytes());
       case "RSA PRIVATE KEY" -> pkcs1(block);
       default ->
           throw new IOException(
               "has the form %s, which is not read: write it as PKCS#8 (openssl pkey -in OLD -out NEW)"
-                  .formatted(block.kind()));
+                  .formatted(block.label()));
     };
   }
 
-  private static PrivateKey pkcs1(PemBlock block) throws IOException {
+  private static PrivateKey pkcs1(DERData block) throws IOException {
     try {
-      return DERPrivateKeyLoader.load(new PEMDecoder.DERData(block.kind(), block.der()));
+      return DERPrivateKeyLoader.load(block);
     } catch (RuntimeException e) { // of many kinds, by where the damage is
       throw new IOException("is damaged", e);
     }

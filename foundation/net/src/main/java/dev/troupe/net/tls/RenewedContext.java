@@ -81,12 +81,12 @@ final class RenewedContext {
   }
 
   private void take(Credentials read) {
-    context = context(read);
+    context = context(read, trust.apply(read));
     credentials = read;
     readAt = System.nanoTime();
   }
 
-  private SSLContext context(Credentials read) {
+  static SSLContext context(Credentials read, TrustManager[] trust) {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -96,10 +96,10 @@ final class RenewedContext {
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, NO_SECRET);
       SSLContext made = SSLContext.getInstance("TLS");
-      made.init(keys.getKeyManagers(), trust.apply(read), null);
+      made.init(keys.getKeyManagers(), trust, null);
       return made;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("no TLS with " + files.certificate(), e);
+      throw new IllegalStateException("no TLS with " + Certificates.name(read.chain().get(0)), e);
     }
   }
 }

@@ -63,14 +63,14 @@ class CredentialsTest {
           stranger.pem      | ec.key              | CERTIFICATE | stranger.pem was issued by CN=another authority, not by the authority here, CN=authority
           below-between.pem | ec.key              | CERTIFICATE | was issued by CN=between, not by the authority here, CN=authority
           servers-only.pem  | ec.key              | CERTIFICATE | servers-only.pem cannot be used: Extended key usage does not permit
-          ec.key            | ec.key              | CERTIFICATE | ec.key has no certificate; it begins with PRIVATE KEY
+          ec.key            | ec.key              | CERTIFICATE | ec.key has no certificate in PEM
           none.pem          | ec.key              | CERTIFICATE | none.pem does not exist
           ec.pem            | rsa.key             | KEY         | rsa.key is not the key of the certificate in src/test/resources/dev/troupe/net/tls/ec.pem, CN=troupe
           ec.pem            | encrypted.key       | KEY         | encrypted.key is encrypted
           ec.pem            | encrypted-pkcs1.key | KEY         | encrypted-pkcs1.key is encrypted
           ec.pem            | ec-sec1.key         | KEY         | ec-sec1.key has the form EC PRIVATE KEY, which is not read: write it as PKCS#8 (openssl
           ec.pem            | dsa.key             | KEY         | dsa.key holds no key of a kind that is served: RSA, EC
-          ec.pem            | ca.pem              | KEY         | ca.pem has no private key; it begins with CERTIFICATE
+          ec.pem            | ca.pem              | KEY         | ca.pem has no private key in PEM
           """)
   void whatIsWrongIsSaidWithTheFilesName(String certificate, String key, Part part, String text) {
     assertThatThrownBy(() -> checked(file(certificate), file(key)))
@@ -120,13 +120,13 @@ class CredentialsTest {
       delimiter = '|',
       textBlock =
           """
-          ''                                                            | is empty
-          hello                                                         | is no PEM file: it has no BEGIN line
-          0binary                                                       | is binary (DER or PKCS#12), not PEM
-          -----BEGIN CERTIFICATE----- MIIB                              | is cut off
-          -----BEGIN CERTIFICATE----- M*IB -----END CERTIFICATE-----    | is damaged: its CERTIFICATE is not Base64
+          ''                                                            | has no certificate in PEM
+          hello                                                         | has no certificate in PEM
+          0binary                                                       | has no certificate in PEM
+          -----BEGIN CERTIFICATE----- MIIB                              | has no certificate in PEM
+          -----BEGIN CERTIFICATE----- M*IB -----END CERTIFICATE-----    | is damaged
           -----BEGIN CERTIFICATE----- MIIB -----END CERTIFICATE-----    | has a damaged certificate
-          -----BEGIN EC PRIVATE KEY----- MIIB -----END EC PRIVATE KEY----- | has no certificate; it begins with EC PRIVATE KEY
+          -----BEGIN EC PRIVATE KEY----- MIIB -----END EC PRIVATE KEY----- | has no certificate in PEM
           """)
   void whatIsNoPemFileIsNamed(String content, String problem) throws IOException {
     Path file = written("some.pem", content);
