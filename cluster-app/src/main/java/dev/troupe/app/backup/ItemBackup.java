@@ -9,13 +9,13 @@ import dev.troupe.app.Screen;
 import dev.troupe.app.backup.BackupFolder.Report;
 import dev.troupe.app.craq.ChainsClient;
 import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeRoutes;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.RouteSecret;
 import dev.troupe.app.ops.Waits;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -59,7 +59,7 @@ final class ItemBackup implements ServiceBackup {
     if (chains == 0) {
       throw new CommandFailure(ExitCode.DEGRADED, "craq: the chains are not founded yet");
     }
-    HttpClient http = http();
+    HttpClient http = NodeRoutes.client(node);
     Instant began = Instant.ofEpochMilli(System.currentTimeMillis());
     GzipFile.write(
         file,
@@ -106,7 +106,7 @@ final class ItemBackup implements ServiceBackup {
   @Override
   public Report restore(KnownCluster cluster, boolean resume) throws IOException {
     Place node = ChainsClient.node(cluster.places());
-    HttpClient http = http();
+    HttpClient http = NodeRoutes.client(node);
     Instant taken =
         read(
             page ->
@@ -148,16 +148,8 @@ final class ItemBackup implements ServiceBackup {
     return new Report(taken, items, bytes, copied);
   }
 
-  private static HttpClient http() {
-    return HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1)
-        .proxy(HttpClient.Builder.NO_PROXY)
-        .build();
-  }
-
   private static HttpRequest.Builder request(Place node, String query) {
-    URI uri = URI.create("http://" + Place.LOOPBACK + ":" + node.http() + "/items" + query);
-    HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(LIMIT);
+    HttpRequest.Builder request = NodeRoutes.request(node, "/items" + query).timeout(LIMIT);
     secret(node).ifPresent(secret -> request.header(RouteSecret.HEADER, secret));
     return request;
   }

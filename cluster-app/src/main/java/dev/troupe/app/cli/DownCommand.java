@@ -65,6 +65,10 @@ final class DownCommand implements Callable<Integer> {
     if (cluster.isEmpty()) {
       return nothingToStop(out);
     }
+    if (cluster.get().remote().isPresent()) {
+      throw CommandFailure.usage(
+          "down stops processes of this machine: run it on the node's, with its node.conf");
+    }
     Optional<ClusterFile> file = ClusterFile.read(cluster.get().data());
     List<Place> places = new ArrayList<>(cluster.get().places());
     file.ifPresent(it -> places.addAll(removedAndRunning(it, places)));

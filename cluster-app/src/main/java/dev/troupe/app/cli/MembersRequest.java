@@ -7,6 +7,7 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.MembersClient;
+import dev.troupe.app.ops.NodeRoutes;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.Waits;
@@ -105,7 +106,7 @@ final class MembersRequest {
   private static CommandFailure nobody(List<NodeView> nodes) {
     String asked =
         nodes.stream()
-            .map(node -> node.place().name() + " at 127.0.0.1:" + node.place().http())
+            .map(node -> node.place().name() + " at " + NodeRoutes.address(node.place()))
             .collect(Collectors.joining(", "));
     if (nodes.stream().anyMatch(node -> !node.votes())
         && nodes.stream().noneMatch(node -> node.reachable() && node.votes())) {

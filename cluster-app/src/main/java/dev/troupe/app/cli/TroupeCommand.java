@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
       UpCommand.class,
       DownCommand.class,
       StatusCommand.class,
+      PageCommand.class,
       MembersCommand.class,
       BackupCommands.Save.class,
       BackupCommands.Load.class,

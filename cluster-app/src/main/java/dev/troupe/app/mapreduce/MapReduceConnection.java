@@ -51,6 +51,7 @@ public final class MapReduceConnection implements AutoCloseable {
         nodes.stream()
             .filter(node -> node.services().has(MapReduceService.NAME))
             .map(NodeView::place)
+            .filter(place -> place.remote().isEmpty())
             .filter(place -> local.stream().anyMatch(own -> own.name().equals(place.name())))
             .findFirst();
   }

@@ -206,7 +206,7 @@ public final class ClusterView {
   private ObjectNode json(NodeView node) {
     ObjectNode json = JSON.objectNode().put("name", node.place().name());
     node.pid().ifPresentOrElse(pid -> json.put("pid", pid), () -> json.putNull("pid"));
-    json.put("data", node.place().data().toString());
+    json.put("data", node.folder());
     json.set("ports", Place.portsJson(node.ports()));
     json.put("reachable", node.reachable());
     if (!votes(node)) {

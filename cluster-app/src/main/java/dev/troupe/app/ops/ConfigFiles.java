@@ -14,6 +14,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * Parses files of settings, and those they include, by their byte-order marks: the library reads
@@ -26,12 +27,13 @@ public final class ConfigFiles {
   private ConfigFiles() {}
 
   /**
-   * The settings of a file, not resolved.
+   * The settings of a file, not resolved. They may refer to its folder as {@code config-folder}.
    *
    * @throws ConfigException if it cannot be read or parsed
    */
   public static Config parse(Path file) {
-    return parse(file, 0);
+    String folder = file.toAbsolutePath().normalize().resolveSibling("").toString();
+    return parse(file, 0).withFallback(ConfigFactory.parseMap(Map.of("config-folder", folder)));
   }
 
   /** The same; no settings if there is no such file. */

@@ -3,6 +3,7 @@ package dev.troupe.app.ops;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A cluster as a client command finds it: by its folder, by the file or the answer of one of its
@@ -20,6 +21,12 @@ public record KnownCluster(
   /** One of which no other nodes are known. */
   public KnownCluster(Path data, List<Place> places, Optional<Path> passwordFile) {
     this(data, places, List.of(), passwordFile);
+  }
+
+  /** Present if the command reaches the places from another machine. */
+  @InternalApi
+  public Optional<RemoteAccess> remote() {
+    return places.stream().findFirst().flatMap(Place::remote);
   }
 
   /** The cluster of a folder. */

@@ -54,12 +54,15 @@ final class LaneNodes {
   }
 
   private static Optional<JsonNode> ask(Place place) {
-    return LocalHttp.get(place.http(), "/status", LIMIT)
+    return NodeRoutes.get(place, "/status", LIMIT)
         .filter(node -> node.path("name").asText().equals(place.name()));
   }
 
   /** The files with which nodes prove who they are, if they do. */
   static Optional<LaneSettings.Tls> tls(KnownCluster cluster) {
+    if (cluster.remote().isPresent()) {
+      return cluster.remote().map(RemoteAccess::files);
+    }
 
     Config node = ConfigFiles.parseIfThere(cluster.places().get(0).configFile()).resolve();
     String path = "troupe.node.tls.";

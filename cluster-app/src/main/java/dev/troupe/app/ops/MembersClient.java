@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -66,11 +68,7 @@ public final class MembersClient {
     }
   }
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(StatusClient.LIMIT)
-          .build();
+  private final Map<Optional<RemoteAccess>, HttpClient> clients = new ConcurrentHashMap<>();
 
   /** The request to add a voter. */
   public static ObjectNode add(String member, String host, int port) {
@@ -136,8 +134,9 @@ public final class MembersClient {
 
   private Answer exchange(Place place, String path, ObjectNode change, Duration limit)
       throws IOException {
+    HttpClient http = clients.computeIfAbsent(place.remote(), access -> NodeRoutes.client(place));
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + place.http() + path))
+        NodeRoutes.request(place, path)
             .header("Content-Type", "application/json")
             .timeout(limit.plus(MARGIN))
             .POST(

@@ -1,5 +1,6 @@
 package dev.troupe.app.ops;
 
+import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,6 +58,7 @@ public final class NodeConfigWriter {
 
   private static void write(ClusterFile cluster, Place place, String defaults) {
     try {
+      PrivateFolder.create(place.data());
       Disk.replace(
           place.configFile(),
           cluster.isWorker(place.name())

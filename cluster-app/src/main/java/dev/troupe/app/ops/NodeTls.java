@@ -25,6 +25,9 @@ public final class NodeTls {
     try {
       Config node =
           ConfigFiles.parse(file).resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+      if (node.hasPath("troupe.admin")) {
+        return Optional.of(ClientTls.trusting(Path.of(node.getString("troupe.admin.tls.ca"))));
+      }
       String required = SECTION + "redis-tls.required";
       if (!node.hasPath(required) || !node.getBoolean(required)) {
         return Optional.empty();

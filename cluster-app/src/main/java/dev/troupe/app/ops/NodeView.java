@@ -37,6 +37,13 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
     return ports;
   }
 
+  /** Its folder on its own machine; "" if that is unknown. */
+  String folder() {
+    return place.remote().isPresent()
+        ? status.map(json -> json.path("data").asText()).orElse("")
+        : place.data().toString();
+  }
+
   /** False if the node says that it has joined by seeds. */
   public boolean votes() {
     return status.map(json -> json.path("votes").asBoolean(true)).orElse(true);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Where one node lives.
@@ -15,9 +16,16 @@ import java.util.Map;
  * @param ports where it listens
  * @param host where it listens, but for HTTP, which is always on its machine's loopback
  * @param configFile what it is started with
+ * @param remote present if the command reaches it from another machine; folder and file are then
+ *     the administrator's
  */
 public record Place(
-    String name, Path data, Map<NodePort, Integer> ports, String host, Path configFile) {
+    String name,
+    Path data,
+    Map<NodePort, Integer> ports,
+    String host,
+    Path configFile,
+    Optional<RemoteAccess> remote) {
 
   /** Of nodes that {@code up} starts. */
   public static final String LOOPBACK = "127.0.0.1";
@@ -28,6 +36,11 @@ public record Place(
   /** Keeps the ports in the order of their kinds. */
   public Place {
     ports = Collections.unmodifiableMap(new EnumMap<>(ports));
+  }
+
+  /** A node whose HTTP port a command asks on loopback. */
+  public Place(String name, Path data, Map<NodePort, Integer> ports, String host, Path configFile) {
+    this(name, data, ports, host, configFile, Optional.empty());
   }
 
   /** A node on loopback that is started as {@code up} does it. */

@@ -52,6 +52,9 @@ public record RouteSecret(Path data, String role) {
     } catch (NoSuchFileException none) {
       return Optional.empty();
     } catch (IOException e) {
+      if (!Files.isExecutable(data)) {
+        return Optional.empty(); // the folder is private: the node says whether it demands a secret
+      }
       throw new CommandFailure(ExitCode.FAILED, role + ": run this as the node's user: " + e, e);
     }
   }

@@ -13,20 +13,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * Calls a service at the HTTP port of a node of this machine. The node's {@code LongCalls}
- * describes the answers. No call is repeated, since it may have had its effect.
+ * Calls a service at the HTTP port of a node. The node's {@code LongCalls} describes the answers.
+ * No call is repeated, since it may have had its effect.
  */
 @InternalApi
 public record ServiceClient(Place node, String role) {
   /** A node at work writes a line several times a second. */
-  private static final int SILENCE_MILLIS = 60_000;
+  private static final Duration SILENCE = Duration.ofMinutes(1);
 
   /** Writes a request's body. */
   @FunctionalInterface
@@ -50,8 +49,10 @@ public record ServiceClient(Place node, String role) {
       throw nodes.stream().anyMatch(NodeView::reachable)
           ? new CommandFailure(
               ExitCode.FAILED,
-              "no running node of this machine has the role %s: `troupe up --with %<s` adds it"
-                  .formatted(role))
+              cluster.get(0).remote().isPresent()
+                  ? "no running voter has the role %s: troupe.node.with adds it".formatted(role)
+                  : "no running node of this machine has the role %s: `troupe up --with %<s` adds it"
+                      .formatted(role))
           : new CommandFailure(ExitCode.NOBODY, "no node answers");
     }
     NodeView asked =
@@ -82,15 +83,11 @@ public record ServiceClient(Place node, String role) {
    */
   public Answer open(String path, long length, Body body, Consumer<JsonNode> progress)
       throws IOException {
-    URI uri = URI.create("http://" + Ports.HTTP_HOST + ":" + node.http() + path);
-    var http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+    HttpURLConnection http = NodeRoutes.open(node, path, SILENCE);
     new RouteSecret(node.data(), role)
         .read()
         .ifPresent(secret -> http.setRequestProperty(RouteSecret.HEADER, secret));
     http.setRequestProperty("Content-Type", "application/octet-stream");
-    http.setInstanceFollowRedirects(false);
-    http.setConnectTimeout(SILENCE_MILLIS);
-    http.setReadTimeout(SILENCE_MILLIS);
     http.setDoOutput(true);
     http.setFixedLengthStreamingMode(length);
     try {

@@ -6,10 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
@@ -30,7 +31,7 @@ public final class StatusClient {
    * A thread for each open question. The JDK's asynchronous client would need none, but it sets up
    * TLS first, and its selector holds up the JVM's exit: together half a second of each command.
    */
-  private static final Executor ASKING =
+  static final ExecutorService ASKING =
       Executors.newCachedThreadPool(
           question -> {
             Thread thread = new Thread(question, "troupe-status");
@@ -43,7 +44,10 @@ public final class StatusClient {
    * of them asks through the cluster.
    */
   public List<NodeView> ask(KnownCluster cluster) {
-    return askWithOthers(cluster.places());
+    return askWithOthers(
+        cluster.remote().isPresent()
+            ? cluster.places().stream().sorted(Comparator.comparing(Place::name)).toList()
+            : cluster.places());
   }
 
   List<NodeView> askWithOthers(List<Place> places) {
@@ -58,12 +62,12 @@ public final class StatusClient {
 
   /** What a node says of all nodes of its cluster; nothing if it does not answer, or is older. */
   private Optional<JsonNode> askAll(Place place) {
-    return LocalHttp.get(place.http(), "/nodes", FIRST_LIMIT.plus(LIMIT));
+    return NodeRoutes.get(place, "/nodes", FIRST_LIMIT.plus(LIMIT));
   }
 
   /** All nodes, in the given order; those that do not answer in time without a status. */
   public List<NodeView> ask(List<Place> places) {
-    List<Optional<JsonNode>> answers = askPorts(places.stream().map(Place::http).toList());
+    List<Optional<JsonNode>> answers = answers(places);
     List<NodeView> views = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
       Place place = places.get(i);
@@ -80,9 +84,13 @@ public final class StatusClient {
 
   /** What answers at HTTP ports of this machine, whichever node it is; in the given order. */
   public List<Optional<JsonNode>> askPorts(List<Integer> ports) {
+    return answers(ports.stream().map(LocalHttp::at).toList());
+  }
+
+  private List<Optional<JsonNode>> answers(List<Place> places) {
     CompletableFuture<Void> spoken = new CompletableFuture<>();
     List<CompletableFuture<Optional<JsonNode>>> answers =
-        ports.stream().map(port -> ask(port, spoken)).toList();
+        places.stream().map(place -> ask(place, spoken)).toList();
     CompletableFuture<Void> all =
         CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]));
     CompletableFuture.anyOf(all, spoken)
@@ -94,10 +102,10 @@ public final class StatusClient {
     return answers.stream().map(answer -> answer.getNow(Optional.empty())).toList();
   }
 
-  private CompletableFuture<Optional<JsonNode>> ask(int port, CompletableFuture<Void> spoken) {
+  private CompletableFuture<Optional<JsonNode>> ask(Place place, CompletableFuture<Void> spoken) {
     return CompletableFuture.supplyAsync(
             () ->
-                LocalHttp.get(port, "/status", FIRST_LIMIT.plus(LIMIT))
+                NodeRoutes.get(place, "/status", FIRST_LIMIT.plus(LIMIT))
                     .filter(StatusClient::isNode),
             ASKING)
         .exceptionally(unanswered -> Optional.empty())
@@ -119,7 +127,8 @@ public final class StatusClient {
   /** True if the answer is one of the node that is meant, by whatever path its folder is seen. */
   private static boolean isOf(Place place, JsonNode status) {
     return place.name().equals(status.path("name").textValue())
-        && Disk.isSame(place.data(), Path.of(status.path("data").textValue()));
+        && (place.remote().isPresent()
+            || Disk.isSame(place.data(), Path.of(status.path("data").textValue())));
   }
 
   private static Optional<Long> pid(Place place, Optional<JsonNode> status) {

@@ -8,15 +8,13 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.Screen;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.ops.NodeRoutes;
 import dev.troupe.app.ops.Place;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -68,11 +66,8 @@ public final class ZkAdmin {
 
   /** The limit holds for each read, which {@code HttpClient} cannot do for a body. */
   private void get(String command, OutputStream out) throws IOException {
-    HttpURLConnection http =
-        (HttpURLConnection) uri(command).toURL().openConnection(Proxy.NO_PROXY);
+    HttpURLConnection http = NodeRoutes.open(node, "/commands/" + command, limit);
     authorization.ifPresent(value -> http.setRequestProperty("Authorization", value));
-    http.setConnectTimeout((int) limit.toMillis());
-    http.setReadTimeout((int) limit.toMillis());
     try {
       InputStream body = ask(() -> body(http));
       byte[] buffer = new byte[1 << 16];
@@ -115,14 +110,12 @@ public final class ZkAdmin {
     long bytes = Files.size(backup);
     Duration allowed = limit.plusSeconds(bytes / MEGABYTE);
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(uri("restore"))
+        NodeRoutes.request(node, "/commands/restore")
             .header("Content-Type", "application/octet-stream")
             .POST(HttpRequest.BodyPublishers.ofFile(backup));
     authorization.ifPresent(value -> request.header("Authorization", value));
     CompletableFuture<HttpResponse<byte[]>> answer =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .build()
+        NodeRoutes.client(node)
             .sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
             .orTimeout(allowed.toMillis(), TimeUnit.MILLISECONDS);
     if (bytes > MEGABYTE) {
@@ -155,9 +148,5 @@ public final class ZkAdmin {
           node.name() + ": " + json.path("error").asText("status " + status) + hint);
     }
     return json;
-  }
-
-  private URI uri(String command) {
-    return URI.create("http://" + Place.LOOPBACK + ":" + node.http() + "/commands/" + command);
   }
 }

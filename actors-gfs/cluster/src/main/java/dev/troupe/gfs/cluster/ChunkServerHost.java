@@ -1,6 +1,7 @@
 package dev.troupe.gfs.cluster;
 
 import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.PrivateFolder;
 import dev.troupe.gfs.ChunkServer;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ChunkServerStatus;
@@ -139,6 +140,7 @@ final class ChunkServerHost {
     if (!folder.equals(usual.resolveSibling(folder.getFileName())) && !Files.isDirectory(folder)) {
       throw new IOException(folder + " is missing; mount its disk, or make the folder");
     }
+    PrivateFolder.warnIfOpen(folder);
     try {
       return FolderLock.hold(folder)::close;
     } catch (JournalLockedException taken) {

@@ -25,9 +25,8 @@ import javax.security.auth.x500.X500Principal;
 /** Reads certificates, and names them in messages. */
 final class Certificates {
 
-  
   private static final Set<String> KINDS = Set.of("CERTIFICATE", "X509 CERTIFICATE");
-private static final int LONGEST_NAME = 200;
+  private static final int LONGEST_NAME = 200;
   private static final Integer DNS_NAME = 2;
 
   private Certificates() {}

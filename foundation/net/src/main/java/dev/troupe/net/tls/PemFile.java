@@ -12,8 +12,8 @@ import org.apache.pekko.pki.pem.PEMDecoder.DERData;
 import org.apache.pekko.pki.pem.PEMLoadingException;
 
 /**
- * Hands a file's blocks to Pekko's PEM decoder, which takes one at a time. Bouncy Castle reads whole files, but
- * its signed jar would break the merged jars of applications.
+ * Hands a file's blocks to Pekko's PEM decoder, which takes one at a time. Bouncy Castle reads
+ * whole files, but its signed jar would break the merged jars of applications.
  */
 final class PemFile {
   /** Far more than any bundle of authorities has. */
@@ -39,7 +39,8 @@ final class PemFile {
     }
     if (blocks.isEmpty()) {
       throw new IOException(
-          "has no %s in PEM: is it another file, cut off, or binary (openssl converts DER and PKCS#12)?".formatted(label.toLowerCase(Locale.ROOT)));
+          "has no %s in PEM: is it another file, cut off, or binary (openssl converts DER and PKCS#12)?"
+              .formatted(label.toLowerCase(Locale.ROOT)));
     }
     return blocks;
   }

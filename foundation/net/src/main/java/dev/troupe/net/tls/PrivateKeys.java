@@ -23,15 +23,13 @@ final class PrivateKeys {
 
   private PrivateKeys() {}
 
-  
-
   /**
    * The key.
    *
    * @throws IOException if it is of no kind that is read; the message is the end of a sentence
    */
   static PrivateKey of(DERData block) throws IOException {
- return switch (block.label()) {
+    return switch (block.label()) {
       case "PRIVATE KEY" -> pkcs8(block.bytes());
       case "RSA PRIVATE KEY" -> pkcs1(block);
       default ->

@@ -1,0 +1,64 @@
+package dev.troupe.app.cli;
+
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.AdminTunnel;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.StatusClient;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Shows a cluster's page on this machine. */
+@Command(
+    name = "page",
+    description = {
+      "Prints the address of the cluster's page.",
+      "With an administrator's folder, the command forwards a port of this machine's loopback to a node, until Ctrl-C."
+    })
+final class PageCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private LocalOptions options;
+
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      description = "The port to forward (default: any that is free).")
+  private int port;
+
+  @Override
+  public Integer call() throws IOException {
+    if (port < 0 || port > 65_535) {
+      throw CommandFailure.usage("--port must be 1 to 65535, not " + port);
+    }
+    KnownCluster cluster = options.require();
+    if (cluster.remote().isEmpty()) {
+      say(
+          new StatusClient()
+              .ask(cluster.places()).stream()
+                  .filter(NodeView::reachable)
+                  .findFirst()
+                  .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, "no node answers"))
+                  .place()
+                  .page());
+      return ExitCode.OK;
+    }
+    try (AdminTunnel tunnel =
+        new AdminTunnel(cluster.places(), port, spec.commandLine().getErr()::println)) {
+      say("http://" + Place.LOOPBACK + ":" + tunnel.port() + "/");
+      tunnel.run();
+    }
+    return ExitCode.OK;
+  }
+
+  private void say(String address) {
+    spec.commandLine().getOut().println(address);
+    spec.commandLine().getOut().flush();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.troupe.app.ops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Opens a command's HTTP requests to a node: on loopback, or at its admin port. */
+@InternalApi
+public final class NodeRoutes {
+  private NodeRoutes() {}
+
+  /** The host and port that a command calls. */
+  public static String address(Place node) {
+    return node.remote()
+        .map(remote -> Ports.inAddress(node.host()) + ":" + remote.port())
+        .orElse(Ports.HTTP_HOST + ":" + node.http());
+  }
+
+  private static URI uri(Place node, String path) {
+    return URI.create((node.remote().isPresent() ? "https://" : "http://") + address(node) + path);
+  }
+
+  /** Not connected yet. The limit holds for connecting, and for each read. */
+  public static HttpURLConnection open(Place node, String path, Duration limit) throws IOException {
+    var http = (HttpURLConnection) uri(node, path).toURL().openConnection(Proxy.NO_PROXY);
+    node.remote()
+        .ifPresent(remote -> ((HttpsURLConnection) http).setSSLSocketFactory(remote.sockets()));
+    http.setInstanceFollowRedirects(false);
+    http.setConnectTimeout((int) limit.toMillis());
+    http.setReadTimeout((int) limit.toMillis());
+    return http;
+  }
+
+  /** A request for {@link #client}. */
+  public static HttpRequest.Builder request(Place node, String path) {
+    return HttpRequest.newBuilder(uri(node, path));
+  }
+
+  /** A client for this node and the others of its cluster. */
+  public static HttpClient client(Place node) {
+    HttpClient.Builder client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .connectTimeout(StatusClient.FIRST_LIMIT);
+    node.remote().ifPresent(remote -> client.sslContext(remote.tls()));
+    return client.build();
+  }
+
+  /** The node's JSON; nothing if it does not answer in time and well. */
+  static Optional<JsonNode> get(Place node, String path, Duration limit) {
+    try {
+      return Optional.of(read(node, path, limit));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The same, or the reason. */
+  static JsonNode read(Place node, String path, Duration limit) throws IOException {
+    HttpURLConnection http = open(node, path, limit);
+    try (InputStream body = http.getInputStream()) {
+      if (http.getResponseCode() != HttpURLConnection.HTTP_OK) {
+        throw new IOException("status " + http.getResponseCode());
+      }
+      return Json.MAPPER.readTree(body);
+    }
+  }
+}
