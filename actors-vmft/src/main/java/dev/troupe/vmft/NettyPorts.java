@@ -3,6 +3,7 @@ package dev.troupe.vmft;
 import dev.troupe.net.NioLoops;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.port.Loops;
+import dev.troupe.net.users.Users;
 import dev.troupe.vmft.GuestStatus.Endpoint;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -98,7 +99,8 @@ final class NettyPorts implements Ports, AutoCloseable {
 
     Listener(String guest, int port, Consumer<Gateway.Input> gateway) {
       this.guest = guest;
-      this.sockets = new ClientPort("guest " + guest, settings.access(), Loops.nio(loop, false));
+      this.sockets =
+          new ClientPort("guest " + guest, settings.access(), new Users(), Loops.nio(loop, false));
       this.port = port;
       this.gateway = gateway;
     }

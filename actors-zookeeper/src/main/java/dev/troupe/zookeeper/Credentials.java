@@ -1,5 +1,6 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.net.users.Login;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,6 +42,12 @@ record Credentials(List<Id> ids, boolean admitted) {
   Credentials plusSasl(String user, ZooKeeperSettings settings) throws Refusal {
     boolean superUser = settings.saslUsers().superUsers().contains(user);
     return plus(SaslIds.stored(new Id(Id.SASL, user)), true, superUser);
+  }
+
+  /** With a user of the cluster's list, whom ACLs name as one of SASL. */
+  Credentials plus(Login user) throws Refusal {
+    Credentials named = plus(SaslIds.stored(new Id(Id.SASL, user.name())), true, false);
+    return user.isAdmin() ? named.plus(Id.SUPER, true, false) : named;
   }
 
   private Credentials plus(Id proved, boolean known, boolean superUser) throws Refusal {

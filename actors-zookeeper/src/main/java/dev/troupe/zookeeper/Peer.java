@@ -1,6 +1,9 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.net.users.Login;
 import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The client's end of one connection: a socket, or a simulated one. It delivers in order, or
@@ -16,4 +19,10 @@ public interface Peer {
 
   /** Host and port, for operators. */
   String address();
+
+  /** The user of the cluster's list that the port has logged in. */
+  @InternalApi
+  default Optional<Login> user() {
+    return Optional.empty();
+  }
 }

@@ -1,10 +1,12 @@
 package dev.troupe.zookeeper;
 
+import dev.troupe.net.users.Login;
 import dev.troupe.zookeeper.Connection.Barrier;
 import dev.troupe.zookeeper.Connection.Pending;
 import dev.troupe.zookeeper.Connection.State;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -75,6 +77,10 @@ final class RequestOrder {
   /** The request, or the refusal that stands in its place. */
   private Request admit(Connection connection, Request request) {
     try {
+      Optional<Login> user = connection.peer.user();
+      if (user.isPresent()) {
+        connection.credentials = connection.credentials.plus(user.get());
+      }
       if (request instanceof Request.Auth auth) {
         connection.credentials = connection.credentials.plus(auth, settings);
         return request;

@@ -46,7 +46,7 @@ final class Warnings {
         hasUsers
             ? "its login by SASL has failed: it is no user of troupe.zookeeper.auth.sasl.jaas-file,"
                 + " has another password, or does not speak DIGEST-MD5"
-            : "it tries SASL, and troupe.zookeeper.auth.sasl.jaas-file is not set",
+            : "its login by SASL fits no user, and troupe.zookeeper.auth.sasl.jaas-file is not set",
         now);
   }
 

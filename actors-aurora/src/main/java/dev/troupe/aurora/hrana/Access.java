@@ -3,12 +3,11 @@ package dev.troupe.aurora.hrana;
 import static io.netty.handler.codec.http.HttpResponseStatus.FORBIDDEN;
 import static io.netty.handler.codec.http.HttpResponseStatus.UNAUTHORIZED;
 import static io.netty.handler.codec.http.HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.port.BrowserGuard;
+import dev.troupe.net.port.ClientLogin;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,13 +21,12 @@ final class Access {
 
   private Access() {}
 
-  static void check(HttpHeaders headers, Optional<String> token) {
-    if (token.isPresent()) {
+  static void check(HttpHeaders headers, ClientLogin login) {
+    if (login.isDemanded()) {
       String shown = headers.get(HttpHeaderNames.AUTHORIZATION, "");
       if (!shown.regionMatches(true, 0, BEARER, 0, BEARER.length())
-          || !MessageDigest.isEqual(
-              shown.substring(BEARER.length()).strip().getBytes(UTF_8),
-              token.get().getBytes(UTF_8))) {
+          || !login.byToken(shown.substring(BEARER.length()).strip())) {
+        login.failed("Hrana", "");
         throw new Refusal(UNAUTHORIZED, "UNAUTHORIZED", "the token is missing or wrong");
       }
       return;

@@ -10,10 +10,14 @@ import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.Streams.Stream;
 import dev.troupe.aurora.port.Budget;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.session.WriteGuard;
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.users.Users;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.ByteBufOutputStream;
@@ -56,6 +60,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private final Deque<HttpObject> unread = new ArrayDeque<>();
   private final Channel channel;
+  private final ClientLogin login;
   private final PortSettings settings;
   private final Streams streams;
   private final Budget.Share share;
@@ -74,11 +79,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private Stream stream;
 
   Connection(
-      Channel channel, PortSettings settings, Streams streams, Budget budget, boolean admitted) {
+      Channel channel,
+      Users users,
+      PortSettings settings,
+      Streams streams,
+      Budget budget,
+      boolean admitted) {
     this.channel = channel;
     this.settings = settings;
     this.streams = streams;
     this.admitted = admitted;
+    login = new ClientLogin(users, AuroraNode.ROLE, settings.password(), channel);
     share = budget.open(channel.remoteAddress(), this::abort);
     closeUnlessInTime();
   }
@@ -165,7 +176,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
           "TOO_MANY_CONNECTIONS",
           "too many clients already: see " + PortSettings.SECTION + ".max-connections");
     }
-    Access.check(request.headers(), settings.password());
+    Access.check(request.headers(), login);
     path = PATH.matcher(request.uri());
     if (!path.matches()) {
       throw new Refusal(
@@ -197,6 +208,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private void run(JsonNode request, long requestBytes) {
     String baton = request.hasNonNull("baton") ? Json.text(request, "baton") : null;
     stream = streams.take(baton, path.group(1) != null);
+    WriteGuard.restrict(stream.session, login::mayWrite); // a baton carries no rights
     share.hold(requestBytes);
     Pipeline pipeline =
         new Pipeline(

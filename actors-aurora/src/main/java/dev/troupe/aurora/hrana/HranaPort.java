@@ -6,6 +6,7 @@ import dev.troupe.aurora.port.Budget;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.users.Users;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import java.io.IOException;
@@ -29,12 +30,17 @@ public final class HranaPort implements AutoCloseable {
    */
   public static HranaPort bind(ClassicActorSystemProvider system, int port) throws IOException {
     PortSettings settings = PortSettings.of(system.classicSystem().settings().config());
-    HranaPort bound = new HranaPort(AuroraNode.get(system).client(), settings, port);
+    HranaPort bound =
+        new HranaPort(
+            AuroraNode.get(system).client(),
+            Users.get(ClusterNode.get(system).system()),
+            settings,
+            port);
     ClusterNode.get(system).atStop(bound);
     return bound;
   }
 
-  HranaPort(Aurora aurora, PortSettings settings, int port) throws IOException {
+  HranaPort(Aurora aurora, Users users, PortSettings settings, int port) throws IOException {
 
     budget = new Budget(settings.maxBufferBytes());
     streams = new Streams(aurora, settings, budget);
@@ -42,6 +48,7 @@ public final class HranaPort implements AutoCloseable {
         ClientPort.open(
             "hrana",
             settings.access(),
+            users,
             port,
             (channel, admitted) ->
                 channel
@@ -49,7 +56,7 @@ public final class HranaPort implements AutoCloseable {
                     .addLast(
                         new HttpRequestDecoder(),
                         new HttpResponseEncoder(),
-                        new Connection(channel, settings, streams, budget, admitted)));
+                        new Connection(channel, users, settings, streams, budget, admitted)));
   }
 
   /** The port that it listens at. */

@@ -1,10 +1,13 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.Aurora;
+import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.Budget;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.session.WriteGuard;
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.tls.ClientPortTls;
 import io.netty.buffer.ByteBuf;
@@ -34,6 +37,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private final Channel channel;
   private final Shared shared;
+  private final ClientLogin login;
   private final Replies replies;
   private final Steps steps;
   private final Startup startup;
@@ -55,7 +59,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     this.shared = shared;
     replies = new Replies(channel);
     steps = new Steps(channel.eventLoop(), this::advance);
-    startup = new Startup(this, shared, replies, admitted);
+    login = new ClientLogin(shared.users(), AuroraNode.ROLE, shared.settings().password(), channel);
+    startup = new Startup(this, shared, login, replies, admitted);
     share = shared.budget().open(channel.remoteAddress(), this::abort);
     closeUnlessInTime();
   }
@@ -216,7 +221,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     deadline.cancel(false);
     Aurora aurora = shared.aurora();
     session = REPLICA.equals(wanted.get("database")) ? aurora.replicaSession() : aurora.session();
-    key = shared.register(session);
+    key = shared.register(WriteGuard.restrict(session, login::mayWrite));
     queries = new Queries(session, steps, replies, variables, shared.settings().maxRequestBytes());
     replies.backendKey(key);
     replies.ready('I');

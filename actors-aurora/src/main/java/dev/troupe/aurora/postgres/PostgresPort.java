@@ -5,6 +5,7 @@ import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 
@@ -25,15 +26,20 @@ public final class PostgresPort implements AutoCloseable {
    */
   public static PostgresPort bind(ClassicActorSystemProvider system, int port) throws IOException {
     PortSettings settings = PortSettings.of(system.classicSystem().settings().config());
-    PostgresPort bound = new PostgresPort(AuroraNode.get(system).client(), settings, port);
+    PostgresPort bound =
+        new PostgresPort(
+            AuroraNode.get(system).client(),
+            Users.get(ClusterNode.get(system).system()),
+            settings,
+            port);
     ClusterNode.get(system).atStop(bound);
     return bound;
   }
 
-  PostgresPort(Aurora aurora, PortSettings settings, int port) throws IOException {
-    shared = Shared.of(aurora, settings);
+  PostgresPort(Aurora aurora, Users users, PortSettings settings, int port) throws IOException {
+    shared = Shared.of(aurora, users, settings);
     listener =
-        new ClientPort("sql", settings.access())
+        new ClientPort("sql", settings.access(), users)
             .bind(
                 port,
                 (channel, admitted) ->

@@ -5,67 +5,80 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.ongres.scram.common.ScramFunctions;
 import com.ongres.scram.common.ScramMechanism;
 import com.ongres.scram.common.StringPreparation;
+import dev.troupe.net.users.Verifier;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The server's side of SCRAM-SHA-256 (RFC 5802 and 7677), without channel binding. */
+/** The server's side of one login by SCRAM-SHA-256 (RFC 5802 and 7677), without channel binding. */
 final class Scram {
   static final String MECHANISM = "SCRAM-SHA-256";
 
   private static final ScramMechanism SHA = ScramMechanism.SCRAM_SHA_256;
-  private static final int ITERATIONS = 4096;
+  private static final int ITERATIONS = Verifier.SCRAM_ITERATIONS;
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final Pattern CLIENT_FIRST = Pattern.compile("([ny],,)(n=[^,]*,r=([^,]+).*)");
   private static final Pattern CLIENT_FINAL =
       Pattern.compile("(c=([^,]+),r=([^,]+)),p=([A-Za-z0-9+/]{43}=)");
 
-  private final byte[] salt;
-  private final byte[] storedKey;
-  private final byte[] serverKey;
+  /** What the server keeps of a password. */
+  record Keys(byte[] salt, byte[] stored, byte[] server) {
+    static Keys of(String password) {
+      return of(password, random(16));
+    }
 
-  Scram(String password) {
-    this(password, random(16));
+    static Keys of(String password, byte[] salt) {
+      byte[] salted =
+          ScramFunctions.saltedPassword(
+              SHA, StringPreparation.NO_PREPARATION, password.toCharArray(), salt, ITERATIONS);
+      return new Keys(
+          salt,
+          ScramFunctions.storedKey(SHA, ScramFunctions.clientKey(SHA, salted)),
+          ScramFunctions.serverKey(SHA, salted));
+    }
+
+    static Keys of(Verifier user, byte[] salt) {
+      HexFormat hex = HexFormat.of();
+      return new Keys(
+          salt, hex.parseHex(user.scramStoredKey()), hex.parseHex(user.scramServerKey()));
+    }
   }
 
-  Scram(String password, byte[] salt) {
+  final byte[] salt;
+  final String serverFirst;
+  private final Matcher first;
+  private final String nonce;
+  private String serverFinal;
+
+  Scram(String clientFirst, byte[] salt) {
+    this(clientFirst, salt, base64(random(18)));
+  }
+
+  Scram(String clientFirst, byte[] salt, String serverNonce) {
     this.salt = salt;
-    byte[] salted =
-        ScramFunctions.saltedPassword(
-            SHA, StringPreparation.NO_PREPARATION, password.toCharArray(), salt, ITERATIONS);
-    storedKey = ScramFunctions.storedKey(SHA, ScramFunctions.clientKey(SHA, salted));
-    serverKey = ScramFunctions.serverKey(SHA, salted);
+    first = match(CLIENT_FIRST, clientFirst);
+    nonce = first.group(3) + serverNonce;
+    serverFirst = "r=" + nonce + ",s=" + base64(salt) + ",i=" + ITERATIONS;
   }
 
-  Exchange begin(String clientFirst) {
-    return new Exchange(clientFirst, base64(random(18)));
+  boolean proves(String clientFinal, Keys keys) {
+    Matcher last = match(CLIENT_FINAL, clientFinal);
+    String signed = first.group(2) + "," + serverFirst + "," + last.group(1);
+    byte[] proof = Base64.getDecoder().decode(last.group(4));
+    if (!last.group(2).equals(base64(first.group(1).getBytes(UTF_8)))
+        || !last.group(3).equals(nonce)
+        || !ScramFunctions.verifyClientProof(SHA, proof, keys.stored(), signed)) {
+      return false;
+    }
+    serverFinal = "v=" + base64(ScramFunctions.serverSignature(SHA, keys.server(), signed));
+    return true;
   }
 
-  /** One client's attempt. */
-  final class Exchange {
-    final String serverFirst;
-    private final Matcher first;
-    private final String nonce;
-
-    Exchange(String clientFirst, String serverNonce) {
-      first = match(CLIENT_FIRST, clientFirst);
-      nonce = first.group(3) + serverNonce;
-      serverFirst = "r=" + nonce + ",s=" + base64(salt) + ",i=" + ITERATIONS;
-    }
-
-    /** The server's own proof, if the client's is right. */
-    String serverFinal(String clientFinal) {
-      Matcher last = match(CLIENT_FINAL, clientFinal);
-      String signed = first.group(2) + "," + serverFirst + "," + last.group(1);
-      byte[] proof = Base64.getDecoder().decode(last.group(4));
-      if (!last.group(2).equals(base64(first.group(1).getBytes(UTF_8)))
-          || !last.group(3).equals(nonce)
-          || !ScramFunctions.verifyClientProof(SHA, proof, storedKey, signed)) {
-        throw PgError.fatal("28P01", "password authentication failed");
-      }
-      return "v=" + base64(ScramFunctions.serverSignature(SHA, serverKey, signed));
-    }
+  /** The server's own proof, by the keys that the client has proved. */
+  String serverFinal() {
+    return serverFinal;
   }
 
   private static Matcher match(Pattern pattern, String message) {

@@ -5,6 +5,7 @@ import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.port.Budget;
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.net.tls.ClientPortTls;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -18,20 +19,22 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 record Shared(
     Aurora aurora,
+    Users users,
     PortSettings settings,
     Optional<ClientPortTls> tls,
-    Optional<Scram> scram,
+    Optional<Scram.Keys> keys,
     Budget budget,
     Map<Long, SqlSession> sessions) {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  static Shared of(Aurora aurora, PortSettings settings) throws IOException {
+  static Shared of(Aurora aurora, Users users, PortSettings settings) throws IOException {
     return new Shared(
         aurora,
+        users,
         settings,
         settings.access().openTls("sql"),
-        settings.password().map(Scram::new),
+        settings.password().map(Scram.Keys::of),
         new Budget(settings.maxBufferBytes()),
         new ConcurrentHashMap<>());
   }

@@ -3,10 +3,14 @@ package dev.troupe.aurora.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.net.port.ClientLogin;
+import dev.troupe.net.users.Verifier;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,6 +32,7 @@ final class Startup {
 
   private final Connection connection;
   private final Shared shared;
+  private final ClientLogin login;
   private final Replies replies;
   private final boolean admitted;
   private boolean encrypted;
@@ -35,11 +40,13 @@ final class Startup {
   /** Of the first message; null before it. */
   private Map<String, String> wanted;
 
-  private Scram.Exchange exchange;
+  private Scram exchange;
 
-  Startup(Connection connection, Shared shared, Replies replies, boolean admitted) {
+  Startup(
+      Connection connection, Shared shared, ClientLogin login, Replies replies, boolean admitted) {
     this.connection = connection;
     this.shared = shared;
+    this.login = login;
     this.replies = replies;
     this.admitted = admitted;
   }
@@ -93,7 +100,7 @@ final class Startup {
     if (version != VERSION_3 || !extensions.isEmpty()) {
       replies.negotiateVersion(extensions);
     }
-    if (shared.scram().isPresent()) {
+    if (login.isDemanded()) {
       replies.authentication(SASL, Scram.MECHANISM + "\0\0");
     } else {
       logIn();
@@ -104,15 +111,36 @@ final class Startup {
     if (message.type != 'p' || (exchange == null && !message.string().equals(Scram.MECHANISM))) {
       throw PgError.violation("expected a message of " + Scram.MECHANISM);
     }
+    String user = wanted.getOrDefault("user", "");
     if (exchange == null) {
       String first = new String(message.bytes(message.int32()), UTF_8);
-      exchange = shared.scram().orElseThrow().begin(first);
+      Optional<Scram.Keys> own = shared.keys().filter(keys -> !shared.users().areRequired());
+      exchange = new Scram(first, own.map(Scram.Keys::salt).orElse(Verifier.scramSalt(user)));
       replies.authentication(SASL_CONTINUE, exchange.serverFirst);
     } else {
-      String last = new String(message.rest(), UTF_8);
-      replies.authentication(SASL_FINAL, exchange.serverFinal(last));
+      check(user, new String(message.rest(), UTF_8));
+      replies.authentication(SASL_FINAL, exchange.serverFinal());
       logIn();
     }
+  }
+
+  private void check(String user, String proof) {
+    if (login.byProof(
+        user, secret -> exchange.proves(proof, Scram.Keys.of(secret, exchange.salt)))) {
+      return;
+    } else if (ownKeys().filter(keys -> exchange.proves(proof, keys)).isEmpty()) {
+      login.failed("sql", user);
+      throw PgError.fatal("28P01", "password authentication failed");
+    }
+    login.byOwnSecret();
+  }
+
+  /** The port's own password holds under any name, so beside users it takes that name's salt. */
+  private Optional<Scram.Keys> ownKeys() {
+    return shared
+        .keys()
+        .filter(keys -> Arrays.equals(keys.salt(), exchange.salt))
+        .or(() -> shared.settings().password().map(it -> Scram.Keys.of(it, exchange.salt)));
   }
 
   private void logIn() {

@@ -26,13 +26,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * A session on its caller's node. It puts calls in order, answers those that need no engine, such
  * as a deferred BEGIN, and hands the rest to its {@link Forwarder}.
  */
-final class ClientSession implements SqlSession, Signature.Source {
+final class ClientSession implements SqlSession, Signature.Source, WriteGuard {
   private static final int MOST_QUEUED = 128;
   private static final int SQLITE_READONLY = 8;
   private static final SqlDescription NO_COLUMNS =
@@ -45,6 +46,7 @@ final class ClientSession implements SqlSession, Signature.Source {
       new AtomicReference<>(completedFuture(null));
   private volatile boolean closed;
   private volatile boolean readOnly;
+  private volatile BooleanSupplier mayWrite = () -> true;
 
   ClientSession(Router router, boolean readsAtReplica) {
     forwarder = new Forwarder(router, readsAtReplica);
@@ -202,6 +204,9 @@ final class ClientSession implements SqlSession, Signature.Source {
     Query query = checked(new Query(sql, names, arguments, kind == Kind.CHANGE_ROWS));
     Phase phase = forwarder.context().phase();
     boolean alone = phase == Phase.NONE;
+    if (writes(kind, phase) && !mayWrite.getAsBoolean()) {
+      throw new SqlException(Reason.SQL, SQLITE_READONLY, "this user may only read");
+    }
     if (arguments.size() > 1 && kind != Kind.READ && kind != Kind.CHANGE_ROWS) {
       throw new SqlException(Reason.SQL, "only queries and changes of rows can run many times");
     } else if (kind == Kind.COMMIT || kind == Kind.ROLLBACK) {
@@ -225,6 +230,20 @@ final class ClientSession implements SqlSession, Signature.Source {
       case SET -> set(statement.flag(), statement.on());
       default -> local(forwarder.context());
     };
+  }
+
+  /** Only a session that has the turn to write runs on an engine that can. */
+  private static boolean writes(Kind kind, Phase phase) {
+    return switch (kind) {
+      case NOTHING, ROLLBACK -> false;
+      case READ, BEGIN, BEGIN_READ, COMMIT, SET -> phase == Phase.WRITING;
+      default -> true;
+    };
+  }
+
+  @Override
+  public void writeOnlyIf(BooleanSupplier allowed) {
+    mayWrite = allowed;
   }
 
   private CompletionStage<List<SqlResult>> set(Flag flag, boolean on) {

@@ -9,6 +9,7 @@ import dev.troupe.aurora.port.Budget;
 import dev.troupe.aurora.port.EchoAurora;
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
+import dev.troupe.net.users.Users;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -64,7 +65,7 @@ class HranaPortTest {
   }
 
   private HranaPort open(String settings) throws IOException {
-    return new HranaPort(aurora, Ports.settings(settings), 0);
+    return new HranaPort(aurora, new Users(), Ports.settings(settings), 0);
   }
 
   private static byte[] bytes(String json) {
@@ -265,7 +266,7 @@ class HranaPortTest {
     String sequence =
         "{'type':'sequence','sql':'" + tables + orphan + "BEGIN IMMEDIATE;" + orphan + "'}";
     try (MemoryAurora real = MemoryAurora.start("");
-        HranaPort port = new HranaPort(real.client(), Ports.settings(""), 0)) {
+        HranaPort port = new HranaPort(real.client(), new Users(), Ports.settings(""), 0)) {
       Answer answer = pipeline(port, null, sequence, execute("SELECT i FROM c"), CLOSE);
 
       assertThat(answer.at("/results/0/error/message")).contains("send it before BEGIN");

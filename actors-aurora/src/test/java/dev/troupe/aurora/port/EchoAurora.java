@@ -9,6 +9,7 @@ import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
+import dev.troupe.aurora.session.WriteGuard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * A database that answers at once and notes its calls. A SELECT gives a row for each argument, or a
@@ -49,7 +51,7 @@ public final class EchoAurora implements Aurora {
     throw new AssertionError("no port moves files");
   }
 
-  private final class Session implements SqlSession {
+  private final class Session implements SqlSession, WriteGuard {
     private final String prefix;
     private volatile Transaction transaction = Transaction.NONE;
     private volatile CompletableFuture<SqlResult> waiting = new CompletableFuture<>();
@@ -110,6 +112,9 @@ public final class EchoAurora implements Aurora {
     public Transaction transaction() {
       return transaction;
     }
+
+    @Override
+    public void writeOnlyIf(BooleanSupplier mayWrite) {}
 
     @Override
     public void cancel() {

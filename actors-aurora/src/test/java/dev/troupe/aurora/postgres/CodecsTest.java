@@ -2,7 +2,6 @@ package dev.troupe.aurora.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.types.Signature;
 import java.math.BigDecimal;
@@ -122,16 +121,18 @@ class CodecsTest {
 
   @Test
   void scramGivesTheExampleOfRfc7677() {
-    Scram scram = new Scram("pencil", Base64.getDecoder().decode("W22ZaJ0SNY7soEsUEjb6gQ=="));
+    Scram.Keys keys =
+        Scram.Keys.of("pencil", Base64.getDecoder().decode("W22ZaJ0SNY7soEsUEjb6gQ=="));
     String ours = "%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0";
     String first = "n,,n=user,r=rOprNGfwEbeRWgbNEkqO";
     String last =
         "c=biws,r=rOprNGfwEbeRWgbNEkqO" + ours + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=";
 
-    assertThat(scram.new Exchange(first, ours).serverFinal(last))
-        .isEqualTo("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=");
-    assertThatThrownBy(() -> scram.begin(first).serverFinal(last))
+    Scram scram = new Scram(first, keys.salt(), ours);
+    assertThat(scram.proves(last, keys)).isTrue();
+    assertThat(scram.serverFinal()).isEqualTo("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=");
+    assertThat(new Scram(first, keys.salt()).proves(last, keys))
         .as("the same proof a second time")
-        .hasMessage("password authentication failed");
+        .isFalse();
   }
 }

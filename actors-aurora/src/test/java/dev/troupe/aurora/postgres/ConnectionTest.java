@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.port.EchoAurora;
 import dev.troupe.aurora.port.Ports;
+import dev.troupe.net.users.Users;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -24,7 +25,7 @@ class ConnectionTest {
 
   @BeforeEach
   void open() throws IOException {
-    shared = Shared.of(aurora, Ports.settings(""));
+    shared = Shared.of(aurora, new Users(), Ports.settings(""));
   }
 
   private byte[] talk(byte[] sent, Random cuts) {

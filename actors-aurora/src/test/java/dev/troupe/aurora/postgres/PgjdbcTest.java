@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
+import dev.troupe.net.users.Users;
 import java.io.OutputStream;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -45,7 +46,7 @@ class PgjdbcTest {
   @BeforeAll
   static void start() throws Exception {
     aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), Ports.settings(""), 0);
+    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
   }
 
   @AfterAll

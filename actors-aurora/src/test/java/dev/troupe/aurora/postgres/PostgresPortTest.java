@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.troupe.aurora.port.EchoAurora;
 import dev.troupe.aurora.port.Ports;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -32,7 +33,7 @@ class PostgresPortTest {
   private final EchoAurora aurora = new EchoAurora();
 
   private PostgresPort open(String settings) throws IOException {
-    return new PostgresPort(aurora, Ports.settings(settings), 0);
+    return new PostgresPort(aurora, new Users(), Ports.settings(settings), 0);
   }
 
   static Connection connect(PostgresPort port, String rest) throws SQLException {
@@ -107,7 +108,8 @@ class PostgresPortTest {
     try (PostgresPort port = open("max-connections = 1");
         Connection client = connect(port, "db")) {
       assertState("53300", () -> connect(port, "db").close());
-      assertThatThrownBy(() -> new PostgresPort(aurora, Ports.settings(""), port.port()).close())
+      assertThatThrownBy(
+              () -> new PostgresPort(aurora, new Users(), Ports.settings(""), port.port()).close())
           .isInstanceOf(BindException.class);
 
       Statement statement = client.createStatement();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
+import dev.troupe.net.users.Users;
 import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -36,7 +37,7 @@ class SettingsTest {
   @BeforeAll
   static void start() throws Exception {
     aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), Ports.settings(""), 0);
+    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
     try (Connection db = connect(port, "db")) {
       db.createStatement()
           .execute(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
 import dev.troupe.aurora.types.SqlType;
+import dev.troupe.net.users.Users;
 import java.sql.Connection;
 import java.sql.Date;
 import java.sql.PreparedStatement;
@@ -41,7 +42,7 @@ class ValuesTest {
   @BeforeAll
   static void start() throws Exception {
     aurora = MemoryAurora.start("");
-    port = new PostgresPort(aurora.client(), Ports.settings(""), 0);
+    port = new PostgresPort(aurora.client(), new Users(), Ports.settings(""), 0);
     db = PostgresPortTest.connect(port, "db");
   }
 

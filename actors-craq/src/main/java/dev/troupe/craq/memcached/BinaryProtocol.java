@@ -26,13 +26,13 @@ final class BinaryProtocol implements Protocol {
   /** The first byte of each request. */
   static final byte MAGIC = (byte) 0x80;
 
-  private static final int HEADER = 24;
+  static final int HEADER = 24;
   private static final byte[] NONE = {};
 
   /** As the expiry of a counter: do not create it. */
   private static final int NO_INITIAL = -1;
 
-  private enum Status {
+  enum Status {
     OK(0, ""),
     NOT_FOUND(1, "Not found"),
     EXISTS(2, "Data exists for key."),
@@ -40,6 +40,7 @@ final class BinaryProtocol implements Protocol {
     INVALID(4, "Invalid arguments"),
     NOT_STORED(5, "Not stored."),
     NOT_A_NUMBER(6, "Non-numeric server-side value for incr or decr"),
+    AUTH_ERROR(0x20, "Auth failure."),
     UNKNOWN_COMMAND(0x81, "Unknown command"),
     NO_ROOM(0x82, "Out of memory"),
     INTERNAL_ERROR(0x84, "Internal error");
@@ -106,7 +107,7 @@ final class BinaryProtocol implements Protocol {
   }
 
   /** What the answer needs of a request's header. */
-  private record Header(int opcode, int opaque, long token, boolean quiet) {
+  record Header(int opcode, int opaque, long token, boolean quiet) {
     void answer(ByteBuf out, Status status, long cas, byte[] extras, byte[] key, byte[] value) {
       int body = extras.length + key.length + value.length;
       out.ensureWritable(HEADER + body);

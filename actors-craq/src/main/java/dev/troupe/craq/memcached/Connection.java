@@ -2,9 +2,12 @@ package dev.troupe.craq.memcached;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.MetaCraq;
 import dev.troupe.craq.memcached.Request.Access;
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.users.Users;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -14,6 +17,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,12 +36,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private static final int WRITE_BYTES = 32 << 10;
 
   private final MetaCraq craq;
+  private final Users users;
   private final MemcachedSettings settings;
   private final Stats stats;
   private final Buffers buffers;
   private final Deque<Running<?>> running = new ArrayDeque<>();
   private Channel channel;
   private Admission admission;
+  private ClientLogin login;
   private Protocol protocol;
   private ByteBuf in = Unpooled.EMPTY_BUFFER;
   private ByteBuf out;
@@ -56,9 +62,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private boolean advanceAgain;
   private volatile long heldBytes;
 
-  Connection(MetaCraq craq, MemcachedSettings settings, Stats stats, Buffers buffers) {
+  Connection(MetaCraq craq, Users users, MemcachedSettings settings, Stats stats, Buffers buffers) {
     this.settings = settings;
     this.craq = craq;
+    this.users = users;
     this.stats = stats;
     this.buffers = buffers;
   }
@@ -86,6 +93,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     channel = context.channel();
+    login = new ClientLogin(users, CraqNode.ROLE, Optional.empty(), channel);
+    if (settings.demandsCertificates()) { // no byte arrives without one
+      login.byOwnSecret();
+    }
     admission =
         new Admission(
             buffers.values,
@@ -224,9 +235,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private Request<?> parse() {
-    if (protocol == null && in.isReadable()) {
+    if (!login.mayRead() && protocol != null) {
+      return Request.close(nothing -> {});
+    } else if (protocol == null && in.isReadable()) {
       byte first = in.getByte(in.readerIndex());
-      if (first == BinaryProtocol.MAGIC) {
+      if (!login.mayRead()) {
+        return new LoginProtocol(login).read(in);
+      } else if (first == BinaryProtocol.MAGIC) {
         protocol = new BinaryProtocol(stats, admission::admits);
       } else if (first >= ' ' || first == '\r' || first == '\n') {
         protocol = new TextProtocol(stats, admission::admits);
@@ -240,7 +255,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void begin(Request<?> request) {
     ending = request.access() == Access.CLOSE;
-    Running<?> call = new Running<>(request, craq);
+    Running<?> call = new Running<>(request, login.mayWrite() ? craq : ReadOnlyCraq.of(craq));
     running.add(call);
     admission.releaseAfter(call.answer);
     boolean done = call.answer.isDone();

@@ -5,6 +5,7 @@ import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.MetaCraq;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.users.Users;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -26,13 +27,23 @@ public final class MemcachedPort implements AutoCloseable {
   public static MemcachedPort bind(ClassicActorSystemProvider system, int port) throws IOException {
     MemcachedSettings settings = MemcachedSettings.of(system.classicSystem().settings().config());
     CraqNode node = CraqNode.get(system);
-    MemcachedPort bound = new MemcachedPort(node.metaClient(), node::counters, settings, port);
+    MemcachedPort bound =
+        new MemcachedPort(
+            node.metaClient(),
+            Users.get(ClusterNode.get(system).system()),
+            node::counters,
+            settings,
+            port);
     ClusterNode.get(system).atStop(bound);
     return bound;
   }
 
   MemcachedPort(
-      MetaCraq craq, Supplier<CraqCounters> counters, MemcachedSettings settings, int port)
+      MetaCraq craq,
+      Users users,
+      Supplier<CraqCounters> counters,
+      MemcachedSettings settings,
+      int port)
       throws IOException {
 
     stats = new Stats(settings, ClientPort.THREADS, counters);
@@ -42,11 +53,12 @@ public final class MemcachedPort implements AutoCloseable {
         ClientPort.open(
             "memcached",
             settings.access(),
+            users,
             port,
             (channel, admitted) -> {
               if (admitted) {
                 channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-                channel.pipeline().addLast(new Connection(craq, settings, stats, buffers));
+                channel.pipeline().addLast(new Connection(craq, users, settings, stats, buffers));
               } else {
                 stats.add(Stats.Count.REJECTED_CONNECTIONS, 1);
                 ClientPort.refuse(channel, "ERROR Too many open connections\r\n");

@@ -75,7 +75,9 @@ final class MetaGet {
   private CompletionStage<Found> claimIfDue(MetaCraq craq, Item item, Item former) {
     long end = recache == null ? 0 : line.expirySeenBy('R', former);
     boolean endsSoon = end != 0 && end < MetaLine.atMillis(recache);
-    if (Marks.isClaimed(item) || !(endsSoon || Marks.isStale(item))) {
+    if (craq instanceof ReadOnlyCraq
+        || Marks.isClaimed(item)
+        || !(endsSoon || Marks.isStale(item))) {
       return completedFuture(new Found(item, former, false));
     }
     return craq.ifToken(item.token())

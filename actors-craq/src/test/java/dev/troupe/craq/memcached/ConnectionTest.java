@@ -7,6 +7,9 @@ import dev.troupe.craq.CraqException;
 import dev.troupe.craq.Expiry;
 import dev.troupe.craq.Item;
 import dev.troupe.craq.Result;
+import dev.troupe.net.users.Right;
+import dev.troupe.net.users.User;
+import dev.troupe.net.users.Users;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -25,9 +28,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConnectionTest {
   private static final MemcachedSettings SETTINGS = Calls.settings("");
   private static final int SEEDS = 300;
+  private static final User READER = User.of("bob", "secret", Right.parse("craq", false));
 
   private static final class Client {
     final Calls calls = new Calls();
+    final Users users = new Users();
     final Stats stats = new Stats(SETTINGS, 1, () -> Calls.COUNTERS);
     final Buffers buffers;
     final EmbeddedChannel channel;
@@ -37,9 +42,10 @@ class ConnectionTest {
     }
 
     /** The neighbour, if any, is a client of the same port. */
-    Client(MemcachedSettings settings, Client neighbour) {
+    Client(MemcachedSettings settings, Client neighbour, User... listed) {
+      users.update(List.of(listed));
       buffers = neighbour == null ? new Buffers(settings, stats) : neighbour.buffers;
-      channel = new EmbeddedChannel(new Connection(calls.craq(), settings, stats, buffers));
+      channel = new EmbeddedChannel(new Connection(calls.craq(), users, settings, stats, buffers));
     }
 
     String send(String bytes) {
@@ -150,6 +156,48 @@ class ConnectionTest {
       byte[] bytes = new byte[length];
       random.nextBytes(bytes);
       return new String(bytes, ISO_8859_1);
+    }
+  }
+
+  @Test
+  void aReaderReachesOnlyGet() {
+    Client client = new Client(SETTINGS, null, READER);
+    assertThat(client.send("set x 0 0 10\r\nbob secret\r\n", () -> 1)).isEqualTo("STORED\r\n");
+    for (String write :
+        List.of(
+            "set k 0 0 1\r\nv",
+            "cas k 0 0 1 7\r\nv",
+            "delete k",
+            "incr k 1",
+            "touch k 1",
+            "gat 1 k",
+            "flush_all",
+            "ms k 1\r\nv",
+            "md k I",
+            "ma k",
+            "mg k T1")) {
+      assertThat(client.send(write + "\r\n"))
+          .as(write)
+          .isEqualTo("SERVER_ERROR this user may only read\r\n");
+    }
+    assertThat(client.send("mg k v\r\n")).isEqualTo("VA 1\r\nv\r\n");
+    assertThat(client.calls.made).containsOnly("get k");
+  }
+
+  @Test
+  void noDamagedLoginWithAWrongSecretReachesTheItems() {
+    String sasl = "\u0080!\0\5\0\0\0\0\0\0\0\17" + "\0".repeat(12) + "PLAIN\0bob\0wrong";
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Random random = new Random(seed);
+      char[] login = (random.nextBoolean() ? sasl : "set x 0 0 9\r\nbob wrong\r\n").toCharArray();
+      login[random.nextInt(login.length)] = (char) random.nextInt(256);
+      Client client = new Client(SETTINGS, null, READER);
+      client.send(new String(login) + "get k\r\n".repeat(400), () -> 1 + random.nextInt(200));
+      client.channel.advanceTimeBy(1, TimeUnit.MINUTES);
+
+      assertThat(client.received()).as("seed %s", seed).doesNotContain("VALUE");
+      assertThat(client.calls.made).as("seed %s", seed).isEmpty();
+      assertThat(client.channel.isOpen()).as("seed %s", seed).isFalse();
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.craq.Item;
+import dev.troupe.net.users.Users;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -31,7 +32,8 @@ class MemcachedPortTest {
   private final Calls calls = new Calls();
 
   private MemcachedPort open(String settings, int port) throws IOException {
-    return new MemcachedPort(calls.craq(), () -> Calls.COUNTERS, Calls.settings(settings), port);
+    return new MemcachedPort(
+        calls.craq(), new Users(), () -> Calls.COUNTERS, Calls.settings(settings), port);
   }
 
   private static Socket send(SocketFactory sockets, MemcachedPort port, String text)

@@ -1,6 +1,7 @@
 package dev.troupe.raft.kv;
 
 import java.util.stream.IntStream;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * The binary form of a command, as it stands in the log:
@@ -37,7 +38,7 @@ public final class KvCommand {
   static final int BY_DIGEST = 1;
 
   /** EVAL: the script must not write. */
-  static final int READ_ONLY = 1 << 1;
+  @InternalApi public static final int READ_ONLY = 1 << 1;
 
   /** EVAL: the proposing node found the store full. */
   public static final int STORE_FULL = 1 << 2;

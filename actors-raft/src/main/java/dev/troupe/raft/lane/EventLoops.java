@@ -25,8 +25,10 @@ public final class EventLoops {
   @SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 selects, has only these groups.
   public static EventLoopGroup create(String name, int threads, boolean epoll) {
     ThreadFactory factory = new DefaultThreadFactory(name, true);
-    return epoll
-        ? new EpollEventLoopGroup(threads, factory)
-        : new NioEventLoopGroup(threads, factory);
+    // With ?: javac would name their common superclass, which Netty 4.1 lacks.
+    if (epoll) {
+      return new EpollEventLoopGroup(threads, factory);
+    }
+    return new NioEventLoopGroup(threads, factory);
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.users.Login;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import java.util.HashSet;
@@ -118,7 +119,9 @@ final class ClientCommands {
         + (" qbuf=" + client.inputBytes + " qbuf-free=0 argv-mem=0 multi-mem=0 rbs=0 rbp=0")
         + (" obl=0 oll=" + client.outstanding + " omem=" + client.outputBytes)
         + (" tot-mem=" + (client.inputBytes + client.outputBytes))
-        + (" events=r cmd=" + client.lastCommand + " user=default redir=-1 resp=" + client.protocol)
+        + (" events=r cmd=" + client.lastCommand + " user=")
+        + client.login.user().map(Login::name).orElse("default")
+        + (" redir=-1 resp=" + client.protocol)
         + (" lib-name=" + client.libraryName + " lib-ver=" + client.libraryVersion + "\n");
   }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.port.ClientLogin;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -16,9 +17,10 @@ final class ClientState {
   final String localAddress;
   final Set<String> channels = new LinkedHashSet<>(0);
   final long openedNanos;
+  final ClientLogin login;
   boolean atSlotsPort;
   int protocol = RESP2;
-  boolean authenticated;
+
   boolean askedForMap;
   boolean askedForNodes; // by the command that is being executed
   boolean behindNodes; // the command before it was CLUSTER NODES
@@ -36,20 +38,19 @@ final class ClientState {
   int outstanding;
   long outputBytes;
 
-  ClientState(
-      long id, String address, String localAddress, long openedNanos, boolean authenticated) {
+  ClientState(long id, String address, String localAddress, long openedNanos, ClientLogin login) {
     this.id = id;
     this.address = address;
     this.localAddress = localAddress;
     this.activeNanos = openedNanos;
     this.openedNanos = openedNanos;
-    this.authenticated = authenticated;
+    this.login = login;
   }
 
   /** As if it had just connected. */
-  void reset(boolean isAuthenticated) {
+  void reset() {
     protocol = RESP2;
-    authenticated = isAuthenticated;
+    login.logOut();
     name = "";
     channels.clear();
     askedForMap = false;

@@ -157,7 +157,7 @@ final class CommandTable {
       throw new CommandException(command.refusal());
     }
     CommandSpec spec = known(command);
-    if (!connection.client().authenticated && !spec.hasFlag("no_auth")) {
+    if (!connection.client().login.mayRead() && !spec.hasFlag("no_auth")) {
       throw new CommandException("NOAUTH Authentication required.");
     }
     Subscriptions.admit(connection.client(), spec);
@@ -204,6 +204,11 @@ final class CommandTable {
     byte[] payload = body.encode(command, front.limits);
     KvOp op = KvCommand.op(payload);
     front.requireRevision(op, spec.name());
+    if (op == KvOp.EVAL && !connection.client().login.mayWrite()) {
+      KvCommand.addFlag(payload, KvCommand.READ_ONLY);
+    } else if (!op.isQuery() && op != KvOp.SCRIPT_LOAD) { // EVAL_RO fills that cache too
+      connection.requireWriter(spec.name());
+    }
     if (op == KvOp.EVAL && front.revision() >= SAME_SLOT_REVISION) {
       KvCommand.addFlag(payload, KvCommand.SAME_SLOT);
     }

@@ -1,5 +1,6 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Limits;
 import dev.troupe.raft.kv.Resp;
@@ -35,7 +36,7 @@ final class ConnectionCommands {
 
   static void reset(RedisConnection connection, RespCommand c) {
     connection.transaction().clear();
-    connection.client().reset(!connection.front().needsPassword());
+    connection.client().reset();
     connection.reply(Resp.simple("RESET"));
   }
 
@@ -44,7 +45,7 @@ final class ConnectionCommands {
       throw CommandException.syntax();
     }
     String user = c.count() == 3 ? c.text(1) : "default";
-    if (c.count() == 2 && !connection.front().needsPassword()) {
+    if (c.count() == 2 && !connection.client().login.isDemanded()) {
       throw new CommandException(
           "ERR AUTH <password> called without any password configured (troupe.redis.password)");
     }
@@ -54,11 +55,15 @@ final class ConnectionCommands {
 
   private static void authenticate(RedisConnection connection, String user, String password)
       throws CommandException {
-    boolean right = !connection.front().needsPassword() || connection.front().isPassword(password);
-    if (!right || !user.equals("default")) {
+    ClientLogin login = connection.client().login;
+    boolean right =
+        user.equals("default")
+            ? !login.isDemanded() || login.byToken(password)
+            : login.byPassword(user, password);
+    if (!right) {
+      login.failed("Redis", user, connection::wake);
       throw new CommandException("WRONGPASS invalid username-password pair or user is disabled.");
     }
-    connection.client().authenticated = true;
   }
 
   static void hello(RedisConnection connection, RespCommand c) throws CommandException {
@@ -75,7 +80,7 @@ final class ConnectionCommands {
         throw new CommandException("ERR Syntax error in HELLO option '" + c.excerpt(i) + "'");
       }
     }
-    if (!client.authenticated) {
+    if (!client.login.mayRead()) {
       throw new CommandException(
           "NOAUTH HELLO must be called with the client already authenticated, or with"
               + " AUTH <user> <password>");

@@ -1,6 +1,8 @@
 package dev.troupe.raft.redis;
 
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.CommandException;
@@ -8,10 +10,8 @@ import dev.troupe.raft.kv.KvCommand;
 import dev.troupe.raft.kv.KvOp;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
+import io.netty.channel.Channel;
 import io.netty.util.concurrent.EventExecutor;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +36,7 @@ final class Front {
   final Map<Long, ClientState> connected = new ConcurrentSkipListMap<>();
   final String runId = newRunId();
   final long startedNanos = System.nanoTime();
+  volatile Users users;
   volatile ClientPort sockets;
   volatile int port;
   volatile int slotsPort;
@@ -49,7 +50,6 @@ final class Front {
   private final Supplier<Optional<RaftStatus>> status;
   private final BooleanSupplier removed;
   private final IntSupplier revision;
-  private final byte[] passwordDigest;
 
   Front(
       GroupClient group,
@@ -77,7 +77,6 @@ final class Front {
     this.status = status;
     this.removed = removed;
     this.budget = Budget.withinHeap(settings.maxBytesInFlight());
-    this.passwordDigest = digest(settings.password());
   }
 
   /** The way into the group for the connections of an event loop. */
@@ -147,13 +146,9 @@ final class Front {
     return slotMap().isPresent() ? "cluster" : "standalone";
   }
 
-  boolean needsPassword() {
-    return !settings.password().isEmpty();
-  }
-
-  /** Takes the same time wherever the two differ, and whatever their lengths are. */
-  boolean isPassword(String said) {
-    return MessageDigest.isEqual(passwordDigest, digest(said));
+  ClientLogin login(Channel client) {
+    return new ClientLogin(
+        users, "store", Optional.of(settings.password()).filter(it -> !it.isEmpty()), client);
   }
 
   Optional<RaftStatus> status() {
@@ -164,13 +159,5 @@ final class Front {
     byte[] id = new byte[20];
     ThreadLocalRandom.current().nextBytes(id);
     return HexFormat.of().formatHex(id);
-  }
-
-  private static byte[] digest(String password) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(password.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

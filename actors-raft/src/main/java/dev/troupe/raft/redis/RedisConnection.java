@@ -1,6 +1,7 @@
 package dev.troupe.raft.redis;
 
 import dev.troupe.raft.GroupClient;
+import dev.troupe.raft.kv.CommandException;
 import dev.troupe.raft.kv.Resp;
 import dev.troupe.raft.kv.Resp2;
 import io.netty.buffer.ByteBuf;
@@ -57,7 +58,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
             Addresses.text(ctx.channel().remoteAddress()),
             Addresses.text(ctx.channel().localAddress()),
             System.nanoTime(),
-            !front.needsPassword());
+            front.login(ctx.channel()));
     client.atSlotsPort = atSlotsPort;
     front.connected.put(client.id, client);
     transaction = new Transaction(front);
@@ -106,6 +107,13 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     executing.calls.increment();
   }
 
+  void requireWriter(String command) throws CommandException {
+    if (!client.login.mayWrite()) {
+      throw CommandException.refusal(
+          "NOPERM this user may only read, and not run '" + command + "'");
+    }
+  }
+
   /** Takes no further command, and closes when all replies have left. */
   void end() {
     ending = true;
@@ -151,7 +159,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     }
   }
 
-  private void wake() {
+  void wake() {
     note();
     waker.run();
   }
@@ -218,7 +226,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
       waiting = true;
       context.executor().schedule(this::waited, WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
-    boolean read = pipeline.hasRoom() && context.channel().isWritable() && !ending && !inputClosed;
+    boolean read = takesCommands() && !inputClosed;
     if (context.channel().config().isAutoRead() != read) {
       context.channel().config().setAutoRead(read);
     }
@@ -227,6 +235,13 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     client.inputBytes = accountedInput;
     client.outstanding = pipeline.outstanding();
     client.outputBytes = watch.unsent();
+  }
+
+  private boolean takesCommands() {
+    return !ending
+        && pipeline.hasRoom()
+        && context.channel().isWritable()
+        && !client.login.isPaused();
   }
 
   private void waited() {
@@ -251,8 +266,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Runn
     boolean any = false;
     boolean inputEnds = false;
     try {
-      while (!ending && pipeline.hasRoom() && context.channel().isWritable()) {
-        RespCommand command = decoder.next(client.authenticated);
+      while (takesCommands()) {
+        RespCommand command = decoder.next(client.login.mayRead());
         if (command == null) {
           inputEnds = !any;
           ending = inputClosed;

@@ -6,6 +6,7 @@ import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.port.Loops;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvSettings;
@@ -128,7 +129,7 @@ public final class RedisServer {
     Front front = new Front(group, settings, limits, usage, status, removed, revision);
     Supplier<Loops> loops =
         () -> settings.onMembersThread() ? NodeLoop.of(system).loops() : ownLoops(settings);
-    return bind(front, system.settings().config(), loops, between);
+    return bind(front, system.settings().config(), Users.get(system), loops, between);
   }
 
   static Loops ownLoops(RedisSettings settings) {
@@ -138,7 +139,11 @@ public final class RedisServer {
 
   /** The same on any loops. */
   static CompletionStage<Bound> bind(
-      Front front, Config config, Supplier<Loops> threads, Consumer<ChannelPipeline> between) {
+      Front front,
+      Config config,
+      Users users,
+      Supplier<Loops> threads,
+      Consumer<ChannelPipeline> between) {
     try {
       RedisSettings settings = front.settings.protectedBy(config);
       if (settings.maxOutputBytes() < front.limits.maxReplyBytes()) {
@@ -151,7 +156,8 @@ public final class RedisServer {
               .with(settings.host(), IpNetworks.NONE, settings.maxConnections());
       var secured = access.openTls("Redis").map(between::andThen).orElse(between);
       Loops loops = threads.get();
-      front.sockets = new ClientPort("Redis", access, loops);
+      front.users = users;
+      front.sockets = new ClientPort("Redis", access, users, loops);
       return new Listening(front, loops, secured).open();
     } catch (RedisSettings.InvalidSetting | BadTlsFile e) {
       return CompletableFuture.failedFuture(e);

@@ -104,6 +104,7 @@ final class ServerCommands {
   static void config(RedisConnection connection, RespCommand c) throws CommandException {
     Front front = connection.front();
     if (c.is(1, "resetstat") && c.count() == 2) {
+      connection.requireWriter("config|resetstat");
       front.stats = new Stats(front.usage);
       connection.reply(Resp.OK);
       return;

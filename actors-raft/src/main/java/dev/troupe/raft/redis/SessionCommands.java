@@ -19,6 +19,7 @@ final class SessionCommands {
   private SessionCommands() {}
 
   static void open(RedisConnection connection, RespCommand c) throws CommandException {
+    connection.requireWriter("troupe.session");
     boolean resume = false;
     long window = 1;
     for (int i = 2; i < c.count(); i++) {
@@ -59,6 +60,7 @@ final class SessionCommands {
   }
 
   static void execute(RedisConnection connection, RespCommand c) throws CommandException {
+    connection.requireWriter("troupe.do");
     ClientState client = connection.client();
     long sequence = c.integer(1);
     if (sequence < 1) {

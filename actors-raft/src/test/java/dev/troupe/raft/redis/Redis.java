@@ -2,6 +2,7 @@ package dev.troupe.raft.redis;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.kv.KvCommand;
@@ -17,6 +18,8 @@ final class Redis implements AutoCloseable {
   final FakeGroup group = new FakeGroup();
   volatile int revision = KvCommand.REVISION;
   final RedisServer.Bound server;
+
+  final Users users = new Users();
 
   private Redis(Config config) {
     RaftStatus status =
@@ -44,6 +47,7 @@ final class Redis implements AutoCloseable {
                       () -> false,
                       () -> revision),
                   config,
+                  users,
                   () -> RedisServer.ownLoops(settings),
                   connection -> {})
               .toCompletableFuture()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.kv.KvSettings;
 import dev.troupe.raft.kv.KvUsage;
 import java.time.Duration;
@@ -104,6 +105,7 @@ class RedisSettingsTest {
                 new KvUsage(),
                 Optional::empty),
             Redis.config(),
+            new Users(),
             () -> RedisServer.ownLoops(settings),
             connection -> {})
         .toCompletableFuture()

@@ -1,7 +1,10 @@
 package dev.troupe.zookeeper.port;
 
+import dev.troupe.net.port.ClientLogin;
+import dev.troupe.net.users.Login;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.Handshake;
+import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.Packet;
 import dev.troupe.zookeeper.Peer;
 import dev.troupe.zookeeper.Reply;
@@ -35,6 +38,8 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
   }
 
   private final Door door;
+  private final ClientLogin login;
+  private final long openedNanos = System.nanoTime();
   private final Inbound inbound;
   private final ReplyWriter writer = new ReplyWriter();
   private final Outbound outbound;
@@ -49,10 +54,16 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
   private boolean again;
   private boolean looksForRoom;
 
-  ClientSocket(Door door) {
+  ClientSocket(Door door, ClientLogin login) {
+    UserCheck users = new UserCheck(door.settings(), login);
+    this.login = login;
     this.door = door;
     this.inbound =
-        new Inbound(door.requests(), door.maxRequestBytes(), new SaslExchange(door.settings()));
+        new Inbound(
+            door.requests(),
+            door.maxRequestBytes(),
+            new SaslExchange(door.settings(), users),
+            users);
     this.outbound =
         new Outbound(
             writer,
@@ -140,7 +151,11 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
       phase = Phase.REQUESTS;
       known = true;
       reading.waits(false);
-      door.server().tell(new ZooKeeperServer.Connect(this, handshake.get(), Door.idsOf(socket)));
+      List<Id> ids = Door.idsOf(socket);
+      if (ids.stream().anyMatch(id -> id.scheme().equals(Id.X509))) {
+        login.byOwnSecret();
+      }
+      door.server().tell(new ZooKeeperServer.Connect(this, handshake.get(), ids));
     }
   }
 
@@ -180,6 +195,8 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
       end("the rest of its request does not come");
     } else if (writing.exceeds(limit, now)) {
       end("it does not take its replies");
+    } else if (!login.mayRead() && now - openedNanos > limit) {
+      end("it has not logged in");
     }
   }
 
@@ -251,6 +268,11 @@ final class ClientSocket extends ChannelInboundHandlerAdapter implements Peer {
   @Override
   public String address() {
     return address;
+  }
+
+  @Override
+  public Optional<Login> user() {
+    return login.user();
   }
 
   /** Since when the socket has been waiting for its client in one direction. */

@@ -33,16 +33,18 @@ final class Inbound {
   private final Budget budget;
   private final IntSupplier maxBytes;
   private final SaslExchange sasl;
+  private final UserCheck users;
   private final ArrayDeque<Integer> unanswered = new ArrayDeque<>();
   private long held;
   private boolean frameCounted;
   private int toSkip;
   private int skippedXid;
 
-  Inbound(Budget budget, IntSupplier maxBytes, SaslExchange sasl) {
+  Inbound(Budget budget, IntSupplier maxBytes, SaslExchange sasl, UserCheck users) {
     this.budget = budget;
     this.maxBytes = maxBytes;
     this.sasl = sasl;
+    this.users = users;
   }
 
   Stop read(ByteBuf in, List<Packet> packets) {
@@ -68,7 +70,8 @@ final class Inbound {
       frameCounted = false;
       ByteBuf frame = in.skipBytes(Integer.BYTES).readSlice(kept);
       if (kept == length) {
-        packets.add(RequestReader.packet(frame, sasl));
+        Packet packet = RequestReader.packet(frame, sasl);
+        packets.add(new Packet(packet.xid(), users.check(packet.request())));
       } else {
         skippedXid = frame.readInt();
         toSkip = length - kept;

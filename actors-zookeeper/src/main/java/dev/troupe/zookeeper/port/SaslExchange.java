@@ -25,22 +25,37 @@ final class SaslExchange {
   private static final String HOST = "zk-sasl-md5";
 
   private final ZooKeeperSettings settings;
+  private final UserCheck users;
   private SaslServer server;
 
-  SaslExchange(ZooKeeperSettings settings) {
+  /** Null unless the next token responds to it. */
+  private byte[] firstChallenge;
+
+  SaslExchange(ZooKeeperSettings settings, UserCheck users) {
+    this.users = users;
     this.settings = settings;
   }
 
   /** Takes the client's next token, which may be null. */
   Request.Sasl take(byte[] token) {
-    if (settings.saslUsers().isEmpty()) {
+    if (settings.saslUsers().isEmpty() && !users.isDemanded()) {
       return refusal(ErrorCode.AUTH_FAILED);
     }
+    if (firstChallenge != null && token != null) {
+      DigestResponse response = new DigestResponse(firstChallenge, token);
+      firstChallenge = null;
+      if (users.logsIn(response)) { // the server learns of this user from its Peer
+        return new Request.Sasl(
+            new Response.Sasl(ErrorCode.OK, response.serverProof()), Optional.empty());
+      }
+    }
     try {
-      if (server == null) {
+      boolean first = server == null;
+      if (first) {
         server = Sasl.createSaslServer("DIGEST-MD5", SERVICE, HOST, null, this::answer);
       }
       byte[] challenge = server.evaluateResponse(token == null ? new byte[0] : token);
+      firstChallenge = first ? challenge : null;
       return new Request.Sasl(
           new Response.Sasl(ErrorCode.OK, challenge),
           server.isComplete() ? Optional.of(server.getAuthorizationID()) : Optional.empty());

@@ -1,12 +1,15 @@
 package dev.troupe.zookeeper.port;
 
+import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.port.Loops;
 import dev.troupe.net.port.PortAccess;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.lane.EventLoops;
 import dev.troupe.raft.lane.NodeLoop;
 import dev.troupe.zookeeper.EventBacklog;
 import dev.troupe.zookeeper.ZooKeeperMember;
+import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
@@ -14,6 +17,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -82,13 +86,15 @@ public final class ZooKeeperPort implements AutoCloseable {
             new Budget(room),
             new EventBacklog.Room(settings.maxWatchBytes()));
     var secured = access.openTls("ZooKeeper").map(between::andThen).orElse(between);
-    ClientPort sockets = new ClientPort("ZooKeeper", access, loops(member.loop()));
+    Users users = Users.get(member.system());
+    ClientPort sockets = new ClientPort("ZooKeeper", access, users, loops(member.loop()));
     sockets.bind(
         port,
         (client, admitted) -> {
           if (admitted) {
             secured.accept(client.pipeline());
-            client.pipeline().addLast(new ClientSocket(door));
+            var login = new ClientLogin(users, ZooKeeperNode.ROLE, Optional.empty(), client);
+            client.pipeline().addLast(new ClientSocket(door, login));
           } else {
             var unused = client.close();
           }

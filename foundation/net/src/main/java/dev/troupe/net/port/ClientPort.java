@@ -6,10 +6,12 @@ import dev.troupe.net.NioLoops;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.Complaints;
 import dev.troupe.net.tls.PemFiles;
+import dev.troupe.net.users.Users;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslHandler;
@@ -49,14 +51,16 @@ public final class ClientPort implements AutoCloseable {
   private final Complaints complaints = new Complaints();
   private final String name;
   private final PortAccess access;
+  private final Users users;
   private final Loops loops;
   private volatile int port;
 
-  public ClientPort(String name, PortAccess access) {
-    this(name, access, Loops.nio(NioLoops.create("troupe-" + name, THREADS), true));
+  public ClientPort(String name, PortAccess access, Users users) {
+    this(name, access, users, Loops.nio(NioLoops.create("troupe-" + name, THREADS), true));
   }
 
-  public ClientPort(String name, PortAccess access, Loops loops) {
+  public ClientPort(String name, PortAccess access, Users users, Loops loops) {
+    this.users = users;
     this.name = name;
     this.access = access;
     this.loops = loops;
@@ -65,7 +69,8 @@ public final class ClientPort implements AutoCloseable {
   /**
    * Listens with TLS before the protocol. With {@code client-ca} each client needs a certificate.
    */
-  public static ClientPort open(String name, PortAccess access, int number, Protocol protocol)
+  public static ClientPort open(
+      String name, PortAccess access, Users users, int number, Protocol protocol)
       throws IOException {
     Optional<ClientPortTls> tls = access.openTls(name);
     Protocol secured =
@@ -79,7 +84,7 @@ public final class ClientPort implements AutoCloseable {
           }
           protocol.serve(client, admitted);
         };
-    return new ClientPort(name, access).bind(number, secured);
+    return new ClientPort(name, access, users).bind(number, secured);
   }
 
   /** Listens for a protocol that begins TLS itself, or closes and throws. */
@@ -101,9 +106,17 @@ public final class ClientPort implements AutoCloseable {
   public ChannelFuture listen(int number, Consumer<ServerBootstrap> options, Protocol protocol) {
     ServerBootstrap server = loops.server(client -> accept(client, protocol));
     options.accept(server);
-    ChannelFuture binding = server.bind(access.host(), number);
-    channels.add(binding.channel());
-    return binding;
+    // Clients wait in the backlog until the node knows whether they must log in.
+    ChannelFuture binding =
+        server.option(ChannelOption.AUTO_READ, false).bind(access.host(), number);
+    Channel socket = binding.channel();
+    channels.add(socket);
+    return binding.addListener(
+        bound -> {
+          if (bound.isSuccess()) {
+            var unused = users.whenKnown().thenRun(() -> socket.config().setAutoRead(true));
+          }
+        });
   }
 
   private void accept(Channel client, Protocol protocol) {
