@@ -44,6 +44,7 @@
     <module>actors-frangipani</module>
     <module>actors-frangipani/sim</module>
     <module>actors-frangipani/cluster</module>
+    <module>actors-frangipani/mount</module>
     <module>actors-zookeeper</module>
     <module>actors-zookeeper/sim</module>
     <module>actors-craq</module>
@@ -77,6 +78,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>        <!-- the journal's tables behind its write-ahead log -->
     <netty.version>4.2.20.Final</netty.version>      <!-- sockets of the client protocols -->
     <scala.version>2.13.18</scala.version>           <!-- Pekko's own language; pinned so that one is on the path -->
+    <jnr-ffi.version>2.2.17</jnr-ffi.version>        <!-- calls libfuse for a mount; Pekko brings it too -->
     <typesafe-config.version>1.4.10</typesafe-config.version> <!-- settings; pinned likewise -->
     <jackson.version>2.22.4</jackson.version>        <!-- JSON of status and tools; JSON Lines as a job's input -->
     <fastcsv.version>4.4.0</fastcsv.version>         <!-- CSV as a job's input -->
@@ -267,6 +269,11 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-frangipani-mount</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-zookeeper</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -444,6 +451,11 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.jnr</groupId>
+        <artifactId>jnr-ffi</artifactId>
+        <version>${jnr-ffi.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>

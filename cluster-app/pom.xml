@@ -41,6 +41,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-frangipani-mount</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-cluster-testkit</artifactId>
       <scope>test</scope>
     </dependency>

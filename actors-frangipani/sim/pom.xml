@@ -44,7 +44,7 @@
               <skipTests>false</skipTests>
               <redirectTestOutputToFile>false</redirectTestOutputToFile>
               <includes>
-                <include>**/MutantHunt.java</include>
+                <include>**/*MutantHunt.java</include>
               </includes>
             </configuration>
           </plugin>

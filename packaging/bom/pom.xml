@@ -137,6 +137,11 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-frangipani-mount</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>actors-zookeeper</artifactId>
         <version>${project.version}</version>
       </dependency>

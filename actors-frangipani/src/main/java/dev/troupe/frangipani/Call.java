@@ -45,6 +45,12 @@ final class Call<T> implements Workstation.Command {
     fail(Reason.TIMED_OUT.at(subject, problem.orElse(abandon.get())));
   }
 
+  void interrupt() {
+    if (!over) {
+      fail(Errno.EINTR.at(subject, abandon.get()));
+    }
+  }
+
   void succeed(T result) {
     end(result, null);
   }

@@ -21,6 +21,11 @@ final class Directory {
     return tx.bucket(blockOf(directory, name)).find(name);
   }
 
+  static boolean names(Transaction tx, Inode directory, String name, long inode) {
+    DirectoryEntry entry = find(tx, directory, name);
+    return entry != null && entry.inode() == inode;
+  }
+
   static void add(Transaction tx, Inode directory, String name, Inode child) {
     Inode edited = tx.edit(directory);
     tx.edit(tx.bucket(blockOf(edited, name)))
@@ -63,7 +68,8 @@ final class Directory {
       int bucket = bucketOf(Integer.reverse((int) at), directory.buckets);
       blocks.add(Layout.bucket(directory.number(), bucket));
       boolean isSplit = bucket >= low || bucket + low < directory.buckets;
-      at += END / (isSplit ? 2L * low : low);
+      long width = END / (isSplit ? 2L * low : low);
+      at += width - at % width;
     }
     blocks.forEach(tx::prefetch);
     List<DirectoryEntry> entries = new ArrayList<>();
@@ -72,6 +78,11 @@ final class Directory {
     return new Listing(
         Collections.unmodifiableList(entries),
         at < END ? OptionalLong.of(at) : OptionalLong.empty());
+  }
+
+  /** The cursor of a page that has this name in its first bucket. */
+  static long cursorOf(String name) {
+    return Integer.toUnsignedLong(Integer.reverse(hash(name)));
   }
 
   static long blockOf(Inode directory, String name) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The operations on open files, each as if it were alone with the disk. */
 final class FileRules {
-  private static final int MAX_RANGES = 1000;
+  static final int MAX_RANGES = 1000;
   private static final long READ_AHEAD_BYTES = 2 << 20;
 
   private FileRules() {}
@@ -113,7 +113,7 @@ final class FileRules {
     }
   }
 
-  private static void resize(Transaction tx, Inode file, long size) {
+  static void resize(Transaction tx, Inode file, long size) {
     if (size < file.size) {
       tx.truncate(file, size);
     }
@@ -135,7 +135,7 @@ final class FileRules {
     if (held.stream()
         .anyMatch(range -> range.from() < to && from < range.to() && !(shared && range.shared()))) {
       return false;
-    } else if (held.size() == MAX_RANGES) {
+    } else if (held.size() >= MAX_RANGES) {
       throw Reason.NO_LOCKS.at(open.path);
     }
     tx.edit(file).ranges =

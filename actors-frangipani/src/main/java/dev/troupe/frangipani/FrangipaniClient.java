@@ -382,8 +382,13 @@ public final class FrangipaniClient {
     if (underWay.size() >= most) {
       return CompletableFuture.failedFuture(Reason.OVERLOADED.at(subject));
     }
+    return submit(subject, work, new CompletableFuture<>());
+  }
+
+  /** What depends on {@code result} already runs within the workstation's message. */
+  <T> CompletionStage<T> submit(
+      String subject, BiConsumer<Mount, Call<T>> work, CompletableFuture<T> result) {
     Long number = calls.incrementAndGet();
-    CompletableFuture<T> result = new CompletableFuture<>();
     underWay.put(number, result);
     if (stopped.isDone()) {
       onStop(stopped.join());

@@ -39,22 +39,26 @@ public final class FrangipaniException extends RuntimeException {
     }
 
     FrangipaniException at(String subject) {
-      return new FrangipaniException(this, subject, text);
+      return new FrangipaniException(this, subject, text, null);
     }
 
     FrangipaniException at(String subject, String detail) {
-      return new FrangipaniException(this, subject, text + ": " + detail);
+      return new FrangipaniException(this, subject, text + ": " + detail, null);
     }
   }
 
   private final Reason reason;
   private final String explanation;
 
+  /** Null unless a kernel needs to know more than the reason. */
+  final Errno errno;
+
   /** Without a stack trace: it would show the workstation, not the caller. */
-  private FrangipaniException(Reason reason, String subject, String explanation) {
+  FrangipaniException(Reason reason, String subject, String explanation, Errno errno) {
     super(subject + ": " + explanation, null, true, false);
     this.reason = reason;
     this.explanation = explanation;
+    this.errno = errno;
   }
 
   public Reason reason() {

@@ -255,6 +255,11 @@ final class LiveMount extends Mount implements ClerkSession.Listener {
   }
 
   @Override
+  long trustedNanos() {
+    return session.validNanos();
+  }
+
+  @Override
   Optional<String> problem() {
     return super.problem()
         .or(

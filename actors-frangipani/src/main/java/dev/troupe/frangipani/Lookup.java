@@ -90,6 +90,22 @@ record Lookup(
     return new Lookup(known, directories, name, at, endsInSlash, tx.isPrivileged());
   }
 
+  /** One step, for a kernel, which walks paths and checks permissions itself. */
+  static Lookup in(Transaction tx, Inode directory, String name, Mode intent) {
+    if (!directory.isDirectory()) {
+      throw Reason.NOT_DIRECTORY.at(name);
+    } else if (directory.links == 0) {
+      throw Reason.NOT_FOUND.at(name);
+    } else if (isTooLong(name)) {
+      throw Reason.NAME_TOO_LONG.at(name);
+    } else if (name.isEmpty() || name.contains("/")) {
+      throw Reason.INVALID.at(name);
+    }
+    DirectoryEntry entry = Directory.find(tx, directory, name);
+    Inode child = entry == null ? null : tx.inode(entry, intent);
+    return new Lookup(name, List.of(directory), name, child, false, true);
+  }
+
   private static void requireSearchable(Transaction tx, Inode directory, String path) {
     if (directory == null || !directory.isDirectory()) {
       throw (directory == null ? Reason.NOT_FOUND : Reason.NOT_DIRECTORY).at(path);
@@ -101,14 +117,17 @@ record Lookup(
     for (int end = more.length(); end > 0; ) {
       int slash = more.lastIndexOf('/', end - 1);
       String name = more.substring(slash + 1, end);
-      if (more.length() > MAX_PATH
-          || (3 * name.length() > MAX_NAME_BYTES && name.getBytes(UTF_8).length > MAX_NAME_BYTES)) {
+      if (more.length() > MAX_PATH || isTooLong(name)) {
         throw Reason.NAME_TOO_LONG.at(path);
       } else if (!name.isEmpty()) {
         names.push(name);
       }
       end = slash;
     }
+  }
+
+  private static boolean isTooLong(String name) {
+    return 3 * name.length() > MAX_NAME_BYTES && name.getBytes(UTF_8).length > MAX_NAME_BYTES;
   }
 
   Inode existing() {

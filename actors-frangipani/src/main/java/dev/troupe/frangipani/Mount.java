@@ -40,6 +40,9 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   private long ticks;
   private Reason end;
 
+  /** Null unless a kernel uses this workstation. */
+  KernelCache kernel;
+
   Mount(FrangipaniSettings settings, NodeWorld world, Hints hints, Address self) {
     this.settings = settings;
     this.world = world;
@@ -51,6 +54,11 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
 
   /** Whether the cache may be trusted now. */
   abstract boolean isUsable();
+
+  /** For how much longer a usable mount is sure to keep its locks. */
+  long trustedNanos() {
+    return settings.lock().lease().toNanos();
+  }
 
   /** Past the cache. */
   abstract void read(long block, Consumer<byte[]> then);
@@ -84,6 +92,9 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
     ticks++;
     petal.tick();
     clerk.trim();
+    if (kernel != null) {
+      kernel.tick(now);
+    }
   }
 
   /** After each message: does what has become possible, and sends what has gathered. */
@@ -158,15 +169,19 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
     openCounts.merge(lock, 1, Integer::sum);
   }
 
+  final void onClosed(long lock) {
+    if (openCounts.remove(lock, 1)) {
+      onLastClose(Layout.inodeOf(lock));
+    } else {
+      openCounts.computeIfPresent(lock, (same, count) -> count - 1);
+    }
+  }
+
   final void close(OpenFile file, Call<Void> call) {
     Runnable forget =
         () -> {
-          if (equals(file.mount)
-              && !file.closed
-              && openCounts.computeIfPresent(
-                      Layout.inode(file.inode), (lock, count) -> count == 1 ? null : count - 1)
-                  == null) {
-            onLastClose(file.inode);
+          if (equals(file.mount) && !file.closed) {
+            onClosed(Layout.inode(file.inode));
           }
           file.closed = true;
           call.succeed(null);
@@ -202,6 +217,9 @@ abstract sealed class Mount implements Clerk.Owner permits LiveMount, SnapshotMo
   @Override
   public final void invalidate(long lock) {
     cache.invalidate(lock);
+    if (kernel != null) {
+      kernel.invalidate(lock);
+    }
   }
 
   /** Why no call can run now, if that is so. */

@@ -33,10 +33,17 @@ final class NameRules {
   }
 
   static void symlink(Transaction tx, String path, String target) {
+    requireTarget(target);
+    pointTo(create(tx, Lookup.ofName(tx, path, Mode.SHARED), FileKind.SYMLINK, 0777), target);
+  }
+
+  static void requireTarget(String target) {
     if (target.isEmpty() || target.length() > Lookup.MAX_PATH) {
       throw (target.isEmpty() ? Reason.NOT_FOUND : Reason.NAME_TOO_LONG).at(target);
     }
-    Inode link = create(tx, Lookup.ofName(tx, path, Mode.SHARED), FileKind.SYMLINK, 0777);
+  }
+
+  static void pointTo(Inode link, String target) {
     link.target = target;
     link.size = target.getBytes(UTF_8).length;
   }
@@ -54,9 +61,12 @@ final class NameRules {
     if (file.isDirectory()) {
       throw Reason.IS_DIRECTORY.at(existing);
     }
-    Lookup place = Lookup.ofName(tx, path, Mode.SHARED).absent();
-    place.requireFits(file.kind, Reason.NOT_FOUND);
-    tx.writer().requireRoom(path);
+    link(tx, Lookup.ofName(tx, path, Mode.SHARED), file);
+  }
+
+  static void link(Transaction tx, Lookup place, Inode file) {
+    place.absent().requireFits(file.kind, Reason.NOT_FOUND);
+    tx.writer().requireRoom(place.path());
     Directory.add(tx, place.parent(), place.name(), file);
     changed(tx, file).links++;
   }
@@ -65,7 +75,7 @@ final class NameRules {
     unlink(tx, Lookup.ofName(tx, path, Mode.EXCLUSIVE));
   }
 
-  private static void unlink(Transaction tx, Lookup place) {
+  static void unlink(Transaction tx, Lookup place) {
     Inode victim = place.existing();
     Inode parent = place.parent();
     if (victim.isDirectory() && victim.size > 0) {
@@ -79,8 +89,13 @@ final class NameRules {
 
   static void rename(Transaction tx, String from, String to, boolean replace) {
     Lookup source = Lookup.ofName(tx, from, Mode.EXCLUSIVE);
+    source.existing();
+    rename(tx, source, Lookup.ofName(tx, to, Mode.EXCLUSIVE), replace);
+  }
+
+  static void rename(Transaction tx, Lookup source, Lookup target, boolean replace) {
     Inode moved = source.existing();
-    Lookup target = Lookup.ofName(tx, to, Mode.EXCLUSIVE);
+    String to = target.path();
     target.requireFits(moved.kind, Reason.NOT_DIRECTORY);
     if (moved.equals(target.inode())) {
       return;

@@ -88,12 +88,23 @@ final class FrangipaniWorld implements AutoCloseable {
   private final SimulatedGroup group = new SimulatedGroup();
   private final Map<String, Supplier<FrangipaniClient>> mounts = new HashMap<>();
   private final Map<String, FrangipaniClient> clients = new HashMap<>();
+  private final List<String> servers;
   private long diskNumbers;
 
   FrangipaniWorld(long seed, SimSettings settings, UnaryOperator<WorkstationSettings> tuning) {
+    this(seed, settings, tuning, SimulatedGroup.MEMBERS);
+  }
+
+  /** A single server runs the masters on its local journal, which takes far fewer steps. */
+  FrangipaniWorld(
+      long seed,
+      SimSettings settings,
+      UnaryOperator<WorkstationSettings> tuning,
+      List<String> servers) {
+    this.servers = servers;
     sim = Sim.seeded(seed, settings);
     watch = new ProtocolWatch(sim, disks.values());
-    SimulatedGroup.MEMBERS.forEach(this::addServer);
+    servers.forEach(this::addServer);
     for (String name : WORKSTATIONS) {
       addNode(
           name,
@@ -128,7 +139,14 @@ final class FrangipaniWorld implements AutoCloseable {
                       () -> disks.get(name).open(node.files()),
                       status -> {}),
                   PetalServer.NAME));
-          if (SimulatedGroup.MEMBERS.contains(name)) {
+          if (servers.equals(List.of(name))) {
+            context.spawn(
+                PetalManager.create(settings.petal(), world.network(), disks::size),
+                PetalManager.NAME);
+            context.spawn(
+                LockServer.create(settings.lock(), world, Runnable::run, status -> {}),
+                LockServer.NAME);
+          } else if (servers.contains(name)) {
             group.start(context, node);
             RaftSingleton.start(
                 context.getSystem(),
@@ -184,7 +202,7 @@ final class FrangipaniWorld implements AutoCloseable {
             new WatchedNetwork(plain, (to, message) -> watch.onSend(message)),
             message -> filter.passes(node.nodeName(), message));
     List<Address> members =
-        SimulatedGroup.MEMBERS.stream().map(name -> SimulatedNetwork.address(name, "")).toList();
+        servers.stream().map(name -> SimulatedNetwork.address(name, "")).toList();
     return new NodeWorld(network, plain, node.random(), () -> members);
   }
 

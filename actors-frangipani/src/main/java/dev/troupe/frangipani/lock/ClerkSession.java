@@ -9,6 +9,7 @@ import dev.troupe.frangipani.lock.LockMessage.Unmount;
 import dev.troupe.net.Address;
 import dev.troupe.net.NodeWorld;
 import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A clerk's lease, and its channel to whichever lock server is active. It lives in the
@@ -57,6 +58,12 @@ public final class ClerkSession {
   /** Counted from the sending, and less a quarter for clocks that run at different rates. */
   public boolean isValid() {
     return lease != null && unmount == null && age() < lease.length().toNanos() / 4 * 3;
+  }
+
+  /** How much longer a valid lease stays so without a renewal. */
+  @InternalApi
+  public long validNanos() {
+    return Math.max(0, lease.length().toNanos() / 4 * 3 - age());
   }
 
   private long age() {

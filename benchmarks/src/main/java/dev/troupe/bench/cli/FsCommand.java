@@ -3,6 +3,7 @@ package dev.troupe.bench.cli;
 import dev.troupe.bench.fs.FsBench;
 import dev.troupe.bench.fs.FsLoad;
 import dev.troupe.bench.fs.FsPlan;
+import dev.troupe.bench.fs.MountBench;
 import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.bench.result.Transport;
 import dev.troupe.bench.result.Transport.Carrier;
@@ -91,6 +92,12 @@ final class FsCommand implements Callable<Integer> {
           "What carries the nodes' small messages: artery or lane (default: ${DEFAULT-VALUE}).")
   private Carrier carrier;
 
+  @Option(
+      names = "--mount",
+      description =
+          "Measure mounted folders beside GlusterFS instead, with tar, git and rm. It needs root.")
+  private boolean mount;
+
   @Override
   public Integer call() throws Exception {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
@@ -107,9 +114,14 @@ final class FsCommand implements Callable<Integer> {
     reporting.begin(new Transport(carrier, false));
     reporting.progress("starting three nodes of troupe " + version);
     Stints stints =
-        new FsBench(plan, loads, carrier, reporting::progress).run(launcher, reporting.data(NAME));
+        mount
+            ? new MountBench(plan, reporting::progress)
+                .run(launcher, reporting.data(NAME).toAbsolutePath(), carrier)
+            : new FsBench(plan, loads, carrier, reporting::progress)
+                .run(launcher, reporting.data(NAME));
     Map<String, Object> figures = new TreeMap<>(plan.figures());
     figures.put("transport", carrier.toString());
+    figures.put("mount", mount);
     reporting.end(NAME, stints.table(stints.works()), figures, stints.summary(), stints.samples());
     return 0;
   }

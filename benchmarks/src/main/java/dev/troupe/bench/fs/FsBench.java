@@ -6,9 +6,7 @@ import dev.troupe.bench.launch.AtExit;
 import dev.troupe.bench.launch.TroupeNodes;
 import dev.troupe.bench.result.Transport;
 import dev.troupe.bench.result.Transport.Carrier;
-import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Stints;
-import dev.troupe.bench.work.Work;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;
@@ -17,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -51,8 +48,7 @@ public final class FsBench {
   public Stints run(Path launcher, Path folder) throws IOException, InterruptedException {
     Folders.empty(folder);
     Andrew andrew = new Andrew(folder.resolve("andrew"));
-    TroupeNodes nodes =
-        new TroupeNodes(launcher, folder.resolve(TROUPE), carrier == Carrier.LANE ? LANES : "");
+    TroupeNodes nodes = new TroupeNodes(launcher, folder.resolve(TROUPE), settings(carrier));
     AtExit end = AtExit.of(nodes::close);
     try (end) {
       nodes.start();
@@ -92,8 +88,7 @@ public final class FsBench {
       throws IOException, InterruptedException {
     for (int run = 1 - plan.warmUps(); run <= plan.runs(); run++) {
       for (Target target : targets) {
-        int number = run;
-        Turn turn = new Turn(target, (work, stint) -> report(number, target, work, stint));
+        Turn turn = Turn.of(run, target, stints, progress);
         for (FsLoad load : loads) {
           switch (load) {
             case LARGE -> new LargeFiles(turn).run();
@@ -106,19 +101,8 @@ public final class FsBench {
     }
   }
 
-  private void report(int run, Target target, Work work, Stint stint) {
-    if (run > 0) {
-      stints.add(work, target.name(), stint);
-    }
-    progress.accept(
-        String.format(
-            Locale.ROOT,
-            "%s, %s, %s: %,.1f %s/s",
-            run > 0 ? "run " + run : "warm-up",
-            target.name(),
-            work.name(),
-            stint.perSecond(),
-            work.unit()));
+  static String settings(Carrier carrier) {
+    return carrier == Carrier.LANE ? LANES : "";
   }
 
   private static int port(JsonNode status, int node, String name) {

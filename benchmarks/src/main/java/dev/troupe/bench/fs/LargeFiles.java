@@ -26,7 +26,7 @@ record LargeFiles(Turn turn) {
     Folders.delete(directory);
   }
 
-  private void stream(Path file, int megabytes) throws IOException, InterruptedException {
+  void stream(Path file, int megabytes) throws IOException, InterruptedException {
     turn.time(
         "write, sync",
         "MB",

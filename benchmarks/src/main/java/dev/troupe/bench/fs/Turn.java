@@ -3,6 +3,7 @@ package dev.troupe.bench.fs;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.troupe.bench.work.Stint;
+import dev.troupe.bench.work.Stints;
 import dev.troupe.bench.work.StopWatch;
 import dev.troupe.bench.work.Work;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
@@ -10,8 +11,10 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.apache.sshd.sftp.client.fs.SftpFileSystem;
@@ -21,6 +24,26 @@ record Turn(Target target, BiConsumer<Work, Stint> done) {
   /** One unit of a work; they are numbered from 0. */
   interface Step {
     void take(int number) throws IOException;
+  }
+
+  /** A turn that reports each work. The runs before the first are warm-ups, and do not count. */
+  static Turn of(int run, Target target, Stints stints, Consumer<String> progress) {
+    return new Turn(
+        target,
+        (work, stint) -> {
+          if (run > 0) {
+            stints.add(work, target.name(), stint);
+          }
+          progress.accept(
+              String.format(
+                  Locale.ROOT,
+                  "%s, %s, %s: %,.1f %s/s",
+                  run > 0 ? "run " + run : "warm-up",
+                  target.name(),
+                  work.name(),
+                  stint.perSecond(),
+                  work.unit()));
+        });
   }
 
   FsPlan plan() {

@@ -30,7 +30,7 @@ abstract class FileCommand implements Callable<Integer> {
         names = "--json",
         scope = ScopeType.INHERIT,
         description = "Print one JSON object and nothing else.")
-    private boolean json;
+    boolean json;
 
     abstract RemoteFiles connect();
 

@@ -33,6 +33,8 @@ import picocli.CommandLine.ScopeType;
       NameCommands.Rm.class,
       NameCommands.Mv.class,
       NameCommands.Stat.class,
+      FsMountCommands.Mount.class,
+      FsMountCommands.Unmount.class,
       FsDiskCommands.Df.class,
       FsSnapshotCommand.class,
       FsDiskCommands.Check.class,
@@ -65,7 +67,7 @@ final class FsCommand extends FileCommand.Group {
   static final class OwnOptions implements IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec fs) {
-      addOptions(fs, ((FsCommand) fs.userObject()).reading, "ls", "stat", "cat", "get");
+      addOptions(fs, ((FsCommand) fs.userObject()).reading, "ls", "stat", "cat", "get", "mount");
       addOptions(fs, ((FsCommand) fs.userObject()).holes, "put", "get");
       return fs;
     }
@@ -73,9 +75,16 @@ final class FsCommand extends FileCommand.Group {
 
   @Override
   RemoteFiles connect() {
+    return new FrangipaniFiles(connection(), holes.sparse);
+  }
+
+  FsConnection connection() {
+    Duration limit = limit();
+    return new FsConnection(cluster.require(), Optional.ofNullable(reading.snapshot), limit);
+  }
+
+  Duration limit() {
     TimeLimit.check(timeoutSeconds, 1);
-    Duration limit = Duration.ofSeconds(timeoutSeconds);
-    Optional<String> snapshot = Optional.ofNullable(reading.snapshot);
-    return new FrangipaniFiles(new FsConnection(cluster.require(), snapshot, limit), holes.sparse);
+    return Duration.ofSeconds(timeoutSeconds);
   }
 }

@@ -27,6 +27,7 @@ public final class FsConnection implements AutoCloseable {
   private final Drafts drafts = new Drafts();
   private final Thread atCtrlC = new Thread(this::abort, "troupe-unmount");
   private volatile boolean aborted;
+  private boolean abortsAtCtrlC = true;
 
   /**
    * @param snapshot to read in place of the live disk
@@ -70,6 +71,13 @@ public final class FsConnection implements AutoCloseable {
     return aborted;
   }
 
+  /** Replaces the hasty unmount at a signal. The action runs at any other exit too. */
+  void atSignal(Runnable action) {
+    Runtime.getRuntime().addShutdownHook(new Thread(action, "troupe-signal"));
+    Runtime.getRuntime().removeShutdownHook(atCtrlC);
+    abortsAtCtrlC = false;
+  }
+
   Drafts drafts() {
     return drafts;
   }
@@ -101,7 +109,7 @@ public final class FsConnection implements AutoCloseable {
     try (lane) {
       client().await(FrangipaniClient::unmount);
     } finally {
-      if (!aborted) {
+      if (!aborted && abortsAtCtrlC) {
         Runtime.getRuntime().removeShutdownHook(atCtrlC);
       }
     }

@@ -1,0 +1,186 @@
+package dev.troupe.frangipani.mount;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+
+/** A local folder, and the mount of Frangipani that the kernel lists for it. */
+@InternalApi
+public final class MountPoint {
+  /** A mount's source is this, followed by the number of its process. */
+  static final String SOURCE = "troupe-";
+
+  private static final String HELPER = "fusermount3";
+  private static final Path DEVICE = Path.of("/dev/fuse");
+  private static final Pattern LINE =
+      Pattern.compile(SOURCE + "(\\d{1,9}) (\\S+) fuse\\.troupe .*");
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
+  private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
+  private static final int MOST_LINKS = 40;
+
+  private final Path folder;
+
+  private MountPoint(Path folder) {
+    this.folder = folder;
+  }
+
+  /**
+   * Follows links without touching a mount, which may be dead or frozen.
+   *
+   * @throws IOException also if this machine has no FUSE
+   */
+  public static MountPoint of(Path given) throws IOException {
+    requireHelper(System.getProperty("os.name"), System.getenv().getOrDefault("PATH", ""));
+    Path path = given.toAbsolutePath();
+    for (int links = 0; links < MOST_LINKS && path.getParent() != null; links++) {
+      path = path.getParent().toRealPath().resolve(path.getFileName()).normalize();
+      if (new MountPoint(path).process().isPresent() || !Files.isSymbolicLink(path)) {
+        break;
+      }
+      path = path.resolveSibling(Files.readSymbolicLink(path));
+    }
+    return new MountPoint(path);
+  }
+
+  static void requireHelper(String system, String searchPath) throws IOException {
+    if (!system.equals("Linux")) {
+      throw new IOException("a mount needs Linux, with the package fuse3");
+    } else if (Stream.of(searchPath.split(":"))
+        .noneMatch(place -> Files.isExecutable(Path.of(place, HELPER)))) {
+      throw new IOException(HELPER + " is missing: install the package fuse3");
+    }
+  }
+
+  public Path folder() {
+    return folder;
+  }
+
+  /** The process that has mounted the folder. It may be dead. */
+  public Optional<Long> process() throws IOException {
+    return processIn(new String(Files.readAllBytes(Path.of("/proc/self/mounts")), UTF_8), folder);
+  }
+
+  static Optional<Long> processIn(String mounts, Path folder) {
+    return mounts
+        .lines()
+        .map(LINE::matcher)
+        .filter(line -> line.matches() && unescape(line.group(2)).equals(folder.toString()))
+        .map(line -> Long.valueOf(line.group(1)))
+        .reduce((below, above) -> above);
+  }
+
+  private static String unescape(String text) {
+    return ESCAPE
+        .matcher(text)
+        .replaceAll(
+            code ->
+                Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
+  }
+
+  /** Clears a dead mount or makes the folder, and refuses one that cannot take a mount. */
+  public void prepare() throws IOException {
+    if (!Files.exists(DEVICE)) {
+      throw new IOException(
+          DEVICE
+              + " is missing: install the package fuse3, run `modprobe fuse`, or pass the device to the container");
+    } else if (!Files.isWritable(DEVICE)) {
+      throw new IOException("this account may not use " + DEVICE + ", whose usual mode is 666");
+    }
+    Optional<Long> process = process();
+    if (process.isPresent()) {
+      if (!isDead()) {
+        throw new IOException(folder + " is mounted already, by process " + process.get());
+      }
+      detach();
+    }
+    if (Files.notExists(folder)) {
+      Files.createDirectory(folder);
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      if (files.findAny().isPresent()) {
+        throw new IOException(folder + " is not empty, and a mount would hide its files");
+      }
+    }
+  }
+
+  /**
+   * Has all changes written, unmounts, and waits for the end of the mount's process. False if that
+   * was dead already.
+   */
+  public boolean unmount(Duration limit) throws IOException {
+    long process =
+        process().orElseThrow(() -> new IOException(folder + " is not a mount of Frangipani"));
+    if (isDead()) {
+      detach();
+      return false;
+    }
+    try {
+      run(limit, "sync");
+      run(limit, HELPER, "-u");
+    } catch (IOException e) {
+      throw new IOException(
+          "%s stays mounted: %s; `kill %s` ends the mount anyway"
+              .formatted(folder, e.getMessage(), process),
+          e);
+    }
+    awaitEnd(process);
+    return true;
+  }
+
+  /** The process goes on while another namespace has the mount. A zombie has no command. */
+  private static void awaitEnd(long process) {
+    long end = System.nanoTime() + PROBE_LIMIT.toNanos();
+    while (System.nanoTime() - end < 0
+        && ProcessHandle.of(process).flatMap(found -> found.info().command()).isPresent()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+    }
+  }
+
+  /** Has the kernel hand over the changed pages of mapped files. */
+  void flushMappings() throws IOException {
+    run(PROBE_LIMIT, "sync", "-f");
+  }
+
+  /** Unmounts even if programs still use the folder. */
+  void detach() throws IOException {
+    run(Duration.ofMinutes(1), HELPER, "-uz");
+  }
+
+  private boolean isDead() {
+    FuseDevice.user(); // loads the native code outside the time limit
+    return CompletableFuture.supplyAsync(() -> FuseDevice.isDisconnected(folder))
+        .completeOnTimeout(false, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS)
+        .join();
+  }
+
+  private void run(Duration limit, String... command) throws IOException {
+    List<String> words = new ArrayList<>(List.of(command));
+    words.add(folder.toString());
+    Process program = new ProcessBuilder(words).redirectErrorStream(true).start();
+    try {
+      if (!program.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new IOException(command[0] + " has not ended in " + limit.toSeconds() + " s");
+      } else if (program.exitValue() != 0) {
+        throw new IOException(new String(program.getInputStream().readAllBytes(), UTF_8).strip());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException(command[0] + " was interrupted", e);
+    } finally {
+      program.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.troupe.frangipani.mount;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.frangipani.Errno;
+import dev.troupe.frangipani.FileKind;
+import dev.troupe.frangipani.Vfs;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Serves the requests about the names in directories. */
+record NameRequests(Vfs vfs, Replies replies, Structs structs) {
+  private static final int RENAME_NOREPLACE = 1;
+
+  void lookup(Request in) {
+    replies.answer(in, vfs.lookup(in.node(), in.name()), structs::entry);
+  }
+
+  void forget(Request in) {
+    replies.answer(in, vfs.forget(Map.of(in.node(), in.int64())));
+  }
+
+  void forgetMany(Request in) {
+    int count = in.int32();
+    in.skip(4);
+    Map<Long, Long> lookups = new HashMap<>();
+    for (int i = 0; i < count; i++) {
+      lookups.merge(in.int64(), in.int64(), Long::sum);
+    }
+    replies.answer(in, vfs.forget(lookups));
+  }
+
+  void mknod(Request in) {
+    int mode = in.int32();
+    if ((mode & Structs.S_IFMT) != Structs.S_IFREG) {
+      throw in.refusal(Errno.EPERM, "FIFOs, sockets and devices cannot be stored");
+    }
+    make(in.skip(12), FileKind.FILE, mode);
+  }
+
+  void mkdir(Request in) {
+    int mode = in.int32();
+    make(in.skip(4), FileKind.DIRECTORY, mode);
+  }
+
+  private void make(Request in, FileKind kind, int mode) {
+    replies.answer(in, vfs.make(in.node(), in.name(), kind, mode, in.user()), structs::entry);
+  }
+
+  void symlink(Request in) {
+    replies.answer(in, vfs.symlink(in.node(), in.name(), in.name(), in.user()), structs::entry);
+  }
+
+  void readLink(Request in) {
+    replies.answer(in, vfs.readLink(in.node()), (out, target) -> out.put(target.getBytes(UTF_8)));
+  }
+
+  void link(Request in) {
+    long existing = in.int64();
+    replies.answer(in, vfs.link(in.node(), in.name(), existing), structs::entry);
+  }
+
+  void remove(Request in) {
+    replies.answer(in, vfs.remove(in.node(), in.name(), in.opcode() == Opcode.RMDIR));
+  }
+
+  void rename(Request in) {
+    long newParent = in.int64();
+    int flags = 0;
+    if (in.opcode() == Opcode.RENAME2) {
+      flags = in.int32();
+      in.skip(4);
+    }
+    if (Request.has(flags, ~RENAME_NOREPLACE)) {
+      throw in.refusal(Errno.EINVAL, "a rename neither exchanges nor leaves a whiteout");
+    }
+    replies.answer(in, vfs.rename(in.node(), in.name(), newParent, in.name(), flags == 0));
+  }
+
+  void list(Request in) {
+    long offset = in.skip(8).int64();
+    int size = in.size();
+    replies.answer(
+        in, vfs.list(in.node(), offset), (out, entries) -> Structs.listing(out, entries, size));
+  }
+}

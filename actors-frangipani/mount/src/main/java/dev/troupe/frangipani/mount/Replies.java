@@ -1,0 +1,163 @@
+package dev.troupe.frangipani.mount;
+
+import dev.troupe.frangipani.Errno;
+import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.FrangipaniException;
+import dev.troupe.frangipani.VfsCall;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/** Runs the calls of requests, and sends the kernel exactly one reply to each. */
+final class Replies {
+  private static final int HEADER = 16;
+  private static final int NOTIFY_INVAL_INODE = 2;
+  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private record Pending(Request request, VfsCall<?> call) {}
+
+  private final Consumer<ByteBuffer> kernel;
+  private final Consumer<String> log;
+  private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+  private final Set<Long> signalled = ConcurrentHashMap.newKeySet();
+
+  /** Only the workstation's actor uses it. */
+  private final ByteBuffer results =
+      ByteBuffer.allocateDirect(HEADER + FrangipaniClient.MOST_BYTES)
+          .order(ByteOrder.nativeOrder());
+
+  private String lastCause;
+  private long lastCauseNanos;
+
+  Replies(Consumer<ByteBuffer> kernel, Consumer<String> log) {
+    this.kernel = kernel;
+    this.log = log;
+  }
+
+  void answer(Request request, VfsCall<Void> call) {
+    answer(request, call, (out, nothing) -> {});
+  }
+
+  <T> void answer(Request request, VfsCall<T> call, BiConsumer<ByteBuffer, T> encoder) {
+    start(
+        request,
+        call,
+        (result, failure) -> end(request, failure, out -> encoder.accept(out, result)));
+  }
+
+  /** For a call that puts up to so many bytes into the reply itself. */
+  void answerInPlace(
+      Request request, int size, Function<Supplier<ByteBuffer>, VfsCall<Void>> call) {
+    start(
+        request,
+        call.apply(() -> results.limit(HEADER + size).position(HEADER)),
+        (nothing, failure) -> {
+          if (failure == null) {
+            reply(request, 0, results);
+          } else {
+            fail(request, failure);
+          }
+        });
+  }
+
+  /** {@code then} must lead to {@link #end} or {@link #fail}. */
+  <T> void start(Request request, VfsCall<T> call, BiConsumer<T, FrangipaniException> then) {
+    pending.put(request.unique(), new Pending(request, call));
+    call.start((result, failure) -> guard(request, () -> then.accept(result, failure)));
+  }
+
+  /** A caller without a reply could not even be killed, so each exception becomes one. */
+  void guard(Request request, Runnable work) {
+    try {
+      work.run();
+    } catch (FrangipaniException refusal) {
+      fail(request, refusal);
+    } catch (BufferUnderflowException cut) {
+      fail(request, request.refusal(Errno.EINVAL, "the request ends too early"));
+    } catch (RuntimeException bug) {
+      fail(request, request.refusal(Errno.EIO, bug.toString()));
+    }
+  }
+
+  void end(Request request, FrangipaniException failure, Consumer<ByteBuffer> encoder) {
+    if (failure == null) {
+      encoder.accept(results.clear().position(HEADER));
+      reply(request, 0, results);
+    } else {
+      fail(request, failure);
+    }
+  }
+
+  void fail(Request request, FrangipaniException failure) {
+    Errno errno = Errno.of(failure);
+    if (errno == Errno.EIO || errno == Errno.EPROTO) {
+      explain(failure);
+    }
+    reply(request, -errno.number, message(0));
+  }
+
+  /** The program sees only a number. */
+  private synchronized void explain(FrangipaniException failure) {
+    long now = System.nanoTime();
+    if (!failure.explanation().equals(lastCause) || now - lastCauseNanos > QUIET_NANOS) {
+      lastCause = failure.explanation();
+      lastCauseNanos = now;
+      log.accept(failure.getMessage());
+    }
+  }
+
+  /** The negative offset spares the pages, for which the kernel would wait. */
+  void invalidateAttributes(long node) {
+    send(0, NOTIFY_INVAL_INODE, message(24).putLong(node).putLong(-1).putLong(0));
+  }
+
+  void onSignal(long unique) {
+    Pending waiting = pending.get(unique);
+    if (waiting != null && waiting.request().opcode() == Opcode.SETLKW) {
+      waiting.call().interrupt();
+    } else if (waiting != null) {
+      signalled.add(unique);
+    }
+  }
+
+  /**
+   * Programs expect no EINTR from a disk, so a timer's signal must not end a call. The kernel
+   * reports only the first signal, so this has to be repeated.
+   */
+  void interruptWhere(IntPredicate isToldToEnd) {
+    for (long unique : List.copyOf(signalled)) {
+      Pending waiting = pending.get(unique);
+      if (waiting == null) {
+        signalled.remove(unique);
+      } else if (isToldToEnd.test(waiting.request().thread())) {
+        waiting.call().interrupt();
+      }
+    }
+  }
+
+  static ByteBuffer message(int bytes) {
+    return ByteBuffer.allocate(HEADER + bytes).order(ByteOrder.nativeOrder()).position(HEADER);
+  }
+
+  void reply(Request request, int error, ByteBuffer message) {
+    pending.remove(request.unique());
+    if (request.opcode().hasReply()) {
+      send(request.unique(), error, message);
+    }
+  }
+
+  private void send(long unique, int error, ByteBuffer message) {
+    message.flip();
+    kernel.accept(message.putInt(0, message.limit()).putInt(4, error).putLong(8, unique));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.troupe.frangipani.mount;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.frangipani.Errno;
+import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.FrangipaniException;
+import dev.troupe.frangipani.Vfs;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A message of the kernel.
+ *
+ * @param thread the caller; 0 if it is in another namespace
+ * @param body is valid only until the next message is read
+ */
+record Request(Opcode opcode, long unique, long node, Vfs.User user, int thread, ByteBuffer body) {
+  static Request parse(ByteBuffer message) {
+    message.getInt(); // the length
+    return new Request(
+            Opcode.of(message.getInt()),
+            message.getLong(),
+            message.getLong(),
+            new Vfs.User(message.getInt(), message.getInt()),
+            message.getInt(),
+            message)
+        .skip(4);
+  }
+
+  int int32() {
+    return body.getInt();
+  }
+
+  long int64() {
+    return body.getLong();
+  }
+
+  Request skip(int bytes) {
+    if (bytes > body.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    body.position(body.position() + bytes);
+    return this;
+  }
+
+  /** The size of a read or a write. */
+  int size() {
+    int size = int32();
+    if (size < 0 || size > FrangipaniClient.MOST_BYTES) {
+      throw refusal(Errno.EINVAL, "the size is more than was agreed");
+    }
+    return size;
+  }
+
+  String name() {
+    int start = body.position();
+    int length = 0;
+    while (body.get() != 0) {
+      length++;
+    }
+    byte[] bytes = new byte[length];
+    body.get(start, bytes);
+    String name = new String(bytes, UTF_8);
+    if (!Arrays.equals(bytes, name.getBytes(UTF_8))) {
+      throw refusal(Errno.EILSEQ, "a name is UTF-8");
+    }
+    return name;
+  }
+
+  FrangipaniException refusal(Errno errno, String why) {
+    return errno.at(opcode.name(), why);
+  }
+
+  static boolean has(int flags, int flag) {
+    return (flags & flag) != 0;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.troupe.frangipani.mount;
+
+import dev.troupe.frangipani.Errno;
+import dev.troupe.frangipani.FrangipaniClient;
+import dev.troupe.frangipani.Vfs;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/** Serves the FUSE protocol for one mount. It knows the kernel only as messages. */
+final class Session {
+  private final Replies replies;
+  private final NameRequests names;
+  private final FileRequests files;
+  private final AttributeRequests attributes;
+  private final LockRequests locks;
+  private final boolean snapshot;
+
+  /** {@code kernel} takes one message at a time from any thread, and does not keep the buffer. */
+  Session(
+      FrangipaniClient client,
+      Vfs.User mounter,
+      Consumer<ByteBuffer> kernel,
+      Consumer<String> log) {
+    replies = new Replies(kernel, log);
+    Vfs vfs = new Vfs(client, replies::invalidateAttributes);
+    Structs structs = new Structs(mounter);
+    names = new NameRequests(vfs, replies, structs);
+    files = new FileRequests(vfs, replies, structs);
+    attributes = new AttributeRequests(vfs, replies, structs, files);
+    locks = new LockRequests(vfs, replies, files);
+    snapshot = client.isReadOnly();
+  }
+
+  /** Does not wait for the cluster, unless too many bytes of writes do so already. */
+  void onMessage(ByteBuffer message) {
+    Request request = Request.parse(message);
+    replies.guard(request, () -> dispatch(request));
+  }
+
+  /** Ends the calls of those signalled threads that pass the test. */
+  void interruptWhere(IntPredicate isToldToEnd) {
+    replies.interruptWhere(isToldToEnd);
+  }
+
+  private void dispatch(Request request) {
+    switch (request.opcode()) {
+      case INIT -> replies.reply(request, 0, Handshake.answer(request, snapshot));
+      case INTERRUPT -> replies.onSignal(request.int64());
+      case LOOKUP -> names.lookup(request);
+      case FORGET -> names.forget(request);
+      case BATCH_FORGET -> names.forgetMany(request);
+      case MKNOD -> names.mknod(request);
+      case MKDIR -> names.mkdir(request);
+      case SYMLINK -> names.symlink(request);
+      case READLINK -> names.readLink(request);
+      case LINK -> names.link(request);
+      case UNLINK, RMDIR -> names.remove(request);
+      case RENAME, RENAME2 -> names.rename(request);
+      case READDIR -> names.list(request);
+      case GETATTR -> attributes.get(request);
+      case SETATTR -> attributes.set(request);
+      case STATFS -> attributes.usage(request);
+      case CREATE -> files.create(request);
+      case OPEN, OPENDIR -> files.open(request);
+      case READ -> files.read(request);
+      case WRITE -> files.write(request);
+      case FSYNC, FSYNCDIR -> files.sync(request);
+      case FLUSH -> files.flush(request);
+      case RELEASE, RELEASEDIR -> files.release(request);
+      case GETLK -> locks.test(request);
+      case SETLK, SETLKW -> locks.set(request);
+      case UNSUPPORTED -> throw request.refusal(Errno.ENOSYS, "not supported");
+    }
+  }
+}

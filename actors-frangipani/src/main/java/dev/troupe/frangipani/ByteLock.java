@@ -1,0 +1,28 @@
+package dev.troupe.frangipani;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * An advisory lock on the bytes before {@code to}. Other kinds of locks than those of {@code fcntl}
+ * lie at negative offsets, so that all share one stored form and never conflict.
+ *
+ * @param owner the kernel's number for a process or an open file
+ * @param pid 0 for a process of another workstation
+ */
+@InternalApi
+public record ByteLock(long owner, int pid, Type type, long from, long to) {
+  static final long FLOCK = -2;
+  static final long MAPPING = -4;
+
+  /** What the owner wants to hold. */
+  public enum Type {
+    SHARED,
+    EXCLUSIVE,
+    NONE
+  }
+
+  /** A lock of {@code flock(2)}. */
+  public static ByteLock flock(long owner, Type type) {
+    return new ByteLock(owner, 0, type, FLOCK, FLOCK + 1);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.troupe.frangipani;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+
+/**
+ * Tracks what the kernel may cache, and keeps that coherent without ever waiting for the kernel.
+ *
+ * <p>Attributes are cached under their inode's lock and within the lease, and invalidated before
+ * the lock is released. Invalidating names or pages could deadlock with a call that waits for the
+ * release. So pages and the names of files are not cached, and {@link CachedNames} expire.
+ */
+final class KernelCache {
+  private static final long MOST_NAME_NANOS = 500_000_000;
+  private static final int MOST_PINS = 8192;
+
+  /** Attributes that the kernel has got under the present lock. */
+  private record Sent(long node, boolean cached) {}
+
+  private record Pin(long node, long until) {}
+
+  final CachedNames names = new CachedNames();
+  private final LongConsumer invalidateAttributes;
+  private final Map<Long, Sent> sentByLock = new HashMap<>();
+
+  /** The oldest first. */
+  private final Map<Long, Pin> pinsByLock = new LinkedHashMap<>();
+
+  private final List<Runnable> afterReply = new ArrayList<>();
+  private Mount mount;
+
+  KernelCache(LongConsumer invalidateAttributes) {
+    this.invalidateAttributes = invalidateAttributes;
+  }
+
+  /** The kernel outlives a lost lease. */
+  void attachTo(Mount current) {
+    if (!current.equals(mount)) {
+      mount = current;
+      current.kernel = this;
+      List.copyOf(sentByLock.keySet()).forEach(this::invalidate);
+      names.doubtAll();
+      pinsByLock.clear();
+    }
+  }
+
+  void invalidate(long lock) {
+    names.doubt(lock);
+    Sent sent = sentByLock.remove(lock);
+    if (sent != null && sent.cached()) {
+      invalidateAttributes.accept(sent.node());
+    }
+  }
+
+  /** An invalidation misses an inode that the kernel is still setting up after a lookup. */
+  void onOpen(long node) {
+    if (!sentByLock.containsKey(NodeId.lock(node))) {
+      invalidateAttributes.accept(node);
+    }
+  }
+
+  /**
+   * The first attributes under a lock get no lifetime, and so need no invalidation. The kernel
+   * drops a reply that an invalidation overtakes, and would keep an old size for {@code lseek}.
+   */
+  long attributeNanos(Transaction tx, Inode inode, boolean cacheable) {
+    Sent before = sentByLock.get(inode.block);
+    long nanos = cacheable && before != null ? mount.trustedNanos() / 2 : 0;
+    Sent sent = new Sent(NodeId.of(inode), nanos > 0 || (before != null && before.cached()));
+    tx.onCommit(
+        () -> {
+          sentByLock.put(inode.block, sent);
+          if (nanos > 0) {
+            afterReply.add(() -> invalidateUnlessTrusted(inode.block, nanos));
+          }
+        });
+    return nanos;
+  }
+
+  /** A lifetime begins with the reply, before which this process may have stood still. */
+  private void invalidateUnlessTrusted(long lock, long nanos) {
+    if (mount.trustedNanos() < nanos) {
+      invalidate(lock);
+    }
+  }
+
+  long nameNanos(Transaction tx, long parent, String name, Inode child) {
+    if (!child.isDirectory() || names.isContended(parent)) {
+      return 0;
+    }
+    long nanos = Math.min(MOST_NAME_NANOS, leaseNanos() / 20);
+    // Twice, as the kernel counts from when the calling thread runs again.
+    tx.onCommit(
+        () -> afterReply.add(() -> names.add(parent, name, child.number(), now() + 2 * nanos)));
+    return nanos;
+  }
+
+  boolean hasStaleNames(Transaction tx, Inode directory) {
+    return names.anyStale(tx, directory, now(), 6 * leaseNanos());
+  }
+
+  void onReplied() {
+    afterReply.forEach(Runnable::run);
+    afterReply.clear();
+  }
+
+  /**
+   * Keeps a file open for a moment after its lookup, so that the rest of the system call finds it
+   * even if a rename replaces it.
+   */
+  void pin(long node) {
+    long lock = NodeId.lock(node);
+    if (pinsByLock.remove(lock) == null) {
+      mount.onOpened(lock);
+    }
+    pinsByLock.put(lock, new Pin(node, now() + leaseNanos() / 5));
+    if (pinsByLock.size() > MOST_PINS) {
+      unpin(oldestPin().node());
+    }
+  }
+
+  void unpin(long node) {
+    long lock = NodeId.lock(node);
+    Pin pin = pinsByLock.get(lock);
+    if (pin != null && pin.node() == node) {
+      pinsByLock.remove(lock);
+      mount.onClosed(lock);
+    }
+  }
+
+  void tick(long now) {
+    names.expire(now);
+    while (!pinsByLock.isEmpty() && now - oldestPin().until() > 0) {
+      unpin(oldestPin().node());
+    }
+  }
+
+  private Pin oldestPin() {
+    return pinsByLock.values().iterator().next();
+  }
+
+  private long leaseNanos() {
+    return mount.settings.lock().lease().toNanos();
+  }
+
+  private long now() {
+    return mount.world.clock().monotonicNanos();
+  }
+}

@@ -1,0 +1,106 @@
+package dev.troupe.frangipani;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/** One call of a {@link Vfs}. It does nothing until it is started. */
+@InternalApi
+public final class VfsCall<T> {
+  private final FrangipaniClient client;
+  private final KernelCache kernel;
+  private final String subject;
+  private final BiConsumer<Mount, Call<T>> work;
+  private Predicate<T> repeats = result -> false;
+  private Function<Mount, BooleanSupplier> wakeUp;
+  private BiConsumer<T, FrangipaniException> reply;
+  private Mount mount;
+  private Call<T> current;
+  private volatile boolean interrupted;
+
+  VfsCall(
+      FrangipaniClient client,
+      KernelCache kernel,
+      String subject,
+      BiConsumer<Mount, Call<T>> work) {
+    this.client = client;
+    this.kernel = kernel;
+    this.subject = subject;
+    this.work = work;
+  }
+
+  /**
+   * After such a result the call waits without locks, for the next tick at most, and runs again
+   * with a new time limit.
+   */
+  VfsCall<T> repeatWhile(Predicate<T> unfinished, Function<Mount, BooleanSupplier> sooner) {
+    repeats = unfinished;
+    wakeUp = sooner;
+    return this;
+  }
+
+  /**
+   * Runs on this thread as far as the cache can answer.
+   *
+   * @param onEnd gets the result within the workstation's actor, or else the failure on any thread
+   */
+  public void start(BiConsumer<T, FrangipaniException> onEnd) {
+    reply = onEnd;
+    CallerRuns.lending(() -> submit(work));
+  }
+
+  /** Ends a call that still waits with EINTR. It has changed nothing then. */
+  public void interrupt() {
+    interrupted = true;
+    client.submit(
+        subject,
+        (any, own) -> {
+          if (current != null) {
+            current.interrupt();
+          }
+          own.succeed(null);
+        },
+        new CompletableFuture<Void>());
+  }
+
+  private CompletionStage<T> submit(BiConsumer<Mount, Call<T>> attempt) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    var unused = result.handle(this::onResult);
+    return client.submit(
+        subject,
+        (at, call) -> {
+          mount = at;
+          current = call;
+          kernel.attachTo(at);
+          attempt.accept(at, call);
+          if (interrupted) {
+            call.interrupt();
+          }
+        },
+        result);
+  }
+
+  private Void onResult(T result, Throwable failure) {
+    if (failure != null) {
+      reply.accept(null, (FrangipaniException) failure);
+    } else if (repeats.test(result)) {
+      repeat(mount, mount.ticks(), wakeUp.apply(mount));
+    } else {
+      reply.accept(result, null);
+      kernel.onReplied();
+    }
+    return null;
+  }
+
+  private void repeat(Mount last, long tick, BooleanSupplier sooner) {
+    submit(
+        (at, call) ->
+            at.when(
+                () -> !at.equals(last) || at.ticks() > tick || sooner.getAsBoolean(),
+                () -> work.accept(at, call)));
+  }
+}
