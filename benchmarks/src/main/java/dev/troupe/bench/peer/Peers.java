@@ -14,7 +14,8 @@ public final class Peers {
           new JGroupsPeer(false),
           new JRaftPeer(),
           new RatisPeer(),
-          new ZooKeeperPeer());
+          new ZooKeeperPeer(),
+          new TypedPeer());
 
   private Peers() {}
 

@@ -1,6 +1,5 @@
 package dev.troupe.bench.peer;
 
-import dev.troupe.bench.result.Transport;
 import dev.troupe.raft.GroupClient;
 import dev.troupe.raft.GroupSpec;
 import dev.troupe.raft.Raft;
@@ -48,14 +47,17 @@ public final class TroupeReplica implements Replica {
    */
   public static TroupeReplica start(
       ReplicaPlace place, GroupSpec spec, Consumer<RaftNotice> notices) {
-    return start(place, Transport.DEFAULT, spec, notices);
+    return start(TroupeSystem.start(place), spec, notices);
   }
 
   static TroupeReplica start(
-      ReplicaPlace place, Transport transport, GroupSpec spec, Consumer<RaftNotice> notices) {
-    ActorSystem<Void> system = TroupeSystem.start(place, transport);
-    LeaderWatch watch = LeaderWatch.start(system, place.name(), notices);
+      ActorSystem<Void> system, GroupSpec spec, Consumer<RaftNotice> notices) {
+    LeaderWatch watch = LeaderWatch.start(system, spec.self(), notices);
     return new TroupeReplica(system, Raft.get(system).start(spec), watch);
+  }
+
+  GroupClient group() {
+    return group;
   }
 
   @Override

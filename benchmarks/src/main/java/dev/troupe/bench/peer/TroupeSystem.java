@@ -23,12 +23,13 @@ public final class TroupeSystem {
    * of this JVM counts.
    */
   public static ActorSystem<Void> start(ReplicaPlace place) {
-    return start(place, Transport.DEFAULT);
+    return start(place, Transport.DEFAULT, "");
   }
 
-  static ActorSystem<Void> start(ReplicaPlace place, Transport transport) {
+  static ActorSystem<Void> start(ReplicaPlace place, Transport transport, String settings) {
     Config config =
         ConfigFactory.parseString(transport.laneSetting() + (transport.tls() ? tls(place) : ""))
+            .withFallback(ConfigFactory.parseString(settings))
             .withFallback(config(place));
     ActorSystem<Void> system =
         ActorSystem.create(Behaviors.empty(), NAME, ConfigFactory.load(config));
