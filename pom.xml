@@ -1027,6 +1027,7 @@
       </activation>
       <properties>
         <test.java-options>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.java-options>
+        <google-java-format.version>1.30.0</google-java-format.version> <!-- the first that Spotless runs on Java 25 -->
       </properties>
     </profile>
     <!-- -Dquick makes the jars alone: no tests, linters, Javadoc, archive or Debian package. -->
