@@ -163,6 +163,7 @@
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <flatten-plugin.version>1.8.0</flatten-plugin.version>   <!-- the BOM without its parent; the last that runs on Maven 3.8 -->
     <assembly-plugin.version>3.8.0</assembly-plugin.version> <!-- the archive -->
+    <antrun-plugin.version>3.1.0</antrun-plugin.version>     <!-- takes other platforms' native code out of jars -->
     <exec-plugin.version>3.6.4</exec-plugin.version>         <!-- makes a guest of VM FT from WebAssembly text -->
     <jdeb.version>1.15</jdeb.version>                        <!-- the Debian package, without Debian's tools -->
   </properties>

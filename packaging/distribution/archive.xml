@@ -36,6 +36,12 @@
   </files>
 
   <fileSets>
+    <fileSet>
+      <directory>${project.build.directory}/native/${archive.platforms}</directory>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
     <!-- The pages and the annotated settings keep their paths, so that links between them work. -->
     <fileSet>
       <directory>${project.basedir}/../..</directory>
@@ -117,6 +123,10 @@
       <outputDirectory>lib</outputDirectory>
       <outputFileNameMapping>${artifact.artifactId}-${artifact.baseVersion}${dashClassifier?}.${artifact.extension}</outputFileNameMapping>
       <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <exclude>org.rocksdb:rocksdbjni</exclude>
+        <exclude>com.github.luben:zstd-jni</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
     </dependencySet>
   </dependencySets>

@@ -15,6 +15,9 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Debian's name of the processor, for the package and the slim archive. -->
+    <arch>amd64</arch>
+    <archive.platforms>all</archive.platforms>
   </properties>
 
   <dependencies>
@@ -47,6 +50,27 @@
             </manifest>
           </archive>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>native-code</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <target>
+                <ant antfile="${project.basedir}/native-code.xml">
+                  <property name="arch" value="${arch}" />
+                </ant>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -82,7 +106,7 @@
               <goal>jdeb</goal>
             </goals>
             <configuration>
-              <deb>${project.build.directory}/troupe_[[version]]_all.deb</deb>
+              <deb>${project.build.directory}/troupe_[[version]]_${arch}.deb</deb>
               <controlDir>${project.basedir}/debian/control</controlDir>
               <attach>false</attach>
               <!-- Jars are compressed already. -->
@@ -91,6 +115,7 @@
                 <data>
                   <type>archive</type>
                   <src>${project.build.directory}/troupe-${project.version}.tar.gz</src>
+                  <excludes>**/lib/rocksdbjni-*.jar,**/lib/zstd-jni-*.jar</excludes>
                   <mapper>
                     <type>perm</type>
                     <strip>1</strip>
@@ -98,6 +123,14 @@
                     <user>root</user>
                     <group>root</group>
                   </mapper>
+                </data>
+                <data>
+                  <type>files</type>
+                  <paths>
+                    <path>${project.build.directory}/native/one/rocksdbjni-${rocksdb.version}.jar</path>
+                    <path>${project.build.directory}/native/one/zstd-jni-${zstd-jni.version}.jar</path>
+                  </paths>
+                  <dst>/usr/share/troupe/lib</dst>
                 </data>
                 <data>
                   <type>link</type>
@@ -133,4 +166,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>on-arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <arch>arm64</arch>
+      </properties>
+    </profile>
+    <!-- -Dslim gives the archive only the native code that the Debian package has. -->
+    <profile>
+      <id>slim</id>
+      <activation>
+        <property>
+          <name>slim</name>
+        </property>
+      </activation>
+      <properties>
+        <archive.platforms>one</archive.platforms>
+      </properties>
+    </profile>
+  </profiles>
 </project>
