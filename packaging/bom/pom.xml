@@ -11,7 +11,7 @@
   </parent>
   <artifactId>troupe-bom</artifactId>
   <packaging>pom</packaging>
-  <description>The versions of Troupe's libraries, and of the Pekko that they are built on</description>
+  <description>The versions of Troupe's libraries, and of the Pekko and Jackson that they are built on</description>
 
   <dependencyManagement>
     <dependencies>
@@ -193,12 +193,45 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- Pekko's Jackson serializer refuses to start if Jackson's modules differ in version. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- RocksDB for one operating system: docs/reference/platforms.md. -->
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
+        <classifier>linux64</classifier>
+      </dependency>
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
+        <classifier>linux64-musl</classifier>
+      </dependency>
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
+        <classifier>osx</classifier>
+      </dependency>
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
+        <classifier>win64</classifier>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
   <build>
     <plugins>
-      <!-- Published without the parent, which would impose its versions of JUnit, Jackson and all
+      <!-- Published without the parent, which would impose its versions of JUnit, Netty and all
            other libraries on an application. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -66,7 +66,9 @@ final class DeathWatchRepair implements Extension {
   }
 
   private static void warn(Throwable cause) {
-    LOG.warn("restart a node only after the cluster has removed its old member", cause);
+    LOG.warn(
+        "This Pekko has other internals: restart a node only after the cluster has removed its old member",
+        cause);
   }
 
   private static void useUpNumbers(ArteryTransport artery, Address node, long count) {
