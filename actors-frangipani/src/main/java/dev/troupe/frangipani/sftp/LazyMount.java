@@ -1,7 +1,6 @@
 package dev.troupe.frangipani.sftp;
 
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
-import java.nio.file.FileSystem;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.apache.sshd.common.file.FileSystemFactory;
@@ -19,7 +18,7 @@ final class LazyMount implements FileSystemFactory {
     this.mount = mount;
   }
 
-  synchronized FrangipaniFileSystem get() {
+  private synchronized FrangipaniFileSystem get() {
     if (files == null || !files.client().isMounted()) {
       files = mount.get();
     }
@@ -27,12 +26,13 @@ final class LazyMount implements FileSystemFactory {
   }
 
   @Override
-  public FileSystem createFileSystem(SessionContext session) {
-    return get();
+  public FrangipaniFileSystem createFileSystem(SessionContext session) {
+    FrangipaniFileSystem all = get();
+    return Logins.user(session).map(all::confinedTo).orElse(all);
   }
 
   @Override
   public Path getUserHomeDir(SessionContext session) {
-    return get().getPath("/");
+    return createFileSystem(session).getPath("/");
   }
 }

@@ -7,6 +7,7 @@ import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.port.SecretFile;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -42,6 +43,7 @@ public final class SftpServer implements AutoCloseable {
 
   private final SftpSettings settings;
   private final IpNetworks networks;
+  private final Users users;
   private final Path folderForHostKey;
   private final SharedHostKeys sharedKeys;
   private final Supplier<FrangipaniFileSystem> files;
@@ -58,12 +60,14 @@ public final class SftpServer implements AutoCloseable {
       SftpSettings settings,
       InetSocketAddress address,
       IpNetworks networks,
+      Users users,
       Path folderForHostKey,
       SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> files)
       throws IOException {
     this.settings = settings;
     this.networks = networks;
+    this.users = users;
     this.folderForHostKey = folderForHostKey;
     this.sharedKeys = sharedKeys;
     this.files = files;
@@ -108,21 +112,25 @@ public final class SftpServer implements AutoCloseable {
       Supplier<FrangipaniFileSystem> mountedAtFirstUse)
       throws IOException {
     PortAccess access = PortAccess.of(ConfigFactory.empty(), PortAccess.DEFAULTS).at(host);
-    return bind(settings, access, port, folderForHostKey, sharedKeys, mountedAtFirstUse);
+    return bind(
+        settings, access, new Users(), port, folderForHostKey, sharedKeys, mountedAtFirstUse);
   }
 
-  /** The same, for the allowed networks. */
+  /** The same, for the allowed networks and the cluster's users. */
   @InternalApi
   public static SftpServer bind(
       SftpSettings settings,
       PortAccess access,
+      Users users,
       int port,
       Path folderForHostKey,
       SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> mountedAtFirstUse)
       throws IOException {
     InetAddress address = InetAddress.getAllByName(access.host())[0];
-    if (!address.isLoopbackAddress() && !settings.demandsAuthentication()) {
+    if (!address.isLoopbackAddress()
+        && !settings.demandsAuthentication()
+        && !users.areAlwaysRequired()) {
       throw new IOException(
           "SFTP on %s, beyond loopback, needs %sauthorized-keys or %<spassword-file"
               .formatted(access.host(), SftpSettings.PATH));
@@ -138,10 +146,11 @@ public final class SftpServer implements AutoCloseable {
             settings,
             new InetSocketAddress(address, port),
             access.networks(),
+            users,
             folderForHostKey,
             sharedKeys,
             mountedAtFirstUse);
-    daemon(server::acceptAll).start();
+    var unused = users.whenKnown().thenRun(daemon(server::acceptAll)::start);
     return server;
   }
 
@@ -213,7 +222,7 @@ public final class SftpServer implements AutoCloseable {
   private SshService started() throws IOException {
     if (ssh == null) {
       HostKeys keys = new HostKeys(folderForHostKey, sharedKeys, threads);
-      ssh = SshService.start(settings, keys, files, sockets, threads, port);
+      ssh = SshService.start(settings, users, keys, files, sockets, threads, port);
     }
     return ssh;
   }

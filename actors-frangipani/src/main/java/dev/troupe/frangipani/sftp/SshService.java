@@ -1,30 +1,21 @@
 package dev.troupe.frangipani.sftp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
-import dev.troupe.net.port.SecretFile;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousSocketChannel;
-import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import org.apache.sshd.common.compression.BuiltinCompressions;
-import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.io.IoAcceptor;
 import org.apache.sshd.common.io.IoSession;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.UserAuthFactory;
-import org.apache.sshd.server.auth.UserAuthNoneFactory;
-import org.apache.sshd.server.auth.password.UserAuthPasswordFactory;
-import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.channel.ChannelSessionFactory;
 import org.apache.sshd.server.command.Command;
@@ -47,22 +38,25 @@ final class SshService extends SshServer {
 
   private final AsynchronousChannelGroup sockets;
   private final ExecutorService threads;
+  private final Logins logins;
   private SocketAdopter adopter;
 
-  private SshService(AsynchronousChannelGroup sockets, ExecutorService threads) {
+  private SshService(AsynchronousChannelGroup sockets, ExecutorService threads, Logins logins) {
+    this.logins = logins;
     this.sockets = sockets;
     this.threads = threads;
   }
 
   static SshService start(
       SftpSettings settings,
+      Users users,
       HostKeys hostKeys,
       Supplier<FrangipaniFileSystem> files,
       AsynchronousChannelGroup sockets,
       ExecutorService threads,
       int port)
       throws IOException {
-    SshService ssh = new SshService(sockets, threads);
+    SshService ssh = new SshService(sockets, threads, new Logins(settings, users));
     ServerBuilder.builder()
         .factory(() -> ssh)
         .channelFactories(List.of(ChannelSessionFactory.INSTANCE))
@@ -72,7 +66,10 @@ final class SshService extends SshServer {
         .build();
     ssh.setPort(port);
     ssh.setKeyPairProvider(hostKeys);
-    ssh.admit(settings);
+    // By default SSHD would admit the keys of the account that runs it.
+    ssh.setPublickeyAuthenticator(ssh.logins::byKey);
+    ssh.setPasswordAuthenticator(ssh.logins::byPassword);
+    ssh.addSessionListener(ssh.logins);
     ssh.limit(settings);
     ssh.offer(settings, new LazyMount(files));
     ssh.start();
@@ -103,34 +100,9 @@ final class SshService extends SshServer {
     };
   }
 
-  /** Names each method: by default SSHD would admit the keys of the account that runs it. */
-  private void admit(SftpSettings settings) throws IOException {
-    List<UserAuthFactory> methods = new ArrayList<>();
-    if (settings.authorizedKeys().isPresent()) {
-      Path file = settings.authorizedKeys().get();
-      methods.add(UserAuthPublicKeyFactory.INSTANCE);
-      setPublickeyAuthenticator(
-          (user, key, session) -> AuthorizedKeys.admit(file, PublicKeyEntry.toString(key)));
-    }
-    if (settings.passwordFile().isPresent()) {
-      byte[] password =
-          SecretFile.firstLine(SftpSettings.PATH + "password-file", settings.passwordFile().get())
-              .getBytes(UTF_8);
-      methods.add(UserAuthPasswordFactory.INSTANCE);
-      setPasswordAuthenticator(
-          (user, given, session) -> MessageDigest.isEqual(given.getBytes(UTF_8), password));
-    }
-    if (!settings.demandsAuthentication()) {
-      // Some libraries never try "none", but begin with the password or key that they were given.
-      methods.addAll(
-          List.of(
-              UserAuthNoneFactory.INSTANCE,
-              UserAuthPublicKeyFactory.INSTANCE,
-              UserAuthPasswordFactory.INSTANCE));
-      setPublickeyAuthenticator((user, key, session) -> true);
-      setPasswordAuthenticator((user, given, session) -> true);
-    }
-    setUserAuthFactories(methods);
+  @Override
+  public List<UserAuthFactory> getUserAuthFactories() {
+    return logins.methods();
   }
 
   private void limit(SftpSettings settings) {
@@ -155,13 +127,19 @@ final class SshService extends SshServer {
               @Override
               public Command createSubsystem(ChannelSession channel) {
                 return new SftpChannel(
-                    channel, this, new Volume(mount.get().client(), settings.sync()));
+                    channel,
+                    this,
+                    new Volume(
+                        mount.createFileSystem(channel.getSession()).client(), settings.sync()));
               }
             }));
     setCommandFactory(
         (channel, line) ->
             ScpRequest.parse(line)
-                .<Command>map(request -> new ScpChannel(request, mount.get(), settings.sync()))
+                .<Command>map(
+                    request ->
+                        new ScpChannel(
+                            request, mount.createFileSystem(channel.getSession()), settings.sync()))
                 .orElseGet(() -> new Refusal(line)));
     setShellFactory(channel -> new Refusal(""));
   }

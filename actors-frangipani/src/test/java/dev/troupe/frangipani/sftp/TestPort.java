@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.net.port.PortAccess;
+import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -39,6 +41,7 @@ final class TestPort implements AutoCloseable {
   static final SharedHostKeys CLUSTER = proposal -> KEYS;
 
   final SftpServer server;
+  final Users users = new Users();
   final AtomicReference<PublicKey> hostKey = new AtomicReference<>();
   final SshClient client = SshClient.setUpDefaultClient();
 
@@ -53,7 +56,8 @@ final class TestPort implements AutoCloseable {
       SharedHostKeys keys,
       Supplier<FrangipaniFileSystem> files)
       throws IOException {
-    server = SftpServer.bind(settings(settings), "127.0.0.1", 0, folder, keys, files);
+    PortAccess loopback = PortAccess.of(ConfigFactory.empty(), PortAccess.DEFAULTS);
+    server = SftpServer.bind(settings(settings), loopback, users, 0, folder, keys, files);
     // Nothing from the ~/.ssh of whoever runs the tests.
     client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
     client.setKeyIdentityProvider(KeyIdentityProvider.EMPTY_KEYS_PROVIDER);

@@ -17,9 +17,11 @@ import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.aurora.session.WriteGuard;
 import dev.troupe.aurora.volume.VolumeException;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
+import dev.troupe.net.users.Login;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** The routes below {@code /sql}, for {@code troupe sql} and for backups. */
 final class SqlCalls implements AutoCloseable {
@@ -50,18 +53,28 @@ final class SqlCalls implements AutoCloseable {
   }
 
   NodeService.Route route() {
-    return calls.route(
-        Map.of(
-            "/sql",
-            this::execute,
-            "/sql/status",
-            call -> call.answer(VolumeJson.of(call.await(aurora.admin().status()))),
-            "/sql/accept-loss",
-            this::acceptLoss,
-            "/sql/import",
-            this::load,
-            "/sql/export",
-            this::save));
+    return calls
+        .route(
+            Map.of(
+                "/sql",
+                this::execute,
+                "/sql/status",
+                call -> call.answer(VolumeJson.of(call.await(aurora.admin().status()))),
+                "/sql/accept-loss",
+                this::acceptLoss,
+                "/sql/import",
+                this::load,
+                "/sql/export",
+                this::save))
+        .permitting(SqlCalls::permits);
+  }
+
+  private static boolean permits(Login user, HttpRequest request) {
+    return switch (request.getUri().path()) {
+      case "/sql", "/sql/status", "/sql/export" -> user.mayRead(AuroraNode.ROLE);
+      case "/sql/import" -> user.mayWrite(AuroraNode.ROLE);
+      default -> user.isAdmin();
+    };
   }
 
   private static int statusOf(Exception failure) {
@@ -90,6 +103,8 @@ final class SqlCalls implements AutoCloseable {
     Aurora database = aurora.client();
     try (SqlSession session =
         call.query().get("replica").isPresent() ? database.replicaSession() : database.session()) {
+      call.user()
+          .ifPresent(user -> WriteGuard.restrict(session, () -> user.mayWrite(AuroraNode.ROLE)));
       int done = 0;
       for (Tokens tokens = new Tokens(script); tokens.hasStatement(); done++) {
         int start = tokens.start();

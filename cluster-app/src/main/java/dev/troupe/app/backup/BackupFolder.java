@@ -8,6 +8,7 @@ import dev.troupe.app.Screen;
 import dev.troupe.app.backup.Manifest.Part;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.app.ops.ServiceSpecs;
+import dev.troupe.app.users.UsersClient;
 import dev.troupe.shards.StoreNode;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,10 +43,17 @@ public final class BackupFolder implements Closeable {
 
   /** What a backup can hold. */
   public record Service(String role, ServiceSpec.Backup spec) implements Comparable<Service> {
+    /** The users are no role, so no service declares them. */
+    static final Service USERS =
+        new Service(UsersClient.NAME, UserBackup.class.getAnnotation(ServiceSpec.Backup.class));
+
     /** The file systems come first. */
     public static final List<Service> ALL =
-        ServiceSpecs.all()
-            .flatMap(it -> Stream.of(it.backup()).map(part -> new Service(it.role(), part)))
+        Stream.concat(
+                ServiceSpecs.all()
+                    .flatMap(
+                        it -> Stream.of(it.backup()).map(part -> new Service(it.role(), part))),
+                Stream.of(USERS))
             .sorted(Comparator.comparing(it -> !it.hasPieces()))
             .toList();
 

@@ -122,7 +122,9 @@ public final class FolderRestore {
         services.add(service);
       }
     }
-    services.sort(Comparator.comparing(Service::isStore));
+    // The users come first, so that no data are ever open to all.
+    services.sort(
+        Comparator.comparing(Service::isStore).thenComparing(it -> !it.equals(Service.USERS)));
     for (Service service : services) {
       if (!resume || service.isStore()) {
         explained(service, () -> part(service).requireFree(cluster.known()));

@@ -112,7 +112,10 @@ public final class FolderSave {
     Set<String> others = new TreeSet<>(cluster.roles());
     List<Service> offered = new ArrayList<>();
     for (Service service : Service.ALL) {
-      if (others.remove(service.toString())) {
+      // After the last user's removal, a restore must not bring back those of an older backup.
+      boolean hadUsers =
+          service.equals(Service.USERS) && generations.newestWith(service).isPresent();
+      if (others.remove(service.toString()) || hadUsers) {
         offered.add(service);
       } else if (generations.newestWith(service).isPresent()) {
         missed(service);
@@ -131,7 +134,9 @@ public final class FolderSave {
                     .map(ServiceSpec::withoutBackup)
                     .findFirst()
                     .orElse("it has no backup")));
-    if (!cluster.silent().isEmpty() && offered.size() < Service.ALL.size()) {
+    if (!cluster.silent().isEmpty()
+        && Service.ALL.stream()
+            .anyMatch(it -> !offered.contains(it) && !it.equals(Service.USERS))) {
       outcome.leftOut(
           "others", "any service that runs only on the silent nodes " + cluster.silent());
     }

@@ -7,6 +7,7 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.VoterFolder;
+import dev.troupe.app.users.UsersClient;
 import dev.troupe.shards.StoreNode;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -39,6 +40,9 @@ public record LiveCluster(
     for (NodeView node : nodes) {
       node.status().flatMap(VoterFolder::in).ifPresent(voters::add);
       node.services().fieldNames().forEachRemaining(roles::add);
+      node.status()
+          .filter(it -> it.path(UsersClient.NAME).asBoolean())
+          .ifPresent(it -> roles.add(UsersClient.NAME));
       if (!node.reachable()) {
         silent.add(node.place().name());
       }

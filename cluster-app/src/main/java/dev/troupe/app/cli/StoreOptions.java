@@ -5,9 +5,11 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.kv.Endpoint;
 import dev.troupe.app.kv.Password;
 import dev.troupe.app.kv.StoreClient;
+import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeTls;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.users.Credential;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.ClientTls;
 import java.nio.file.Path;
@@ -81,8 +83,25 @@ final class StoreOptions {
     }
     KnownCluster found = localCluster();
     List<Place> places = new ArrayList<>(found.places());
+    Optional<String> given = password(Optional.of(found));
+    if (given.isEmpty()
+        && places.stream().anyMatch(it -> CommandUser.ofNode(it.data()).isPresent())) {
+      return new StoreClient(endpoints(places), tls(), limit, asked -> ownSecret(places, asked));
+    }
     places.addAll(found.elsewhere());
-    return new StoreClient(endpoints(places), password(Optional.of(found)), tls(), limit);
+    return new StoreClient(endpoints(places), given, tls(), limit);
+  }
+
+  private static Optional<String> ownSecret(List<Place> places, Endpoint asked) {
+    return secret(
+        places.stream()
+            .filter(it -> it.name().equals(asked.name()))
+            .findAny()
+            .flatMap(it -> CommandUser.ofNode(it.data())));
+  }
+
+  private static Optional<String> secret(Optional<String> user) {
+    return user.flatMap(Credential::parse).map(Credential::secret);
   }
 
   /** Whether the store is named by an address. */
@@ -115,6 +134,9 @@ final class StoreOptions {
                 Optional.ofNullable(passwordFile)
                     .map(file -> Password.read("--password-file", file)))
         .or(() -> Optional.ofNullable(System.getenv(PASSWORD)))
+        .or(
+            () ->
+                secret(config.file().map(CommandUser::named).orElseGet(CommandUser::ofEnvironment)))
         .or(
             () ->
                 found

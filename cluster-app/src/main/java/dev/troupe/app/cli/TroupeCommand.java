@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
       StatusCommand.class,
       PageCommand.class,
       MembersCommand.class,
+      UsersCommand.class,
       BackupCommands.Save.class,
       BackupCommands.Load.class,
       DemoCommand.class,

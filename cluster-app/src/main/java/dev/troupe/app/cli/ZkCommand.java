@@ -3,6 +3,7 @@ package dev.troupe.app.cli;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.kv.Password;
+import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkLogin;
@@ -122,7 +123,9 @@ final class ZkCommand implements Runnable {
   }
 
   ZkLogin login() {
-    return new ZkLogin("--", auth(), sasl);
+    Optional<String> auth = auth();
+    Optional<String> user = auth.or(CommandUser::ofEnvironment);
+    return new ZkLogin("--", user, sasl || !user.equals(auth));
   }
 
   /** From the file if there is one, else from the environment. No message shows it. */

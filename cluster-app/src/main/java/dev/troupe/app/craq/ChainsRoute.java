@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.craq.CraqAdmin;
+import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqStatus;
+import dev.troupe.net.users.Login;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,6 +27,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 record ChainsRoute(ActorSystem<?> system, CraqAdmin admin) implements NodeService.Route {
   /** Below the time after which the HTTP port gives an answer of its own. */
   private static final int LIMIT_SECONDS = 4;
+
+  @Override
+  public boolean permits(Login user, HttpRequest request) {
+    return request.getUri().path().equals("/chains") ? user.mayRead(CraqNode.ROLE) : user.isAdmin();
+  }
 
   @Override
   public CompletionStage<HttpResponse> answer(HttpRequest request) {

@@ -10,6 +10,7 @@ import dev.troupe.craq.Item;
 import dev.troupe.craq.Key;
 import dev.troupe.craq.Result;
 import dev.troupe.craq.memcached.MemcachedSettings;
+import dev.troupe.net.users.Login;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -52,6 +53,13 @@ record ItemsRoute(ActorSystem<?> system, CraqNode craq, Predicate<HttpRequest> a
   static ItemsRoute of(ActorSystem<?> system, CraqNode craq, Path data) {
     boolean open = !MemcachedSettings.of(system.settings().config()).demandsCertificates();
     return new ItemsRoute(system, craq, RouteGuard.of(new RouteSecret(data, CraqNode.ROLE), open));
+  }
+
+  @Override
+  public boolean permits(Login user, HttpRequest request) {
+    return request.method().equals(HttpMethods.POST)
+        ? user.mayWrite(CraqNode.ROLE)
+        : user.mayRead(CraqNode.ROLE);
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.troupe.frangipani.petal.Server;
 import dev.troupe.frangipani.sftp.SftpServer;
 import dev.troupe.frangipani.sftp.SftpSettings;
 import dev.troupe.net.port.PortAccess;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -50,7 +51,9 @@ final class FrangipaniPart implements NodeService.Running {
     PortAccess access = node.access(NodePort.SFTP, settings.demandsAuthentication());
     sftpHost = access.host();
     int port = node.settings().ports().get(NodePort.SFTP);
-    sftp = SftpServer.bind(settings, access, port, folder, hostKeys, this::files);
+    sftp =
+        SftpServer.bind(
+            settings, access, Users.get(node.system()), port, folder, hostKeys, this::files);
   }
 
   private FrangipaniFileSystem files() {

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
     role = FrangipaniService.NAME,
     needs = GfsService.NAME,
     settings = "frangipani",
+    rights = ServiceSpec.Rights.FOLDERS,
     commands = "dev.troupe.app.cli.FsCommand",
     simulations = "dev.troupe.app.cli.SimFrangipaniCommand",
     backup =

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
     hostsMasters = true,
     pinSetting = "troupe.gfs.master-node",
     settings = {"gfs", "webhdfs"},
+    rights = ServiceSpec.Rights.FOLDERS,
     commands = "dev.troupe.app.cli.GfsCommand",
     simulations = {"dev.troupe.app.cli.SimGfsCommand", "dev.troupe.app.cli.SimSingletonCommand"},
     backup =

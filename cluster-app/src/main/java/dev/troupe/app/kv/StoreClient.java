@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
+import org.apache.pekko.annotation.InternalApi;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -33,7 +35,7 @@ public final class StoreClient implements AutoCloseable {
   private static final int WINDOW = 1;
 
   private final List<Endpoint> nodes;
-  private final Optional<String> password;
+  private final Function<Endpoint, Optional<String>> passwords;
   private final Optional<ClientTls> tls;
   private final Duration limit;
   private final String session =
@@ -66,9 +68,19 @@ public final class StoreClient implements AutoCloseable {
   /** The same, over TLS if that is given. */
   public StoreClient(
       List<Endpoint> nodes, Optional<String> password, Optional<ClientTls> tls, Duration limit) {
+    this(nodes, tls, limit, any -> password);
+  }
+
+  /** The same, with a password for each node. */
+  @InternalApi
+  public StoreClient(
+      List<Endpoint> nodes,
+      Optional<ClientTls> tls,
+      Duration limit,
+      Function<Endpoint, Optional<String>> passwords) {
     this.tls = tls;
     this.nodes = List.copyOf(nodes);
-    this.password = password;
+    this.passwords = passwords;
     this.limit = limit;
   }
 
@@ -162,7 +174,11 @@ public final class StoreClient implements AutoCloseable {
       Duration connectLimit = shorter(left, CONNECT_LIMIT);
       connection =
           StoreConnection.open(
-              nodes.get(node), password, tls, connectLimit, shorter(left, REPLY_LIMIT));
+              nodes.get(node),
+              passwords.apply(nodes.get(node)),
+              tls,
+              connectLimit,
+              shorter(left, REPLY_LIMIT));
       somebodyIsThere = true;
     }
     if (write && !connectionHasSession) {

@@ -4,6 +4,7 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobCall.Answer;
 import dev.troupe.app.mapreduce.JobCall.Kind;
+import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.Place;
@@ -65,6 +66,7 @@ public final class JobClient implements AutoCloseable {
 
   /** Through the first node whose socket this process can reach, if there is one. */
   public static Optional<JobClient> throughNode(KnownCluster cluster) {
+    CommandUser.requireAdministrator(cluster);
     return cluster.places().stream()
         .flatMap(node -> through(node, LIMITS, () -> MapReduceConnection.open(cluster)).stream())
         .findFirst();

@@ -26,6 +26,7 @@ import java.util.Optional;
     pinSetting = "troupe.mapreduce.registry-node",
     processorsSetting = "troupe.mapreduce.slots",
     settings = "mapreduce",
+    rights = ServiceSpec.Rights.READ,
     commands = "dev.troupe.app.cli.MrCommand$All",
     simulations = "dev.troupe.app.cli.SimMapReduceCommand",
     withoutBackup = "its jobs and their history are in no backup; their output is in gfs")

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.RouteSecret;
+import dev.troupe.net.users.Login;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -73,8 +75,17 @@ public final class LongCalls implements AutoCloseable {
    * @param statusOf gives the HTTP status of the service's own failures, and 500 for any other
    */
   public LongCalls(NodeContext node, String role, boolean open, ToIntFunction<Exception> statusOf) {
-    this.system = node.system();
-    this.secret = new RouteSecret(node.settings().data(), role);
+    this(node.system(), node.settings().data(), role, open, statusOf);
+  }
+
+  LongCalls(
+      ActorSystem<?> system,
+      Path data,
+      String role,
+      boolean open,
+      ToIntFunction<Exception> statusOf) {
+    this.system = system;
+    this.secret = new RouteSecret(data, role);
     this.admits = RouteGuard.of(secret, open);
     this.statusOf = statusOf;
     this.threads =
@@ -148,6 +159,11 @@ public final class LongCalls implements AutoCloseable {
 
     public Query query() {
       return request.getUri().query();
+    }
+
+    /** Empty in a cluster without users. */
+    public Optional<Login> user() {
+      return HttpLogins.user(request);
     }
 
     public InputStream body() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.metrics.NodeMetrics;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
+import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.cluster.PortBinding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -57,7 +58,8 @@ final class NodeHttp {
   private final NodeSystem node;
   private final StatusExchange others;
   private final MembersHttp members;
-  private final PageRoutes pageRoutes;
+  private final NodeService.Route pageRoutes;
+  private final HttpLogins logins;
   private final Map<String, NodeService.Route> routes;
 
   /** What is answered from how the node's members stand, by path. */
@@ -66,12 +68,14 @@ final class NodeHttp {
 
   private final List<ServerBinding> bindings = new ArrayList<>();
 
-  private NodeHttp(NodeSystem node, NodeServices services) {
+  private NodeHttp(NodeSystem node, NodeServices services, ClusterUsers users) {
     // The service's own routes replace those that tell of its absence.
     this.routes = new TreeMap<>(AllServices.routesWithoutRole(node.system()));
     this.routes.putAll(services.routes());
     this.node = node;
     this.others = StatusExchange.start(node);
+    this.logins = new HttpLogins(node.system());
+    this.routes.put("/users", new UserRoutes(node, others, users).route());
     this.members =
         new MembersHttp(
             node.system(),
@@ -85,11 +89,15 @@ final class NodeHttp {
         query -> node.status().thenCompose(others::all).thenApply(all -> all.put("self", name));
     Panel cluster = new Panel("cluster", "Cluster", PageRoutes.class, Map.of("nodes", nodes));
     SettingsReader settings = new SettingsReader(node.system().settings().config());
-    this.pageRoutes = PageRoutes.of(name, settings, cluster, services.panels());
+    Map<String, String> roles =
+        services instanceof PlayedServices played ? played.rolesOfPanels() : Map.of();
+    this.pageRoutes =
+        PageRoutes.of(name, settings, cluster, services.panels()).route(node.system(), roles);
   }
 
-  static NodeHttp start(NodeSystem node, NodeServices services) throws Exception {
-    NodeHttp http = new NodeHttp(node, services);
+  static NodeHttp start(NodeSystem node, NodeServices services, ClusterUsers users)
+      throws Exception {
+    NodeHttp http = new NodeHttp(node, services, users);
     int port = node.settings().httpPort();
     var own = Http.get(node.system()).newServerAt(HOST, port).bind(http::answer);
     http.bindings.add(PortBinding.await(own, "port %s (troupe.node.ports.http)".formatted(port)));
@@ -136,8 +144,7 @@ final class NodeHttp {
   private CompletionStage<HttpResponse> answer(HttpRequest request) {
     String path = request.getUri().path();
     if (PageRoutes.has(path)) {
-      request.discardEntityBytes(node.system());
-      return pageRoutes.answer(request);
+      return logins.answer(request, pageRoutes);
     } else if (MembersHttp.isForAnotherHost(request)) {
       return reject(request, MembersHttp.notForWebPages());
     }
@@ -146,7 +153,9 @@ final class NodeHttp {
     if (route != null) {
       boolean foreign =
           route.isPage() ? MembersHttp.isOfAnotherSite(request) : MembersHttp.isOfAWebPage(request);
-      return foreign ? reject(request, MembersHttp.notForWebPages()) : route.answer(request);
+      return foreign
+          ? reject(request, MembersHttp.notForWebPages())
+          : logins.answer(request, route);
     }
     Function<NodeStatus, HttpResponse> page = page(path);
     boolean changes = path.equals("/members") || path.equals("/shards");
@@ -158,7 +167,7 @@ final class NodeHttp {
       return reject(request, onlyBy(allowed));
     }
     if (changes) {
-      return members.answer(request);
+      return logins.answer(request, members::answer);
     }
     request.discardEntityBytes(node.system());
     // Pekko leaves out the body of an answer to HEAD.

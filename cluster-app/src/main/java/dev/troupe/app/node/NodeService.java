@@ -5,6 +5,7 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.net.port.PortAccess;
+import dev.troupe.net.users.Login;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -14,7 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -140,6 +143,18 @@ public interface NodeService {
   @FunctionalInterface
   interface Route {
     CompletionStage<HttpResponse> answer(HttpRequest request);
+
+    /** Who may make this request once the cluster has users; by default an administrator. */
+    @InternalApi
+    default boolean permits(Login user, HttpRequest request) {
+      return user.isAdmin();
+    }
+
+    /** The same route for other users. */
+    @InternalApi
+    default Route permitting(BiPredicate<Login, HttpRequest> rule) {
+      return new HttpLogins.Permitting(this, rule);
+    }
 
     /** Whether the links of the port's own pages may lead here. Such a route changes nothing. */
     default boolean isPage() {

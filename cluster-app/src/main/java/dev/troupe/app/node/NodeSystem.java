@@ -2,6 +2,8 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.metrics.NodeMetrics;
+import dev.troupe.app.users.ClusterUsers;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
@@ -39,7 +41,8 @@ public final class NodeSystem {
       int generation,
       NodeServices services,
       NodeMetrics metrics,
-      ConcurrentMap<String, LastChanges> changes)
+      ConcurrentMap<String, LastChanges> changes,
+      ClusterUsers users)
       throws Exception {
     this.system = system;
     this.settings = settings;
@@ -48,7 +51,7 @@ public final class NodeSystem {
     this.metrics = metrics;
     this.changes = changes;
     services.bindTo(metrics.registry());
-    this.http = NodeHttp.start(this, services);
+    this.http = NodeHttp.start(this, services, users);
   }
 
   /**
@@ -60,16 +63,18 @@ public final class NodeSystem {
   static NodeSystem start(
       Config config, NodeSettings settings, int generation, NodeServices.Factory factory)
       throws Exception {
+    boolean isNew = !Files.exists(settings.data().resolve("journal"));
     ActorSystem<NodeGuardian.Command> system =
         ActorSystem.create(NodeGuardian.create(), NodeSettings.SYSTEM, config);
     NodeMetrics metrics = new NodeMetrics();
     NodeServices services = null;
     try {
       RemotingStopLimit.set(system, RemotingStopLimit.LIMIT);
+      var users = ClusterUsers.start(system, new UserPeers(system, settings, isNew));
       ClusterFormation.start(system, settings);
       var changes = RaftWatcher.start(system, metrics.registry(), InstantSource.system());
       services = factory.start(system, settings);
-      return new NodeSystem(system, settings, generation, services, metrics, changes);
+      return new NodeSystem(system, settings, generation, services, metrics, changes, users);
     } catch (Exception e) {
       if (services != null) {
         services.close();

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -23,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -76,12 +76,18 @@ final class PageRoutes {
   private final String node;
   private final boolean on;
   private final List<Panel> panels;
+  private final List<Panel> onlyForUsers;
   private final Semaphore reads = new Semaphore(MOST_READS);
 
   /**
    * @param panels in the order of their tabs
    */
   PageRoutes(String node, boolean on, List<Panel> panels) {
+    this(node, on, panels, List.of());
+  }
+
+  private PageRoutes(String node, boolean on, List<Panel> panels, List<Panel> onlyForUsers) {
+    this.onlyForUsers = onlyForUsers;
     this.node = node;
     this.on = on;
     this.panels = List.copyOf(panels);
@@ -95,19 +101,32 @@ final class PageRoutes {
     boolean auto = settings.optionalText(SETTING).equals(Optional.of("auto"));
     boolean closed = auto && settings.tls().isPresent();
     List<Panel> panels = new ArrayList<>(List.of(cluster));
-    services.forEach(panel -> panels.add(closed ? withoutData(panel) : panel));
-    return new PageRoutes(node, auto || settings.bool(SETTING), panels);
+    panels.addAll(services);
+    return new PageRoutes(
+        node, auto || settings.bool(SETTING), panels, closed ? services : List.of());
   }
 
-  private static Panel withoutData(Panel panel) {
-    Map<String, Panel.Data> data = new HashMap<>(panel.data());
-    String why = "the page has no password, so a node with tls shows this only with troupe.node.";
-    data.replaceAll(
-        (key, open) ->
-            query ->
-                CompletableFuture.failedFuture(
-                    new NoSuchElementException(why + SETTING + " = on")));
-    return new Panel(panel.name(), panel.title(), panel.owner(), data);
+  /**
+   * Any user gets the files and the cluster's panel, and a service's readers get its data.
+   *
+   * @param roles of the services, by their panels' names
+   */
+  NodeService.Route route(ActorSystem<?> system, Map<String, String> roles) {
+    NodeService.Route route =
+        request -> {
+          request.discardEntityBytes(system);
+          return answer(request);
+        };
+    return route.permitting(
+        (user, request) -> {
+          Matcher path = PATH.matcher(request.getUri().path());
+          boolean isData = path.matches() && path.group("type") == null;
+          return !isData
+              || Optional.ofNullable(path.group("panel"))
+                  .map(roles::get)
+                  .map(user::mayRead)
+                  .orElse(true);
+        });
   }
 
   static boolean has(String path) {
@@ -149,6 +168,12 @@ final class PageRoutes {
         panel.map(Panel::data).orElse(Map.of("panels", query -> now(tabs())));
     if (!data.containsKey(name)) {
       throw missing();
+    } else if (panel.filter(onlyForUsers::contains).isPresent()
+        && HttpLogins.user(request).isEmpty()) {
+      throw new NoSuchElementException(
+          "the page has no password, so a node with tls shows this only with troupe.node."
+              + SETTING
+              + " = on");
     }
     // The port's own limit is shorter than the wait for the logs of a dead node.
     request

@@ -237,6 +237,13 @@ final class PlayedServices implements NodeServices {
     return running.values().stream().flatMap(service -> service.panels().stream()).toList();
   }
 
+  /** By the panels' names. */
+  Map<String, String> rolesOfPanels() {
+    Map<String, String> roles = new TreeMap<>();
+    running.forEach((role, service) -> service.panels().forEach(it -> roles.put(it.name(), role)));
+    return roles;
+  }
+
   /** The last one first, as later ones may stand on earlier ones. */
   @Override
   public void close() {

@@ -10,7 +10,10 @@ import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.slf4j.LoggerFactory;
 
-/** Who may use a service's route: every account of the machine, or those that know its secret. */
+/**
+ * Who may use a service's route: every account of the machine, or those that know its secret. A
+ * user whom the route permits always may.
+ */
 @InternalApi
 public final class RouteGuard {
   private RouteGuard() {}
@@ -28,11 +31,11 @@ public final class RouteGuard {
         return request -> true;
       }
       byte[] drawn = secret.renew().getBytes(UTF_8);
-      return request -> shows(request, drawn);
+      return request -> HttpLogins.user(request).isPresent() || shows(request, drawn);
     } catch (IOException e) { // a node with a full disk must start all the same
       LoggerFactory.getLogger(RouteGuard.class)
           .warn("commands for {} may fail until the next start: {}", secret.role(), e.toString());
-      return request -> open;
+      return request -> open || HttpLogins.user(request).isPresent();
     }
   }
 

@@ -8,8 +8,10 @@ import dev.troupe.app.ops.BuildInfo;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.VoterFolder;
+import dev.troupe.app.users.UsersClient;
 import dev.troupe.cluster.Directory;
 import dev.troupe.journal.budget.DiskBudget;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.RaftStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,6 +42,8 @@ final class StatusJson {
     json.put("ready", status.ready());
     json.put("generation", node.generation());
     json.put("votes", settings.votes());
+    Users users = Users.get(node.system());
+    json.put(UsersClient.NAME, users.areKnown() && users.areRequired());
     json.set("cluster", cluster(node));
     if (settings.votes()) {
       VoterFolder.read(settings.data()).ifPresent(folder -> folder.addTo(json));

@@ -64,6 +64,7 @@ public record CommandLane(ActorSystem<Void> system, DataLane network, List<Addre
   public static CommandLane open(KnownCluster cluster, String role, String actor) {
     // Reading the defaults of all libraries takes as long as finding the nodes.
     CompletableFuture<Config> config = CompletableFuture.supplyAsync(() -> config(role));
+    CommandUser.requireAdministrator(cluster);
     List<Address> nodes = LaneNodes.of(cluster, role, actor);
     LaneSettings plain = LaneSettings.client("client-" + UUID.randomUUID());
     LaneSettings self = LaneNodes.tls(cluster).map(plain::withTls).orElse(plain);

@@ -31,6 +31,18 @@ public final class NodeRoutes {
 
   /** Not connected yet. The limit holds for connecting, and for each read. */
   public static HttpURLConnection open(Place node, String path, Duration limit) throws IOException {
+    HttpURLConnection http = openWithoutUser(node, path, limit);
+    http.setRequestProperty(CommandUser.HEADER, user(node));
+    return http;
+  }
+
+  private static String user(Place node) {
+    return CommandUser.of(node).orElse("none");
+  }
+
+  /** A status needs no secret, and is also asked of ports that may not be a node's. */
+  private static HttpURLConnection openWithoutUser(Place node, String path, Duration limit)
+      throws IOException {
     var http = (HttpURLConnection) uri(node, path).toURL().openConnection(Proxy.NO_PROXY);
     node.remote()
         .ifPresent(remote -> ((HttpsURLConnection) http).setSSLSocketFactory(remote.sockets()));
@@ -42,7 +54,7 @@ public final class NodeRoutes {
 
   /** A request for {@link #client}. */
   public static HttpRequest.Builder request(Place node, String path) {
-    return HttpRequest.newBuilder(uri(node, path));
+    return HttpRequest.newBuilder(uri(node, path)).header(CommandUser.HEADER, user(node));
   }
 
   /** A client for this node and the others of its cluster. */
@@ -67,7 +79,7 @@ public final class NodeRoutes {
 
   /** The same, or the reason. */
   static JsonNode read(Place node, String path, Duration limit) throws IOException {
-    HttpURLConnection http = open(node, path, limit);
+    HttpURLConnection http = openWithoutUser(node, path, limit);
     try (InputStream body = http.getInputStream()) {
       if (http.getResponseCode() != HttpURLConnection.HTTP_OK) {
         throw new IOException("status " + http.getResponseCode());

@@ -64,9 +64,21 @@ public @interface ServiceSpec {
   /** What {@code backup --all} says if there is none. */
   String withoutBackup() default "it has no backup";
 
+  /** Which rights to it a user can have. */
+  Rights rights() default Rights.WRITE;
+
+  /** The rights that a service's ports and routes check; each includes those before it. */
+  @InternalApi
+  enum Rights {
+    NONE,
+    READ,
+    WRITE,
+    FOLDERS
+  }
+
   /** A service's part of a backup. */
   @InternalApi
-  @Target({})
+  @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
   @interface Backup {
 

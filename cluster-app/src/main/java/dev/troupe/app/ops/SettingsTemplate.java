@@ -19,7 +19,7 @@ public final class SettingsTemplate {
   public static String text() {
     List<String> defaults = LOADER.resources("reference.conf").map(ServiceSpecs::read).toList();
     return Stream.concat(
-            Stream.of("net"), ServiceSpecs.all().flatMap(it -> Stream.of(it.settings())))
+            Stream.of("users", "net"), ServiceSpecs.all().flatMap(it -> Stream.of(it.settings())))
         .flatMap(
             name ->
                 name.endsWith(".conf")

@@ -17,6 +17,7 @@ import org.apache.pekko.annotation.InternalApi;
     onDemand = "a coordinator for applications",
     needs = GfsNode.ROLE,
     settings = "tx",
+    rights = ServiceSpec.Rights.NONE,
     commands = "dev.troupe.app.cli.TxCommand",
     simulations = "dev.troupe.app.cli.SimTxCommand",
     withoutBackup = "the coordinator's decisions are in no backup")

@@ -2,6 +2,7 @@ package dev.troupe.app.users;
 
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** A user's name and secret, as a client has them. */
@@ -10,6 +11,12 @@ public record Credential(String name, String secret) {
   /** With a new secret. */
   public static Credential draw(String name) {
     return new Credential(name, Verifier.newSecret());
+  }
+
+  /** The inverse of {@link #text}. */
+  public static Optional<Credential> parse(String text) {
+    String[] parts = text.split(":", 2);
+    return parts.length == 2 ? Optional.of(new Credential(parts[0], parts[1])) : Optional.empty();
   }
 
   /** The line of a user's file. */

@@ -7,6 +7,7 @@ import dev.troupe.app.node.LongCalls.Call;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.Json;
+import dev.troupe.net.users.Login;
 import dev.troupe.vmft.GuestLog;
 import dev.troupe.vmft.GuestSpec;
 import dev.troupe.vmft.GuestStatus;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** The routes below {@code /vm}. A change is answered when it has had its effect. */
 final class GuestCalls implements AutoCloseable {
@@ -44,28 +46,37 @@ final class GuestCalls implements AutoCloseable {
   }
 
   NodeService.Route route() {
-    return calls.route(
-        Map.of(
-            "/vm/list",
-            call -> call.answer(GuestJson.of(call.await(guests.list()))),
-            "/vm/run",
-            this::run,
-            "/vm/logs",
-            this::logs,
-            "/vm/move",
-            this::move,
-            "/vm/stop",
-            this::stop,
-            "/vm/start",
-            call -> finish(call, guests.start(name(call)), this::runs),
-            "/vm/start-empty",
-            call -> finish(call, guests.startEmpty(name(call)), this::runs),
-            "/vm/start-from-checkpoint",
-            call -> finish(call, guests.startFromCheckpoint(name(call)), this::runs),
-            "/vm/abandon",
-            call -> call.answer(GuestJson.of(call.await(guests.abandon(name(call))))),
-            "/vm/rm",
-            call -> call.answer(GuestJson.of(call.await(guests.remove(name(call)))))));
+    return calls
+        .route(
+            Map.of(
+                "/vm/list",
+                call -> call.answer(GuestJson.of(call.await(guests.list()))),
+                "/vm/run",
+                this::run,
+                "/vm/logs",
+                this::logs,
+                "/vm/move",
+                this::move,
+                "/vm/stop",
+                this::stop,
+                "/vm/start",
+                call -> finish(call, guests.start(name(call)), this::runs),
+                "/vm/start-empty",
+                call -> finish(call, guests.startEmpty(name(call)), this::runs),
+                "/vm/start-from-checkpoint",
+                call -> finish(call, guests.startFromCheckpoint(name(call)), this::runs),
+                "/vm/abandon",
+                call -> call.answer(GuestJson.of(call.await(guests.abandon(name(call))))),
+                "/vm/rm",
+                call -> call.answer(GuestJson.of(call.await(guests.remove(name(call)))))))
+        .permitting(GuestCalls::permits);
+  }
+
+  private static boolean permits(Login user, HttpRequest request) {
+    return switch (request.getUri().path()) {
+      case "/vm/list", "/vm/logs" -> user.mayRead(VmNode.ROLE);
+      default -> user.mayWrite(VmNode.ROLE);
+    };
   }
 
   private static int statusOf(Exception failure) {

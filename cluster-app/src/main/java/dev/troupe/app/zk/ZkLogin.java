@@ -33,6 +33,10 @@ public final class ZkLogin {
     this.sasl = sasl;
   }
 
+  boolean isAnonymous() {
+    return secret.isEmpty();
+  }
+
   ClientSettings applyTo(ClientSettings settings) {
     if (!sasl) {
       return secret.map(settings::withAuth).orElse(settings);

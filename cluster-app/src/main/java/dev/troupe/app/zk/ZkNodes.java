@@ -3,6 +3,7 @@ package dev.troupe.app.zk;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
@@ -49,14 +50,21 @@ public final class ZkNodes {
   }
 
   public ZkConnection connect(ZkTransport transport, ZkLogin login, Duration limit) {
-    String servers = nodes.stream().map(ZkNodes::address).collect(Collectors.joining(","));
+    Optional<String> user = login.isAnonymous() ? CommandUser.of(first()) : Optional.empty();
+    // A node's own user is unknown to the others.
+    boolean ofNode = user.isPresent() && CommandUser.named(first().configFile()).isEmpty();
+    String servers =
+        nodes.stream()
+            .limit(ofNode ? 1 : nodes.size())
+            .map(ZkNodes::address)
+            .collect(Collectors.joining(","));
     String problem = service(nodes.get(0)).path("problem").asText("");
     String why =
         problem.isEmpty() ? transport.doubt() : "; " + first().name() + " says: " + problem;
     return ZkConnection.open(
         servers,
         transport,
-        login,
+        user.isPresent() ? new ZkLogin("--", user, true) : login,
         limit,
         () ->
             new CommandFailure(

@@ -1,7 +1,10 @@
 package dev.troupe.app.zookeeper;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.troupe.app.node.HttpLogins;
+import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.Json;
+import dev.troupe.net.users.Login;
 import dev.troupe.zookeeper.ZooKeeperMember;
 import dev.troupe.zookeeper.admin.AdminCommand;
 import dev.troupe.zookeeper.admin.ZooKeeperAdmin;
@@ -26,7 +29,7 @@ import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
  * The routes of ZooKeeper's AdminServer, at the node's HTTP port. docs/operate/zookeeper.md lists
  * them.
  */
-final class CommandRoutes implements AutoCloseable {
+final class CommandRoutes implements NodeService.Route, AutoCloseable {
   static final String ROOT = "/commands";
 
   /** Each step has a limit of its own, so this only keeps the port's short one away. */
@@ -44,11 +47,23 @@ final class CommandRoutes implements AutoCloseable {
     this.transfers = new TreeTransfers(system, member);
   }
 
-  CompletionStage<HttpResponse> answer(HttpRequest request) {
+  /** A snapshot and a restore pass all ACLs. */
+  @Override
+  public boolean permits(Login user, HttpRequest request) {
+    boolean monitors = name(request).isEmpty() || AdminCommand.named(name(request)).isPresent();
+    return monitors ? user.mayRead(ZooKeeperService.NAME) : user.isAdmin();
+  }
+
+  private static String name(HttpRequest request) {
+    return request.getUri().path().substring(ROOT.length()).replaceAll("^/|/$", "");
+  }
+
+  @Override
+  public CompletionStage<HttpResponse> answer(HttpRequest request) {
     request
         .getHeader(TimeoutAccess.class)
         .ifPresent(access -> access.timeoutAccess().updateTimeout(ANSWER_LIMIT));
-    String name = request.getUri().path().substring(ROOT.length()).replaceAll("^/|/$", "");
+    String name = name(request);
     return switch (name) {
       case TreeTransfers.SNAPSHOT, "snap" ->
           transfer(request, TreeTransfers.SNAPSHOT, HttpMethods.GET);
@@ -96,7 +111,7 @@ final class CommandRoutes implements AutoCloseable {
     Optional<String> refusal =
         SuperUsers.refusal(
             member.settings(), request.getHeader("Authorization").map(header -> header.value()));
-    if (refusal.isPresent()) {
+    if (refusal.isPresent() && HttpLogins.user(request).isEmpty()) {
       HttpResponse response =
           error(StatusCodes.UNAUTHORIZED, name, refusal.get()).addHeader(SuperUsers.CHALLENGE);
       return afterBody(request, system, response);

@@ -3,8 +3,10 @@ package dev.troupe.app.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.app.node.HttpLogins;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.Json;
+import dev.troupe.net.users.Login;
 import dev.troupe.zookeeper.Stat;
 import dev.troupe.zookeeper.ZnodeView;
 import dev.troupe.zookeeper.ZooKeeperMember;
@@ -79,6 +81,11 @@ public final class TreeRoutes implements NodeService.Route {
   }
 
   @Override
+  public boolean permits(Login user, HttpRequest request) {
+    return user.mayRead(ZooKeeperService.NAME);
+  }
+
+  @Override
   public CompletionStage<HttpResponse> answer(HttpRequest request) {
     request.discardEntityBytes(system);
     return CompletableFuture.supplyAsync(() -> guarded(request), system.executionContext());
@@ -96,7 +103,7 @@ public final class TreeRoutes implements NodeService.Route {
     Optional<String> refusal =
         SuperUsers.refusalOfReader(
             member.get().settings(), request.getHeader("Authorization").map(HttpHeader::value));
-    if (refusal.isPresent()) {
+    if (refusal.isPresent() && HttpLogins.user(request).isEmpty()) {
       return error(StatusCodes.UNAUTHORIZED, null, refusal.get()).addHeader(SuperUsers.CHALLENGE);
     }
     String route = page ? PAGE : JSON;

@@ -115,7 +115,7 @@ final class ZooKeeperPart implements NodeService.Running {
   @Override
   public Map<String, NodeService.Route> routes() {
     Map<String, NodeService.Route> all = new TreeMap<>(tree);
-    all.put(CommandRoutes.ROOT, routes::answer);
+    all.put(CommandRoutes.ROOT, routes);
     return all;
   }
 

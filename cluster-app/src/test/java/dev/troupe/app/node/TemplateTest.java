@@ -114,7 +114,7 @@ class TemplateTest {
     assertThat(troupe.toConfig().entrySet()).isEmpty();
     assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
         .isEqualTo(
-            "aurora clients craq disk frangipani gfs journal kv mapreduce net node raft redis shards tx vm webhdfs zookeeper");
+            "aurora clients craq disk frangipani gfs journal kv mapreduce net node raft redis shards tx users vm webhdfs zookeeper");
   }
 
   @Test

@@ -5,8 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import dev.troupe.gfs.webhdfs.WebHdfsServer.Node;
 import dev.troupe.net.port.BrowserGuard;
+import dev.troupe.net.users.Login;
+import dev.troupe.net.users.Users;
+import dev.troupe.net.users.Verifier;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,14 +36,16 @@ final class Admission {
   private static final String BEARER = "Bearer ";
 
   private final WebHdfsSettings settings;
+  private final Users users;
   private final Supplier<Map<String, Node>> nodes;
 
   /** What a delegation token carries in place of the token itself. */
   private final Optional<byte[]> password;
 
-  Admission(WebHdfsSettings settings, Supplier<Map<String, Node>> nodes) {
+  Admission(WebHdfsSettings settings, Users users, Supplier<Map<String, Node>> nodes) {
     this.nodes = nodes;
     this.settings = settings;
+    this.users = users;
     this.password = settings.token().map(Admission::digest);
   }
 
@@ -79,24 +87,53 @@ final class Admission {
                 .anyMatch(other -> Integer.toString(other.getPort()).equals(url.group("port"))));
   }
 
-  /** The request of a client that is let in, with the user that its delegation token names. */
-  Request admit(HttpRequest http, Request request) {
+  /** Empty for a stranger. A delegation token names its user. */
+  Optional<Caller> admit(HttpRequest http, Request request) {
     Optional<DelegationToken> delegation =
-        request
-            .text("delegation")
-            .flatMap(DelegationToken::decode)
-            .filter(it -> isPassword(it.password()));
-    if (delegation.isPresent()) {
-      String user = delegation.get().user();
-      return user.isEmpty() ? request : request.with(Request.USER, user);
-    } else if (!settings.authenticates() || hasToken(http) || hasCertificate(http)) {
-      return request;
+        request.text("delegation").flatMap(DelegationToken::decode);
+    Optional<Login> user =
+        bearer(http).flatMap(users::byToken).or(() -> delegation.flatMap(this::userOf));
+    if (user.isPresent()) {
+      return Optional.of(Caller.of(request, user.get()));
     }
-    throw Kind.UNAUTHENTICATED.because(
+    Optional<String> delegate =
+        delegation.filter(it -> isPassword(it.password())).map(DelegationToken::user);
+    boolean proved = delegate.isPresent() || hasOwnToken(http) || hasCertificate(http);
+    Request named =
+        delegate
+            .filter(name -> !name.isEmpty())
+            .map(name -> request.with(Request.USER, name))
+            .orElse(request);
+    return Optional.of(new Caller(named, Optional.empty(), () -> proved || isOpen()))
+        .filter(Caller::mayContinue);
+  }
+
+  private boolean isOpen() {
+    return !settings.authenticates() && !users.areRequired();
+  }
+
+  private Optional<Login> userOf(DelegationToken token) {
+    return users.byProof(
+        token.user(), secret -> secret.hasDelegation(new String(token.password(), UTF_8)));
+  }
+
+  /** Logs a stranger's wrong token, and tells how long the refusal must wait. */
+  Duration delay(HttpRequest http, Request request, InetAddress client) {
+    return bearer(http).or(() -> request.text("delegation")).isPresent()
+        ? users.failed(
+            "WebHDFS", request.text(Request.USER).orElse(""), new InetSocketAddress(client, 0))
+        : Duration.ZERO;
+  }
+
+  RemoteException refusal() {
+    return Kind.UNAUTHENTICATED.because(
         "this port demands "
-            + Stream.concat(
-                    settings.token().stream().map(any -> "its token (Authorization: Bearer)"),
-                    settings.clientCa().stream().map(any -> "a client certificate"))
+            + Stream.of(
+                    Optional.of("a user's secret (Authorization: Bearer)")
+                        .filter(any -> users.areRequired()),
+                    settings.token().map(any -> "its token (Authorization: Bearer)"),
+                    settings.clientCa().map(any -> "a client certificate"))
+                .flatMap(Optional::stream)
                 .collect(Collectors.joining(" or ")));
   }
 
@@ -105,11 +142,18 @@ final class Admission {
   }
 
   boolean hasToken(HttpRequest http) {
+    return hasOwnToken(http) || bearer(http).flatMap(users::byToken).isPresent();
+  }
+
+  private boolean hasOwnToken(HttpRequest http) {
+    return bearer(http).filter(token -> isPassword(digest(token))).isPresent();
+  }
+
+  private static Optional<String> bearer(HttpRequest http) {
     return http.getHeader("Authorization")
         .map(HttpHeader::value)
         .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-        .filter(value -> isPassword(digest(value.substring(BEARER.length()))))
-        .isPresent();
+        .map(value -> value.substring(BEARER.length()));
   }
 
   /** The handshake has checked it. */
@@ -129,13 +173,17 @@ final class Admission {
    * Kerberos: a certificate must not be a way to a secret that outlasts it.
    */
   HttpResponse delegationToken(HttpRequest http, Request request, boolean tls) {
-    if (!hasToken(http)) {
+    Optional<Login> user = bearer(http).flatMap(users::byToken);
+    if (user.isEmpty() && !hasOwnToken(http)) {
       return Responses.json("Token", null);
     }
     String kind = tls ? "SWEBHDFS delegation" : "WEBHDFS delegation";
-    String text =
-        new DelegationToken(request.user().orElse(""), password.orElseThrow())
-            .encode(kind, request.text("service").orElse(""));
+    DelegationToken token =
+        user.isPresent()
+            ? new DelegationToken(
+                user.get().name(), Verifier.delegation(bearer(http).orElseThrow()).getBytes(UTF_8))
+            : new DelegationToken(request.user().orElse(""), password.orElseThrow());
+    String text = token.encode(kind, request.text("service").orElse(""));
     return Responses.json("Token", HdfsJson.object().put("urlString", text));
   }
 }

@@ -15,15 +15,20 @@ import org.apache.pekko.actor.typed.ActorSystem;
  *
  * @param checked whose permissions are checked, if anybody's
  */
-record Call(Request request, Gfs gfs, Optional<String> checked, ActorSystem<?> system) {
+record Call(Caller caller, Gfs gfs, Optional<String> checked, ActorSystem<?> system) {
+
+  Request request() {
+    return caller.request();
+  }
 
   CompletionStage<Lookup> lookup() {
-    return lookup(request.path());
+    return lookup(request().path());
   }
 
   /** Of a path as the client names it. */
   CompletionStage<Lookup> lookup(String path) {
-    return Lookup.of(gfs, SnapshotOperations.stored(path, request.op().changes()), checked);
+    caller.require(path);
+    return Lookup.of(gfs, SnapshotOperations.stored(path, request().op().changes()), checked);
   }
 
   /**
@@ -33,7 +38,7 @@ record Call(Request request, Gfs gfs, Optional<String> checked, ActorSystem<?> s
    * @param at the path as it was before
    */
   CompletionStage<?> label(Lookup at, int permission) {
-    if (request.user().isEmpty() && request.permission().isEmpty()) {
+    if (request().user().isEmpty() && request().permission().isEmpty()) {
       return completedFuture(Done.done());
     }
     CompletionStage<Done> labelled = setAttributes(at.path(), permission);
@@ -53,14 +58,14 @@ record Call(Request request, Gfs gfs, Optional<String> checked, ActorSystem<?> s
     return gfs.stat(folder)
         .thenCompose(
             now ->
-                now.attributes().equals(FileAttributes.NONE)
+                now.attributes().equals(FileAttributes.NONE) && caller.mayWrite(folder)
                     ? setAttributes(folder, 0777)
                     : completedFuture(Done.done()));
   }
 
   private CompletionStage<Done> setAttributes(String path, int permission) {
     CompletionStage<Done> owned =
-        request
+        request()
             .user()
             .map(name -> gfs.setOwner(path, name, null))
             .orElse(completedFuture(Done.done()));

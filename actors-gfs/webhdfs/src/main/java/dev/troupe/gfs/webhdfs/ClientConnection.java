@@ -57,6 +57,7 @@ final class ClientConnection {
   private Cancellable untilAdmitted = Cancellable.alreadyCancelled();
   private int unanswered;
   private boolean ended;
+  private Caller caller;
 
   ClientConnection(ActorSystem<?> system, WebHdfsServer.Setup setup, BooleanSupplier crowded) {
     this.system = system;
@@ -143,7 +144,9 @@ final class ClientConnection {
   }
 
   private synchronized void begin() {
-    unanswered++;
+    if (unanswered++ == 0) {
+      caller = null;
+    }
     timer.cancel();
   }
 
@@ -171,8 +174,16 @@ final class ClientConnection {
   }
 
   /** A request of this connection has been let in. */
-  synchronized void admit() {
+  synchronized void admit(Caller admitted) {
     untilAdmitted.cancel();
+    caller = admitted;
+  }
+
+  /** Ends a transfer whose client has lost the right to it. */
+  synchronized void dropIfRevoked() {
+    if (unanswered > 0 && caller != null && !caller.mayContinue()) {
+      drop();
+    }
   }
 
   private synchronized void end() {

@@ -146,7 +146,9 @@ final class DataOperations {
   CompletionStage<HttpResponse> append(Lookup at, HttpEntity body) {
     Optional<Long> id = request.number("fileid", 1, Long.MAX_VALUE).filter(any -> !isFirstStep());
     boolean moved = id.isPresent() && !id.equals(at.found().map(FileStatus::fileId));
-    if (!moved && at.hasFolder()) {
+    if (moved && !call.caller().mayWrite("/")) { // the number may be that of any file
+      throw Kind.DENIED.because("Permission denied: the file is no longer at " + at.path());
+    } else if (!moved && at.hasFolder()) {
       throw Kind.EXISTS.because(at.path() + " already exists as a folder");
     }
     FileStatus file =

@@ -3,15 +3,19 @@ package dev.troupe.gfs.webhdfs;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.GfsSettings;
+import dev.troupe.net.users.Users;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.pattern.Patterns;
 
 /** Answers the requests of all connections. */
 final class Operations {
@@ -26,7 +30,7 @@ final class Operations {
     this.system = system;
     this.setup = setup;
     this.settings = setup.settings();
-    this.admission = new Admission(settings, setup.nodes());
+    this.admission = new Admission(settings, Users.get(system), setup.nodes());
     this.transfers = new Transfers(system, settings);
   }
 
@@ -39,9 +43,11 @@ final class Operations {
    *
    * @param admitted is called if the client is let in
    */
-  CompletionStage<HttpResponse> answer(HttpRequest http, InetAddress client, Runnable admitted) {
-    return completedFuture(http)
-        .thenCompose(same -> admit(http, client, admitted))
+  CompletionStage<HttpResponse> answer(
+      HttpRequest http, InetAddress client, Consumer<Caller> admitted) {
+    return Users.get(system)
+        .whenKnown()
+        .thenCompose(known -> admit(http, client, admitted))
         .exceptionally(
             failure ->
                 Redirects.mayIgnoreStatus(http)
@@ -56,16 +62,28 @@ final class Operations {
   }
 
   private CompletionStage<HttpResponse> admit(
-      HttpRequest http, InetAddress client, Runnable admitted) {
+      HttpRequest http, InetAddress client, Consumer<Caller> admitted) {
     admission.refuseWebPages(http);
     // Pekko puts its own header first. Its parsed URI has lost ".." and bad UTF-8.
     String target = http.getHeader("Raw-Request-URI").orElseThrow().value();
-    Request request = admission.admit(http, Request.parse(http.method().value(), target));
-    admitted.run();
+    Request request = Request.parse(http.method().value(), target);
+    Optional<Caller> caller = admission.admit(http, request);
+    if (caller.isEmpty()) {
+      return Patterns.after(
+          admission.delay(http, request, client),
+          system,
+          () -> CompletableFuture.failedFuture(admission.refusal()));
+    }
+    admitted.accept(caller.get());
+    return serve(http, client, caller.get());
+  }
+
+  private CompletionStage<HttpResponse> serve(HttpRequest http, InetAddress client, Caller caller) {
+    Request request = caller.request();
     String home = "/user/" + request.user().orElse("gfs");
     return switch (request.op()) {
       case GETHOMEDIRECTORY -> completedFuture(Responses.json("Path", home));
-      case GETTRASHROOT -> completedFuture(Responses.json("Path", home + "/.Trash"));
+      case GETTRASHROOT -> completedFuture(Responses.json("Path", caller.trashRoot(home)));
       case GETDELEGATIONTOKEN ->
           completedFuture(admission.delegationToken(http, request, setup.tls().isPresent()));
       case GETSERVERDEFAULTS ->
@@ -81,7 +99,7 @@ final class Operations {
               .thenApply(all -> Responses.json("FsStatus", HdfsJson.usage(all)));
       default -> {
         Optional<String> checked = request.user().filter(any -> settings.checkPermissions());
-        Call call = new Call(request, setup.gfs().get(), checked, system);
+        Call call = new Call(caller, setup.gfs().get(), checked, system);
         yield call.lookup()
             .thenCompose(at -> atPath(call, at, http.entity(), redirects(http, client)));
       }

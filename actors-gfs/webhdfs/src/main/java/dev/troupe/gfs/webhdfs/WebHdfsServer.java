@@ -2,6 +2,7 @@ package dev.troupe.gfs.webhdfs;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.Gfs;
+import dev.troupe.net.users.Users;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
@@ -92,12 +93,15 @@ public final class WebHdfsServer implements AutoCloseable {
   private final Operations operations;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
+  private final Runnable endWatch;
   private volatile Tcp.ServerBinding binding;
   private volatile boolean closed;
 
   private WebHdfsServer(ActorSystem<?> system, Setup setup) {
     this.system = system;
     this.setup = setup;
+    this.endWatch =
+        Users.get(system).onChange(() -> connections.forEach(ClientConnection::dropIfRevoked));
     this.operations = new Operations(system, setup);
     this.http =
         Http.get(system)
@@ -176,6 +180,7 @@ public final class WebHdfsServer implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    endWatch.run();
     var unused = binding.unbind();
     connections.forEach(ClientConnection::drop);
   }

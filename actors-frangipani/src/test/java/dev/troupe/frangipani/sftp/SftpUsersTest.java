@@ -1,0 +1,138 @@
+package dev.troupe.frangipani.sftp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.troupe.frangipani.TestVolume;
+import dev.troupe.frangipani.nio.FrangipaniFileSystem;
+import dev.troupe.net.users.Right;
+import dev.troupe.net.users.User;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.util.List;
+import java.util.Map;
+import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.scp.client.ScpClient;
+import org.apache.sshd.scp.client.ScpClientCreator;
+import org.apache.sshd.sftp.client.SftpClient;
+import org.apache.sshd.sftp.client.SftpClient.OpenMode;
+import org.apache.sshd.sftp.client.SftpClientFactory;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** SSHD's client as one of the cluster's users. */
+@Tag("slow")
+@Timeout(120)
+class SftpUsersTest {
+  private static final Right HOME = Right.parse("frangipani:/home/ann", true);
+  private static final Right PUBLIC = Right.parse("frangipani:/public", false);
+
+  @TempDir static Path folder;
+  private static TestVolume volume;
+  private static FrangipaniFileSystem files;
+  private static TestPort port;
+  private static KeyPair key;
+
+  @BeforeAll
+  static void start() throws Exception {
+    volume = new TestVolume(folder.resolve("volume"), "");
+    files = FrangipaniFileSystem.over(volume.mount());
+    port = new TestPort(folder, Map.of(), () -> files);
+    key = KeyUtils.generateKeyPair("ssh-ed25519", 256);
+    for (String name : List.of("/home/ann", "/home/anna", "/public")) {
+      Files.writeString(Files.createDirectories(files.getPath(name)).resolve("f"), name);
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    port.close();
+    volume.close();
+  }
+
+  private static void grant(Right... rights) {
+    List<String> keys = List.of(KeyUtils.getFingerPrint(key.getPublic()));
+    port.users.update(List.of(new User("anybody", false, List.of(rights), List.of(), keys)));
+  }
+
+  private static SftpClient loginWith(Right... rights) throws IOException {
+    grant(rights);
+    return SftpClientFactory.instance().createSftpClient(port.login(key));
+  }
+
+  private static void denied(ThrowingCallable call) {
+    assertThatThrownBy(call).hasMessageContaining("anybody may not");
+  }
+
+  @Test
+  void neitherDotsNorLinksNorRenamesLeadOutOfAFolder() throws IOException {
+    SftpClient sftp = loginWith(HOME, PUBLIC);
+    sftp.symLink("/home/ann/relative", "../anna");
+    sftp.symLink("/home/ann/absolute", "/home/anna");
+    for (String other :
+        List.of("/home/anna", "/home/ann/../anna", "/home/ann/relative", "/home/ann/absolute")) {
+      denied(() -> sftp.open(other + "/f"));
+      denied(() -> sftp.stat(other + "/missing"));
+      denied(() -> sftp.openDir(other));
+      denied(() -> sftp.mkdir(other + "/new"));
+      denied(() -> sftp.rename(other + "/f", "/home/ann/taken"));
+      denied(() -> sftp.rename("/home/ann/f", other + "/given"));
+      assertThatThrownBy(() -> sftp.canonicalPath(other)).isInstanceOf(IOException.class);
+    }
+    denied(() -> sftp.rename("/home", "/home/ann/home"));
+    assertThat(sftp.readEntries("/home"))
+        .extracting(SftpClient.DirEntry::getFilename)
+        .containsExactly(".", "..", "ann");
+
+    ScpClient scp = ScpClientCreator.instance().createScpClient(sftp.getSession());
+    assertThat(scp.downloadBytes("/home/ann/f")).asString(UTF_8).isEqualTo("/home/ann");
+    assertThatThrownBy(() -> scp.downloadBytes("/home/ann/relative/f"))
+        .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void aReaderChangesNothingAlsoByAHandleOrALink() throws IOException {
+    SftpClient sftp = loginWith(HOME, PUBLIC);
+    sftp.symLink("/home/ann/public", "/public/f");
+    var handle = sftp.open("/home/ann/public");
+    assertThat(sftp.read(handle, 0, new byte[99])).isEqualTo("/public".length());
+    denied(() -> sftp.setStat(handle, new SftpClient.Attributes().perms(0)));
+    denied(() -> sftp.setStat("/public/f", new SftpClient.Attributes().perms(0)));
+    denied(() -> sftp.open("/home/ann/public", OpenMode.Write));
+    denied(() -> sftp.open("/public/new", OpenMode.Read, OpenMode.Create));
+    denied(() -> sftp.remove("/public/f"));
+    var user =
+        port.users.bySshKey("anybody", KeyUtils.getFingerPrint(key.getPublic())).orElseThrow();
+    denied(
+        () -> files.confinedTo(user).client().await(it -> it.link("/home/ann/hard", "/public/f")));
+  }
+
+  @Test
+  void changesHoldForOpenFilesAndSessions() throws Exception {
+    port.users.update(List.of());
+    ClientSession anonymous = port.login();
+    SftpClient sftp = loginWith(HOME);
+    TestPort.await("the anonymous session ends", anonymous::isClosed);
+    assertThatThrownBy(() -> port.login("any")).hasMessageContaining("No more authentication");
+
+    var handle = sftp.open("/home/ann/new", OpenMode.Write, OpenMode.Create);
+    sftp.write(handle, 0, new byte[1]);
+    grant(PUBLIC);
+    denied(() -> sftp.write(handle, 1, new byte[1]));
+    assertThat(files.getPath("/home/ann/new")).hasSize(1);
+
+    port.users.update(List.of(User.of("anybody", "secret", HOME)));
+    TestPort.await("the session of the removed key ends", sftp.getSession()::isClosed);
+    assertThatThrownBy(() -> port.login(key)).hasMessageContaining("No more authentication");
+    assertThat(port.login("secret").isAuthenticated()).isTrue();
+  }
+}

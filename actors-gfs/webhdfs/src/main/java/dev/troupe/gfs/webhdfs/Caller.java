@@ -1,0 +1,74 @@
+package dev.troupe.gfs.webhdfs;
+
+import dev.troupe.gfs.webhdfs.RemoteException.Kind;
+import dev.troupe.net.users.Login;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * An admitted client with its request. GFS has no links, and a request's paths have no {@code ..},
+ * so their text tells whether they lie in a user's folder.
+ *
+ * @param user empty for a client that may do everything
+ * @param admitted whether the client would still be let in
+ */
+record Caller(Request request, Optional<Login> user, BooleanSupplier admitted) {
+  private static final String SYSTEM = "gfs";
+
+  /** Only an administrator may act under another name. */
+  static Caller of(Request request, Login user) {
+    if (!user.maySee(SYSTEM, "/")) {
+      throw Kind.DENIED.because("Permission denied: " + user.name() + " has no right to gfs");
+    }
+    Request own =
+        user.isAdmin() && request.user().isPresent()
+            ? request
+            : request.without("doas").with(Request.USER, user.name());
+    return new Caller(own, Optional.of(user), user::isValid);
+  }
+
+  /** Checks the request's path, or a further one that it names. */
+  void require(String path) {
+    if (!may(path)) {
+      throw Kind.DENIED.because(
+          "Permission denied: %s may not %s %s"
+              .formatted(user.orElseThrow().name(), writes() ? "write" : "read", path));
+    }
+  }
+
+  /** Whether a transfer may go on after a change of the users. */
+  boolean mayContinue() {
+    return admitted.getAsBoolean() && may(request.path());
+  }
+
+  boolean mayWrite(String path) {
+    return user.stream().allMatch(it -> it.mayWrite(SYSTEM, path));
+  }
+
+  /** The trash of a user who may not write at home is in the folder of the user's right. */
+  String trashRoot(String home) {
+    String path = request.path() + "/";
+    for (int end = 0; end >= 0 && !mayWrite(home); end = path.indexOf('/', end + 1)) {
+      if (mayWrite(path.substring(0, end + 1))) {
+        return path.substring(0, end) + "/.Trash/" + user.orElseThrow().name();
+      }
+    }
+    return home + "/.Trash";
+  }
+
+  private boolean may(String path) {
+    if (user.isEmpty() || writes()) {
+      return mayWrite(path);
+    }
+    return switch (request.op()) {
+      // Hadoop's client looks at the folders on the way.
+      case GETFILESTATUS, GETFILELINKSTATUS -> user.get().maySee(SYSTEM, path);
+      default -> user.get().mayRead(SYSTEM, path);
+    };
+  }
+
+  private boolean writes() {
+    return request.op().changes()
+        || (request.op() == Op.CHECKACCESS && request.text("fsaction").orElse("").contains("w"));
+  }
+}

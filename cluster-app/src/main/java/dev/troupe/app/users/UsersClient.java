@@ -1,0 +1,62 @@
+package dev.troupe.app.users;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.app.CommandFailure;
+import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.ServiceClient;
+import dev.troupe.app.ops.StatusClient;
+import dev.troupe.net.users.User;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.pekko.annotation.InternalApi;
+
+/** A command's calls to the routes below {@code /users}. */
+@InternalApi
+public final class UsersClient {
+  /** The name of the routes, of their field in a node's status, and of their part of a backup. */
+  public static final String NAME = "users";
+
+  private final ServiceClient node;
+
+  /** Chooses a voter, because only voters know all nodes. */
+  public UsersClient(KnownCluster cluster) {
+    NodeView chosen =
+        new StatusClient()
+            .ask(cluster.places()).stream()
+                .filter(it -> it.reachable() && it.votes())
+                .max(Comparator.comparing(UsersClient::isUpgraded).thenComparing(NodeView::ready))
+                .orElseThrow(() -> new CommandFailure(ExitCode.NOBODY, "no voter answers here"));
+    if (!isUpgraded(chosen)) {
+      throw new CommandFailure(ExitCode.DEGRADED, chosen.place().name() + " is not upgraded yet");
+    }
+    node = new ServiceClient(chosen.place(), NAME);
+  }
+
+  private static boolean isUpgraded(NodeView node) {
+    return node.status().orElseThrow().has(NAME);
+  }
+
+  /** All users with their hashes, as JSON. */
+  public String export() throws IOException {
+    return node.call("/users/list").toString();
+  }
+
+  /** Reads the result of {@link #export}. */
+  public static List<User> parse(String json) {
+    return List.of(UserList.read(json, User[].class));
+  }
+
+  /** Returns the names of the users that it has changed. */
+  public List<String> change(UserChange change, Consumer<String> notes) throws IOException {
+    JsonNode result =
+        node.call("/users/change", UserList.write(change).getBytes(UTF_8), progress -> {});
+    result.path("notes").forEach(note -> notes.accept(note.asText()));
+    return List.of(UserList.read(result.path(NAME).toString(), String[].class));
+  }
+}

@@ -1,0 +1,155 @@
+package dev.troupe.app.node;
+
+import static dev.troupe.app.node.NodesInThisJvm.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.users.Credential;
+import dev.troupe.net.users.Users;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The list of users on running nodes. */
+@Tag("slow")
+@Timeout(300)
+class UsersNodeTest {
+  @TempDir Path data;
+  private NodesInThisJvm nodes;
+  private Commands troupe;
+
+  private void up(int count, String roles) {
+    NodesInThisJvm.configure(data, "troupe.node.roles = [" + roles + "]");
+    nodes = NodesInThisJvm.prepare(data, count, AllServices::start);
+    nodes.up();
+    nodes.remember();
+    troupe = new Commands(data);
+  }
+
+  @AfterEach
+  void down() throws Exception {
+    nodes.stop();
+  }
+
+  @Test
+  void routesCommandsAndBackupsFollowTheList() throws Exception {
+    up(1, "store, gfs, zookeeper");
+    assertThat(status("POST /users/change")).isEqualTo(403);
+    assertThat(status("GET /page/panels")).isEqualTo(200);
+    assertThat(troupe.run(2, "users", "add", "x", "--write", "mapreduce")).contains("--admin");
+    assertThat(troupe.run(2, "users", "add", "x", "--read", "store:/a")).contains("folders");
+    Credential admin = secret("add root --admin");
+    Credential reader = secret("add ann --read zookeeper,gfs:/ann");
+
+    for (String route :
+        new String[] {
+          "POST /members",
+          "POST /shards",
+          "POST /users/list",
+          "GET /commands/snap",
+          "GET /page/files/path?path=/"
+        }) {
+      assertThat(status(route)).as(route).isEqualTo(401);
+      assertThat(status(route, basic(reader))).as(route).isEqualTo(403);
+      assertThat(status(route, basic(admin))).as(route).isNotIn(401, 403);
+    }
+    for (String route :
+        new String[] {"GET /", "GET /page/cluster/nodes", "GET /tree", "GET /commands/ruok"}) {
+      assertThat(status(route)).as(route).isEqualTo(401);
+      assertThat(status(route, "Authorization", "Bearer " + reader.secret()))
+          .as(route)
+          .isEqualTo(200);
+    }
+    assertThat(status("GET /", basic(new Credential("root", reader.secret())))).isEqualTo(401);
+    assertThat(status("GET /metrics")).isEqualTo(200);
+    troupe.run(0, "kv", "put", "a", "b");
+    troupe.run(0, "zk", "ls", "/");
+
+    Credential renewed = secret("new-secret ann");
+    assertThat(status("GET /", basic(reader))).isEqualTo(200);
+    troupe.run(0, "users", "drop-old-secret", "ann");
+    assertThat(status("GET /", basic(reader))).isEqualTo(401);
+
+    String backup = data.resolve("backup").toString();
+    assertThat(troupe.run(0, "backup", "--all", backup)).contains("2 users");
+    troupe.run(0, "users", "remove", "ann");
+    assertThat(status("GET /", basic(renewed))).isEqualTo(401);
+    troupe.run(0, "users", "remove", "root", "--open");
+    assertThat(status("GET /")).isEqualTo(200);
+    troupe.run(0, "restore", backup, "--only", "users");
+    assertThat(status("GET /")).isEqualTo(401);
+    assertThat(status("GET /tree", basic(renewed))).isEqualTo(200);
+    assertThat(troupe.run(0, "users", "list", "--json")).contains("[\"zookeeper\",\"gfs:/ann\"]");
+  }
+
+  @Test
+  void aNodeThatHasLostItsListStaysClosedUntilItLearnsIt() throws Exception {
+    up(2, "store");
+    await(() -> users(0).areKnown() && users(1).areKnown());
+    Credential ann = secret("add ann --write store");
+    assertThat(users(0).byToken(ann.secret())).isPresent();
+    assertThat(users(1).byToken(ann.secret())).isPresent();
+    Path list = nodes.places().get(0).data().resolve("users.json");
+    assertThat(list).content().contains("ann").doesNotContain(ann.secret());
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(list)))
+        .isEqualTo("rw-------");
+
+    nodes.stop();
+    Files.delete(list);
+    nodes.start(0);
+    assertThat(users(0).areKnown()).isFalse();
+    assertThat(users(0).areRequired()).isTrue();
+    nodes.start(1);
+    await(() -> users(0).byToken(ann.secret()).isPresent());
+  }
+
+  @Test
+  @Tag("soak")
+  void theFirstUserNeedsAllNodesAndLaterChangesAMajority() throws Exception {
+    up(3, "store");
+    nodes.stop(2);
+    assertThat(troupe.run(3, "users", "add", "ann", "--admin"))
+        .contains("needs every node, but n3");
+    nodes.start(2);
+    nodes.awaitReady(2, 1);
+    Credential ann = secret("add ann --admin");
+    secret("add bob --admin");
+
+    nodes.stop(2);
+    assertThat(troupe.run(0, "users", "remove", "ann")).contains("n3 does not answer");
+    nodes.stop(1);
+    assertThat(troupe.run(3, "users", "add", "eve", "--admin")).contains("nothing was changed");
+    nodes.start(2);
+    assertThat(users(2).areRequired()).isTrue();
+    await(() -> users(2).byToken(ann.secret()).isEmpty());
+  }
+
+  private Users users(int node) {
+    await(() -> nodes.anySystem(node).isPresent());
+    return Users.get(nodes.system(node));
+  }
+
+  private Credential secret(String command) {
+    String said = troupe.run(0, ("users " + command).split(" ", -1));
+    return said.lines().reduce((first, last) -> last).flatMap(Credential::parse).orElseThrow();
+  }
+
+  private static String[] basic(Credential user) {
+    return new String[] {
+      "Authorization", "Basic " + Base64.getEncoder().encodeToString(user.text().getBytes(UTF_8))
+    };
+  }
+
+  private int status(String route, String... headers) throws Exception {
+    Place node = nodes.places().get(0);
+    String[] parts = route.split(" ", 2);
+    return Commands.send(node, parts[0], parts[1], headers).statusCode();
+  }
+}
