@@ -18,7 +18,7 @@ import org.apache.pekko.pattern.Patterns;
 record Replicas(ActorSystem<?> system) {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** Every release has this actor, and starts it after the replica. */
+  /** Releases since fd3f04f6 have this actor, and a node starts it after the replica. */
   private static final String STARTED_LATER = "status-exchange";
 
   /** The first user needs all nodes, so a cluster with such a node has none. */

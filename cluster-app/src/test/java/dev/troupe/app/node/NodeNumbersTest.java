@@ -24,6 +24,9 @@ class NodeNumbersTest {
             "971 node.StatusExchange$Told",
             "972 node.NonVoterList$Entry",
             "973 node.NonVoterList$Entries",
-            "975 gfs.LostChunks");
+            "975 gfs.LostChunks",
+            "74980 users.UserReplica$Copy",
+            "74981 users.UserReplica$Exchange",
+            "74982 users.UserReplica$Digest");
   }
 }
