@@ -38,6 +38,7 @@ static int listener, control, client;
 static const char *outcome(long result) {
   if (result >= 0) return "ok";
   switch (errno) {
+    case EBADF: return "EBADF";
     case EPIPE: return "EPIPE";
     case ECONNRESET: return "ECONNRESET";
     case ENOTCONN: return "ENOTCONN";
@@ -85,6 +86,7 @@ static long carry_out(const char *name, long number) {
   if (!strcmp(name, "shut-reading")) return shutdown(client, SHUT_RD);
   if (!strcmp(name, "shut-writing")) return shutdown(client, SHUT_WR);
   if (!strcmp(name, "close")) return close(client);
+  if (!strcmp(name, "close-listener")) return close(listener);
   if (!strcmp(name, "exit")) exit(number);
   if (!strcmp(name, "await-input")) {
     while (recv(client, bytes, number, MSG_PEEK) < number) usleep(2000);

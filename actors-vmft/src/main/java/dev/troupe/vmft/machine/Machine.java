@@ -17,9 +17,9 @@ public interface Machine {
 
   /**
    * The newest behaviour of the system calls. Copies of two releases must execute a step alike, so
-   * each change needs a new number. Since 1, connections end as on Linux.
+   * each change needs a new number. Since 1, connections end as on Linux. Since 2, the listener can be closed.
    */
-  int REVISION = 1;
+  int REVISION = 2;
 
   /** Sets the revision of the following runs. At first it is the newest. */
   void behaveAs(int revision);

@@ -61,6 +61,9 @@ final class Sockets {
   /** False in steps of {@link Machine#REVISION} 0. */
   private boolean isLikeLinux = true;
 
+  /** False before revision 2, whose copies ignore the flag of a closed listener. */
+  private boolean listenerCloses = true;
+
   private boolean wasListenerAsked;
 
   Sockets(GuestMemory memory) {
@@ -73,6 +76,7 @@ final class Sockets {
 
   void behaveAs(int revision) {
     isLikeLinux = revision > 0;
+    listenerCloses = revision > 1;
   }
 
   /**
@@ -102,9 +106,9 @@ final class Sockets {
   }
 
   private void connect(long connection, Turn turn) {
-    if (isLikeLinux
+    if (!isOpen(LISTENER) || (isLikeLinux
         && backlog.size() >= MOST_RESET_WAITING
-        && backlog.stream().filter(waiting -> waiting.reset).count() >= MOST_RESET_WAITING) {
+        && backlog.stream().filter(waiting -> waiting.reset).count() >= MOST_RESET_WAITING)) {
       turn.outputs.add(new Output.Reset(connection));
     } else {
       backlog.add(new Socket(connection));
@@ -132,6 +136,9 @@ final class Sockets {
   }
 
   boolean isOpen(int fd) {
+    if (fd == LISTENER) {
+      return !(listenerCloses && descriptors.get(fd).shutDown);
+    }
     return fd >= 0 && fd < descriptors.size() && descriptors.get(fd) != null;
   }
 
@@ -157,7 +164,7 @@ final class Sockets {
   }
 
   int accept(int fd, int flags, int resultAt, Turn turn) {
-    if (fd != LISTENER) {
+    if (fd != LISTENER || !isOpen(fd)) {
       return isOpen(fd) ? INVAL : BADF;
     }
     wasListenerAsked = true;
@@ -306,9 +313,7 @@ final class Sockets {
     return SUCCESS;
   }
 
-  /**
-   * The first four stay open. Go closes the listener when it collects the file that it came from.
-   */
+  /** The first three stay open. */
   int close(int fd, Turn turn) {
     if (!isOpen(fd)) {
       return BADF;
@@ -316,6 +321,10 @@ final class Sockets {
     if (fd > LISTENER) {
       Socket socket = descriptors.set(fd, null);
       end(socket, isLikeLinux && socket.unread() > 0, turn);
+    } else if (fd == LISTENER && listenerCloses) {
+      descriptors.get(fd).shutDown = true;
+      backlog.forEach(waiting -> end(waiting, true, turn));
+      backlog.clear();
     }
     return SUCCESS;
   }

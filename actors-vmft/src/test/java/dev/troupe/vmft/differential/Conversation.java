@@ -124,6 +124,15 @@ final class Conversation implements AutoCloseable {
     observed.add("client read: %s bytes %x %s".formatted(done, hash.getValue(), outcome));
   }
 
+  /** A gateway's reset may come during the connect or after it. */
+  void connectAnother() throws IOException {
+    try (Socket another = connect()) {
+      observed.add("another client: reads " + another.getInputStream().read());
+    } catch (SocketException e) {
+      observed.add("another client: " + (e.getMessage().contains("refused") ? "ECONNREFUSED" : "ECONNRESET"));
+    }
+  }
+
   void halfClose() throws IOException {
     client.shutdownOutput();
   }

@@ -46,6 +46,7 @@ class LinuxDifferentialTest {
 
   private static final List<Difference> KNOWN =
       List.of(
+new Difference(Scenario.SERVER_CLOSES_ITS_LISTENER, "another client", "ECONNREFUSED", "ECONNRESET", "the gateway keeps the port"),
           new Difference(
               Scenario.CLIENT_RESETS_DURING_A_WRITE,
               "server write",
@@ -86,6 +87,7 @@ class LinuxDifferentialTest {
       Guests guests = VmNode.get(cluster.system("n1")).guests();
       compareServers(guests, program, SEEDS, Scenario.SERVER_EXITS);
       compareServers(guests, program, 0, Scenario.SERVER_CRASHES);
+      compareServers(guests, program, 0, Scenario.SERVER_CLOSES_ITS_LISTENER);
     }
     System.out.printf(
         "VM FT and Linux: %s connections, %s MB, %s equal observations, %s unexplained%n",

@@ -145,6 +145,19 @@ enum Scenario {
       talk.receive(ALL);
     }
   },
+  SERVER_CLOSES_ITS_LISTENER {
+    @Override
+    void play(Conversation talk) throws IOException {
+      exchange(talk);
+      talk.server("close-listener");
+      talk.awaitServer();
+      talk.connectAnother();
+      talk.server("write", talk.size(SMALL));
+      talk.server("close");
+      talk.server("accept");
+      talk.receive(ALL);
+    }
+  },
   SERVER_CRASHES {
     @Override
     void play(Conversation talk) throws IOException {
@@ -163,7 +176,7 @@ enum Scenario {
   abstract void play(Conversation talk) throws IOException;
 
   boolean endsServer() {
-    return this == SERVER_EXITS || this == SERVER_CRASHES;
+    return this == SERVER_EXITS || this == SERVER_CRASHES || this == SERVER_CLOSES_ITS_LISTENER;
   }
 
   private static void accept(Conversation talk) throws IOException {

@@ -177,6 +177,24 @@ class SystemCallsTest {
   }
 
   @Test
+  void aClosedListenerResetsWaitingAndLaterClients() {
+    guest = new Driven(script("", ACCEPT, "fd_close 3", ACCEPT, "fd_close 3"));
+    guest.run(CLIENT, new Input.Connected(8));
+    guest.run(new Input.Connected(9));
+    assertErrnos(0, 0, Errno.BADF, Errno.BADF);
+    assertEquals(List.of("8 reset", "9 reset"), guest.take());
+  }
+
+  @Test
+  void besideAnOlderCopyTheListenerStaysOpen() {
+    guest = new Driven(script("", "fd_close 3", ACCEPT));
+    guest.revision = 1;
+    guest.run(CLIENT);
+    assertErrnos(0, 0);
+    assertEquals(List.of(), guest.take());
+  }
+
+  @Test
   void besideAnOlderCopyAResetClientIsNeverAccepted() {
     guest =
         new Driven(
