@@ -1,5 +1,7 @@
 package dev.troupe.journal;
 
+import org.rocksdb.Priority;
+import org.rocksdb.Env;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,12 @@ import org.rocksdb.RocksDB;
  */
 public final class NativeLibrary {
   static final long BYTES = 20_000_000;
+
+  /**
+   * All RocksDBs of a process share one pool for flushes and one for compactions, by default of one
+   * thread each. The journal's writes would then stall behind the long jobs of a large store.
+   */
+  private static final int BACKGROUND_THREADS = 8;
 
   private static boolean loaded;
 
@@ -45,6 +53,9 @@ public final class NativeLibrary {
       }
     }
     RocksDB.loadLibrary();
+    Env.getDefault()
+        .incBackgroundThreadsIfNeeded(BACKGROUND_THREADS, Priority.LOW)
+        .incBackgroundThreadsIfNeeded(BACKGROUND_THREADS, Priority.HIGH);
     loaded = true;
   }
 
