@@ -197,6 +197,10 @@ final class DataFlow {
     }
   }
 
+  List<Value> parameters(Value value) {
+    return origins(value).stream().filter(Value::isParameter).toList();
+  }
+
   /** The values of which this one may be a copy, and which are no copies themselves. */
   List<Value> origins(Value value) {
     List<Value> origins = new ArrayList<>();

@@ -1,11 +1,15 @@
 package dev.troupe.aurora.types;
 
+import java.util.Set;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** A row of {@code EXPLAIN}. SQLite's page "The SQLite Bytecode Engine" explains the operands. */
 record Instruction(int address, String opcode, int p1, int p2, int p3, String p4, int p5) {
+  private static final Set<String> COMPARISONS = Set.of("Eq", "Ne", "Lt", "Le", "Gt", "Ge");
+  private static final Set<String> SEEKS = Set.of("SeekLT","SeekLE","SeekGE","SeekGT","SeekRowid","IdxLT","IdxLE","IdxGE","IdxGT","Found","NotFound","NoConflict","NotExists");
+
   static Instruction of(List<Object> row) {
     return new Instruction(
         number(row, 0),
@@ -33,6 +37,16 @@ record Instruction(int address, String opcode, int p1, int p2, int p3, String p4
   /** Whether it adds the record in P2 to the cursor in P1. */
   boolean inserts() {
     return is("Insert") || is("IdxInsert") || is("SorterInsert");
+  }
+
+  /** Whether it compares the registers P1 and P3. */
+  boolean compares() {
+    return COMPARISONS.contains(opcode);
+  }
+
+  /** Whether it compares the key in P3 with those of the cursor in P1. */
+  boolean seeks() {
+    return SEEKS.contains(opcode);
   }
 
   /** The registers to which it gives a value. */
@@ -94,33 +108,13 @@ record Instruction(int address, String opcode, int p1, int p2, int p3, String p4
   /** Whether it goes on either at the next instruction or at P2. */
   boolean branches() {
     return switch (opcode) {
-      case "Eq",
-          "Ne",
-          "Lt",
-          "Le",
-          "Gt",
-          "Ge",
-          "ElseEq",
+      case "ElseEq",
           "Once",
           "IsNull",
           "NotNull",
           "IsType",
           "MustBeInt",
-          "SeekLT",
-          "SeekLE",
-          "SeekGE",
-          "SeekGT",
-          "SeekRowid",
-          "SeekScan",
-          "IdxLT",
-          "IdxLE",
-          "IdxGE",
-          "IdxGT",
-          "Found",
-          "NotFound",
-          "NoConflict",
-          "NotExists",
-          "Last",
+"SeekScan",          "Last",
           "Sort",
           "SorterSort",
           "SorterCompare",
@@ -138,7 +132,7 @@ record Instruction(int address, String opcode, int p1, int p2, int p3, String p4
           "Filter",
           "SequenceTest" ->
           p2 > 0;
-      default -> opcode.startsWith("If");
+      default -> opcode.startsWith("If") || (p2 > 0 && (compares() || seeks()));
     };
   }
 }

@@ -26,11 +26,11 @@ final class Lookups {
   }
 
   void stored(Value value) {
-    parameters(value).forEach(it -> stored.add(it.constant.p1()));
+    flow.parameters(value).forEach(it -> stored.add(it.constant.p1()));
   }
 
   void compared(Value value, Value other) {
-    for (Value parameter : parameters(value)) {
+    for (Value parameter : flow.parameters(value)) {
       for (Value origin : flow.origins(other)) {
         if (isNamed(origin.column)) {
           List<String> condition = List.of(equality(origin.column, parameter));
@@ -67,10 +67,6 @@ final class Lookups {
       conditions.add(equality(columns.get(i), value));
     }
     return conditions;
-  }
-
-  private List<Value> parameters(Value value) {
-    return flow.origins(value).stream().filter(Value::isParameter).toList();
   }
 
   private static boolean isNamed(Column column) {

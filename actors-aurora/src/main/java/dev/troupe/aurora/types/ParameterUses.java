@@ -56,23 +56,12 @@ final class ParameterUses {
   }
 
   private void visit(Instruction op) {
+    if (op.compares()) {
+      compare(flow.read(op, op.p3()), flow.read(op, op.p1()));
+    } else if (op.seeks()) {
+      seek(op);
+    }
     switch (op.opcode()) {
-      case "Eq", "Ne", "Lt", "Le", "Gt", "Ge" ->
-          compare(flow.read(op, op.p3()), flow.read(op, op.p1()));
-      case "SeekLT",
-          "SeekLE",
-          "SeekGE",
-          "SeekGT",
-          "IdxLT",
-          "IdxLE",
-          "IdxGE",
-          "IdxGT",
-          "Found",
-          "NotFound",
-          "NoConflict",
-          "SeekRowid",
-          "NotExists" ->
-          seek(op);
       case "Insert", "IdxInsert" -> store(op);
       case "MustBeInt", "BitNot" -> expect(op, Role.OPERAND, SqlType.INTEGER, op.p1());
       case "BitAnd", "BitOr", "ShiftLeft", "ShiftRight" ->
@@ -150,8 +139,7 @@ final class ParameterUses {
   }
 
   private List<Integer> parameters(Value value) {
-    return flow.origins(value).stream()
-        .filter(Value::isParameter)
+    return flow.parameters(value).stream()
         .map(it -> it.constant.p1())
         .toList();
   }
