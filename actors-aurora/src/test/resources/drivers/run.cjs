@@ -11,7 +11,7 @@ const kinds = {
   BYTES: text => Buffer.from(text, 'hex'),
   BOOLEAN: text => text === 'true',
   LOCAL: text => driver === 'pg' ? new Date(text) : text,
-  INSTANT: text => url.startsWith('http') ? new Date(text).toISOString() : new Date(text),
+  INSTANT: text => url.startsWith('http') ? new Date(text).toISOString().replace('T', ' ') : new Date(text),
 };
 
 // The drivers give int8 and numeric as strings.

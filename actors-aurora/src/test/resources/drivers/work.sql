@@ -2,6 +2,8 @@
 -- In the section "postgres" SQLite has other answers, and only PostgreSQL's count.
 == sqlite schema
 CREATE TABLE loose (id INTEGER PRIMARY KEY, key BINARY(16), picture BLOB, flag INTEGER, doc TEXT, v)
+CREATE TABLE mixed (id INTEGER PRIMARY KEY, v, doc TEXT)
+CREATE TABLE stamps (id INTEGER PRIMARY KEY, at TIMESTAMP)
 == schema
 CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, price DOUBLE PRECISION, cost DECIMAL(9,2), s TEXT NOT NULL, b BYTEA, ok BOOLEAN, day DATE, clock TIME, at TIMESTAMPTZ, u UUID)
 CREATE INDEX t_day ON t (day, ok)
@@ -10,6 +12,9 @@ CREATE TABLE visits (who BIGINT, day DATE, hits BIGINT CHECK (hits > 0), PRIMARY
 CREATE TABLE events (id BIGINT, at TIMESTAMPTZ, made TIMESTAMP, cost DECIMAL(9,2))
 CREATE INDEX events_at ON events (at)
 INSERT INTO events VALUES (1, '2025-01-01 05:00:00+05:30', '2024-12-31 23:45:00', 5), (2, '2024-12-31T15:45:00-08:00', '2025-01-01 15:00:00', 7), (3, '2025-01-01T08:00:00+09', '2024-12-31T01:00:00', 0.5)
+== sqlite schema
+INSERT INTO mixed VALUES (1, 7, '{"a":7}'), (2, '7', '{"a":"7"}'), (3, 0.5, '{"a":0.5}')
+INSERT INTO stamps VALUES (1, CURRENT_TIMESTAMP)
 == postgres
 SELECT id FROM events WHERE at < {instant} ORDER BY id
 SELECT id, at <> {instant} FROM events WHERE at IN ({instant}, {instant}) OR at > {instant} ORDER BY id
@@ -52,7 +57,20 @@ SELECT id, doc ->> 'zip' FROM loose WHERE doc ->> 'zip' <> {year}
 SELECT day, clock, date(day, '+1 day'), time(clock), unixepoch(at), typeof(ok), typeof(n) FROM t ORDER BY id
 SELECT id FROM t WHERE strftime('%Y', at) = {year} AND id > {real} ORDER BY id
 PRAGMA user_version
+SELECT date(at), time(at) FROM t ORDER BY id
+REPLACE INTO stamps VALUES (2, {instant}) RETURNING date(at), at < CURRENT_TIMESTAMP
+UPDATE stamps SET at = CURRENT_TIMESTAMP WHERE id = 1
+SELECT id FROM mixed WHERE CAST(v AS TEXT) = {digit}
+== zones
+DELETE FROM stamps WHERE id = 1 AND at < {recently}
+SELECT id FROM stamps WHERE id = 1 AND at > {recently}
 == untyped
+SELECT id FROM mixed WHERE v = {seven}
+SELECT id FROM mixed WHERE v <> {digit}
+SELECT id FROM mixed WHERE doc ->> 'a' IN ({digit}, {year})
+SELECT id FROM mixed WHERE doc ->> 'a' > {digit}
+SELECT v FROM mixed
+SELECT doc ->> 'a' FROM mixed WHERE id = {id} % 4
 SELECT id FROM loose WHERE doc ->> 'size' > {real}
 SELECT doc ->> 'size' FROM loose
 UPDATE loose SET v = {bytes} RETURNING hex(v)

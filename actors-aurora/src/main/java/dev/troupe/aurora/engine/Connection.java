@@ -1,5 +1,6 @@
 package dev.troupe.aurora.engine;
 
+import dev.troupe.aurora.types.AmbiguityCheck;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.SqlColumn;
@@ -48,12 +49,12 @@ final class Connection {
 
   /**
    * Functions that we replace. Two would show other sessions' counts, and one takes the address of
-   * code as its argument.
+   * code as its argument. The last is our own.
    */
   private static final List<String> FUNCTIONS =
-      List.of("changes", "total_changes", "fts3_tokenizer", "fts3_tokenizer");
+      List.of("changes", "total_changes", "fts3_tokenizer", "fts3_tokenizer", AmbiguityCheck.FUNCTION);
 
-  private static final int[] ARITIES = {0, 0, 1, 2};
+  private static final int[] ARITIES = {0, 0, 1, 2, 2};
 
   private final Sqlite sqlite;
   private final Limits limits;
@@ -135,12 +136,18 @@ final class Connection {
             name -> sqlite.call("sqlite3_create_collation", db, name, UTF8, index, code)));
   }
 
-  private void answer(int context) {
+  private void answer(int context, int arguments) {
     long own = sqlite.callLong("sqlite3_total_changes64", db) - totalBefore; // by triggers
     switch (FUNCTIONS.get(sqlite.call("sqlite3_user_data", context))) {
       case "changes" -> {
         long changes = own > 0 ? sqlite.callLong("sqlite3_changes64", db) : variables.changes();
         sqlite.call("sqlite3_result_int64", context, changes);
+      }
+      case AmbiguityCheck.FUNCTION -> {
+        sqlite.ambiguities.read(
+            sqlite.call("sqlite3_value_int", sqlite.memory.readInt(arguments)),
+            sqlite.call("sqlite3_value_int", sqlite.memory.readInt(arguments + Integer.BYTES)));
+        sqlite.call("sqlite3_result_int64", context, 1);
       }
       case "total_changes" ->
           sqlite.call("sqlite3_result_int64", context, variables.totalChanges() + own);
@@ -258,10 +265,12 @@ final class Connection {
     check(statement.bind(query.names(), arguments));
     totalBefore = sqlite.callLong("sqlite3_total_changes64", db);
     List<List<Object>> rows = new ArrayList<>();
+    sqlite.ambiguities.reset();
     stoppable = true;
     int code = statement.step();
     List<SqlColumn> columns = code == ROW || code == DONE ? statement.columns() : List.of();
     for (long most = limits.resultBytes(); code == ROW; code = statement.step()) {
+      sqlite.ambiguities.check();
       long room = limits.resultBytes() - (sink == null ? resultBytes : 0);
       List<Object> row = statement.row(columns.size(), limits, room);
       long bytes = Limits.bytes(row);
@@ -277,6 +286,7 @@ final class Connection {
       resultBytes += bytes;
     }
     stoppable = false;
+    sqlite.ambiguities.check();
     check(code == DONE ? 0 : code);
     statement.reset();
     long changes = query.changesRows() ? sqlite.callLong("sqlite3_changes64", db) : 0;

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.engine;
 
+import dev.troupe.aurora.types.AmbiguityCheck;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.dylibso.chicory.runtime.ByteArrayMemory;
@@ -21,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
 /** One instance of SQLite's library: its C functions and its memory. For one thread at a time. */
@@ -49,9 +49,15 @@ final class Sqlite {
   private final int stack;
   private final int scratch;
   final Memory memory;
+  final AmbiguityCheck ambiguities = new AmbiguityCheck();
 
   /** Room for two pointers that a function returns. */
   final int out;
+
+  /** Takes the addresses of a call's context and of its array of arguments. */
+  interface SqlFunction {
+    void call(int context, int arguments);
+  }
 
   /**
    * Starts the library.
@@ -59,7 +65,7 @@ final class Sqlite {
    * @param mustStop is its progress handler
    * @param function runs the SQL functions that were registered with {@code xFuncPtr}
    */
-  Sqlite(DatabaseFile file, long maxBytes, BooleanSupplier mustStop, IntConsumer function) {
+  Sqlite(DatabaseFile file, long maxBytes, BooleanSupplier mustStop, SqlFunction function) {
     system = new SystemCalls(file);
     ImportValues.Builder imports = ImportValues.builder();
     for (int i = 0; i < MODULE.importSection().importCount(); i++) {
@@ -71,7 +77,7 @@ final class Sqlite {
             case "xCompare" -> (self, args) -> new long[] {collate(self.memory(), args)};
             case "xFunc" ->
                 (self, args) -> {
-                  function.accept((int) args[0]);
+                  function.call((int) args[0], (int) args[2]);
                   return new long[0];
                 };
             default -> (self, args) -> new long[] {system.call(name, self.memory(), args)};
@@ -96,11 +102,8 @@ final class Sqlite {
   }
 
   /** The arguments are the collation's index, and the length and address of each text. */
-  private static int collate(Memory memory, long[] args) {
-    return COLLATIONS
-        .get((int) args[0])
-        .compare(
-            memory.readBytes((int) args[2], (int) args[1]),
+  private int collate(Memory memory, long[] args) {
+    return ambiguities.compare(COLLATIONS.get((int) args[0]), memory.readBytes((int) args[2], (int) args[1]),
             memory.readBytes((int) args[4], (int) args[3]));
   }
 

@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.types.TimeCollation;
+import java.util.regex.Pattern;
 import dev.troupe.aurora.types.Signature;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,28 +22,40 @@ import java.util.stream.IntStream;
  */
 final class Binding {
   /** They bind an operand more tightly than a comparison does. */
-  private static final Set<String> TIGHTER =
+  static final Set<String> TIGHTER =
       Set.of("|", "&", "+", "-", "*", "/", "%", "~", "<<", ">>", "->", "->>", "COLLATE");
 
   private static final Set<String> BEFORE_CONDITION =
       Set.of("WHERE", "AND", "OR", "ON", "WHEN", "HAVING", "(");
+
+  private static final Pattern COMPARISON = Pattern.compile("[<>=!]+|IN|BETWEEN");
 
   private final List<Object> arguments = new ArrayList<>();
   private final List<List<Object>> forms;
   private final Signature signature;
   private final Map<Object, String> added = new HashMap<>();
   private final Map<Integer, String> collations = new HashMap<>();
+  private final Map<Integer, TypeGuards.Parameter> guarded = new HashMap<>();
+  private boolean needsRewrite;
 
   Binding(List<List<Object>> forms, Signature signature, ParameterTypes types) {
     this.forms = forms;
     this.signature = signature;
-    forms.forEach(it -> arguments.add(it.get(0)));
     for (int i = 0; i < forms.size(); i++) {
-      String clause = types.collation(i, arguments.get(i));
+      List<Object> all = forms.get(i);
+      arguments.add(all.get(0));
+      String clause = types.collation(i, all);
       if (!clause.isEmpty()) {
         collations.put(i + 1, clause);
+      } else if (types.isTextOrNumber(i, all)) {
+        guard(i + 1, all.get(0) instanceof String ? 0 : 1, types.isString(i));
       }
+      needsRewrite |= all.size() > 1 || !clause.isEmpty();
     }
+  }
+
+  private void guard(int parameter, int textForm, boolean isString) {
+    guarded.put(parameter, new TypeGuards.Parameter(parameter, () -> placeholder(parameter, textForm), () -> placeholder(parameter, 1 - textForm), isString && textForm == 0));
   }
 
   /** The client's, and behind them those that {@link #rewrite} has added. */
@@ -54,8 +68,8 @@ final class Binding {
       return command;
     }
     String text = sql.statements().get(0);
-    if (!collations.isEmpty() || forms.stream().anyMatch(it -> it.size() > 1)) {
-      text = new Rewrite(text, collations).run();
+    if (needsRewrite) {
+      text = TypeGuards.added(new Rewrite(text, collations).run(), guarded);
     }
     text = TimeConditions.completed(text);
     return new Command.Sql(
@@ -83,7 +97,7 @@ final class Binding {
   /** The forms of a date sort next to each other, so a range ends at the first or last of them. */
   private String bound(int parameter, boolean last) {
     List<Object> all = forms.get(parameter - 1);
-    if (!(all.get(0) instanceof String)) {
+    if (!(all.get(0) instanceof String) || (guarded.containsKey(parameter) && guarded.get(parameter).isString())) {
       return placeholder(parameter, 0);
     } else if (all.get(1) instanceof Number) {
       throw new PgError(
@@ -148,7 +162,7 @@ final class Binding {
         inNewRows =
             token.equals("INTO") || (inNewRows && !token.matches("FROM|WHERE|ON|RETURNING"));
         if (clauses.containsKey(parameter) && !isStored(at, before, inNewRows)) {
-          tokens.replace(at, at, token + clauses.get(parameter));
+          tokens.replace(at, at, time(at, parameter, before));
         } else if (token.equals("(")) {
           levels.push(new Level());
           levels.element().isInList = tokens.keyword(at - 1).equals("IN");
@@ -162,6 +176,22 @@ final class Binding {
         before = levels.element().pass(token, before);
       }
       return tokens.edited();
+    }
+
+    /** The check needs the zone that the client has sent, which the first form may lack. */
+    private String time(int at, int parameter, String before) {
+      String clause = clauses.get(parameter);
+      boolean asSent =
+          clause.equals(TimeCollation.TROUPE_TIME_CHECKED.clause())
+              && hasForms(parameter)
+              && (COMPARISON.matcher(before).matches() || COMPARISON.matcher(tokens.keyword(at + 1)).matches())
+              && !Temporals.hasZone(arguments.get(parameter - 1));
+      if (!asSent) {
+        return tokens.text(at) + clause;
+      }
+      String sent = (String) forms.get(parameter - 1).get(1);
+      arguments.add(Temporals.forms(sent, Parameters.TIMESTAMPTZ).get(0));
+      return "?" + arguments.size() + clause;
     }
 
     private boolean isStored(int at, String before, boolean inNewRows) {

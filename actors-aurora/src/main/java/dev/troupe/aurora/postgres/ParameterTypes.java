@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import java.util.function.Supplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.types.Signature;
@@ -38,12 +39,14 @@ final class ParameterTypes {
   private final Driver driver;
   private final boolean namesNumbers;
   private final boolean postgresTypes;
+  private final Supplier<TimeCollation> storedZone;
 
   /** Null until the client has asked. */
   private int[] told;
 
   /**
    * @param namesNumbers whether the client leaves only strings without a type
+   * @param storedZone how the session reads a stored time without a zone
    */
   ParameterTypes(
       int[] named,
@@ -51,7 +54,8 @@ final class ParameterTypes {
       Map<Integer, SqlType> casts,
       Signature signature,
       Driver driver,
-      boolean postgresTypes) {
+      boolean postgresTypes, Supplier<TimeCollation> storedZone) {
+ this.storedZone = storedZone;
     this.postgresTypes = postgresTypes;
     this.named =
         Arrays.stream(named).map(it -> it == UNKNOWN ? Parameters.UNSPECIFIED : it).toArray();
@@ -83,7 +87,7 @@ final class ParameterTypes {
   int[] describe() {
     told =
         IntStream.range(0, count())
-            .map(i -> named[i] == Parameters.UNSPECIFIED ? oid(expected(i)) : named[i])
+            .map(i -> named[i] == Parameters.UNSPECIFIED ? oid(i) : named[i])
             .toArray();
     return told;
   }
@@ -93,8 +97,12 @@ final class ParameterTypes {
   }
 
   /** Told int8, asyncpg would cut 2.5 to 2. Told bool, postgres.js would send 1 as false. */
-  private int oid(SqlType type) {
-    if (type.isNumber() && driver == Driver.ASYNCPG) {
+  private int oid(int index) {
+    SqlType type = expected(index);
+    boolean open = type == SqlType.ANY || (type == SqlType.NONE && !signature.parameters().isEmpty());
+    if (open && driver == Driver.POSTGRES_JS) {
+      return Parameters.JSON;
+    } else if (type.isNumber() && driver == Driver.ASYNCPG) {
       return Parameters.NUMERIC;
     } else if (type == SqlType.BOOLEAN && driver != Driver.PGJDBC) {
       return Parameters.INT8;
@@ -104,27 +112,48 @@ final class ParameterTypes {
   }
 
   /** The clause with which an argument is compared as a time; empty unless it is a timestamp. */
-  String collation(int index, Object value) {
+  String collation(int index, List<Object> forms) {
     SqlType expected = expected(index);
     int oid = named[index];
     if (!expected.isTemporal()
         || casts.containsKey(index + 1)
         || !needsSignature(oid)
-        || !(value instanceof String text)) {
+        || !(forms.get(0) instanceof String text)) {
       return "";
     }
     Matcher form = TimeCollation.FORM.matcher(text);
     if (!form.matches() || form.group("date") == null || form.group("time") == null) {
       return "";
     }
+    if (form.group("zone") == null) {
+      boolean dropped = oid == Parameters.UNSPECIFIED && forms.size() > 1;
+      boolean utc = (postgresTypes && expected != SqlType.DATE) || (expected == SqlType.TIMESTAMPTZ && driver != Driver.PGJDBC);
+      return (dropped ? storedZone.get() : utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL).clause();
+    }
     // PostgreSQL reads a time without a zone in the session's, which only pgjdbc sets.
-    boolean instants = expected == SqlType.TIMESTAMPTZ || oid == Parameters.TIMESTAMPTZ;
     boolean utc =
-        (instants && driver != Driver.PGJDBC)
-            || (postgresTypes && expected != SqlType.DATE)
-            || (form.group("zone") != null
-                && (expected == SqlType.TIMESTAMPTZ || signature.parameter(index).meetsUtc()));
-    return (utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL).clause();
+        expected == SqlType.TIMESTAMPTZ
+            || signature.parameter(index).meetsUtc()
+            || (oid == Parameters.TIMESTAMPTZ && driver != Driver.PGJDBC);
+    if (utc) {
+      return TimeCollation.TROUPE_TIME_UTC.clause();
+    }
+    boolean isDay = expected == SqlType.DATE && storedZone.get() == TimeCollation.TROUPE_TIME_UTC;
+    return (isDay ? TimeCollation.TROUPE_TIME_LOCAL : storedZone.get()).clause();
+  }
+
+  /** Whether an argument has both forms, and meets a value without a type. */
+  boolean isTextOrNumber(int index, List<Object> forms) {
+    return forms.size() == 2 && expected(index) == SqlType.ANY && forms.stream().anyMatch(Number.class::isInstance);
+  }
+
+  /** Whether the client would have marked a number as one. */
+  boolean isString(int index) {
+    return driver == Driver.PGJDBC || (namesNumbers && told == null) || isJson(index);
+  }
+
+  private boolean isJson(int index) {
+    return told != null && told[index] == Parameters.JSON && named[index] != Parameters.JSON;
   }
 
   /** An argument's forms, as {@link Binding} takes them. The bytes of NULL are null. */
@@ -147,6 +176,8 @@ final class ParameterTypes {
     Object value = Parameters.decode(oid, binary, bytes);
     if (!(value instanceof String text)) {
       return value instanceof byte[] blob && oid != named[index] ? asBlob(blob) : List.of(value);
+    } else if (isJson(index)) {
+      return JsonArgument.forms(text, string -> withoutType(index, string));
     } else if (casts.containsKey(index + 1)) {
       return List.of(Casts.value(text, expected));
     } else if (oid == Parameters.NUMERIC && expected.isNumber()) {
@@ -156,7 +187,7 @@ final class ParameterTypes {
     boolean temporal =
         Parameters.isTemporal(oid)
             || (untyped && (driver == Driver.PGJDBC || expected.isTemporal()));
-    boolean dropsZone = untyped && postgresTypes && expected == SqlType.TIMESTAMP;
+    boolean dropsZone = untyped && postgresTypes && expected == SqlType.TIMESTAMP && storedZone.get() != TimeCollation.TROUPE_TIME_UTC;
     List<Object> forms =
         temporal ? Temporals.forms(text, dropsZone ? Parameters.TIMESTAMP : oid) : List.of(text);
     if (!untyped || forms.size() > 1 || expected == SqlType.TEXT) {
@@ -173,14 +204,24 @@ final class ParameterTypes {
 
   /** As in SQLite, a text that is no number stays text. */
   private static List<Object> asNumber(String text, SqlType expected) {
-    if (NUMBER.matcher(text).matches()) {
+    if (isDigits(text) || NUMBER.matcher(text).matches()) {
       return List.of(number(text));
     }
     boolean truth = text.matches(expected == SqlType.BOOLEAN ? "(?i)true|false|t|f" : "true|false");
     return truth ? List.of(Parameters.ofText(Parameters.BOOL, text), text) : List.of(text);
   }
 
-  private static Object number(String text) {
+  /** The usual case, which is not worth a regular expression. */
+  private static boolean isDigits(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return !text.isEmpty();
+  }
+
+  static Object number(String text) {
     try {
       return Long.valueOf(text);
     } catch (NumberFormatException notWhole) {
@@ -188,15 +229,15 @@ final class ParameterTypes {
     }
   }
 
-  /** Neither the client nor the statement tells 7 from "7", so it equals both. */
+  /** The statement does not tell 7 from "7". {@link TypeGuards} keeps them from both counting. */
   private List<Object> withoutType(int index, String text) {
-    if (told != null && text.indexOf(0xFFFD) >= 0) {
+    if (told != null && !isJson(index) && text.indexOf(0xFFFD) >= 0) {
       throw new PgError(
           "42P18",
           "$%s has no type, and seems to be bytes that were sent as text; CAST it to BLOB or TEXT"
               .formatted(index + 1));
     }
-    boolean isString = driver == Driver.PGJDBC || (namesNumbers && told == null);
+    boolean isString = isString(index);
     boolean meetsAny = expected(index) != SqlType.NONE;
     if (PLAIN_NUMBER.matcher(text).matches() || (meetsAny && FRACTION.matcher(text).matches())) {
       List<Object> both = isString ? List.of(text, number(text)) : List.of(number(text), text);

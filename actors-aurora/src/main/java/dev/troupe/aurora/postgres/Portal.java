@@ -22,6 +22,7 @@ final class Portal {
   private long rowBytes;
   private long changes;
   private int sent;
+  private boolean warned;
 
   /** Null unless the result has further batches. */
   private SqlCursor rest;
@@ -74,6 +75,33 @@ final class Portal {
     changes = result.changes();
   }
 
+  /**
+   * Has pgjdbc prepare and repeat a query whose numbers would arrive as text only because of an
+   * earlier run. It does so only outside a transaction.
+   */
+  void refreshStaleText() {
+    int column = numbersAsText();
+    if (column >= 0 && statement.learnt && statement.results.of(columns.get(column), column, rows) != ColumnType.TEXT) {
+      close();
+      throw PgError.staleDescription(misfit(column));
+    }
+  }
+
+  /** The first column in which pgjdbc gets a number as text, or -1. */
+  private int numbersAsText() {
+    for (int i = 0; statement.results.driver() == Driver.PGJDBC && i < types.length; i++) {
+      if (types[i] == ColumnType.TEXT && ResultTypes.hasNumber(rows, i)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private String misfit(int column) {
+    return "\"%s\" is %s, but a row has a value of another type; CAST it to one type"
+        .formatted(columns.get(column).name(), types[column]);
+  }
+
   /** After it has run; {@code noData} if the client also wants to hear that there are no rows. */
   void describe(Replies replies, boolean noData) {
     if (types.length > 0) {
@@ -121,6 +149,10 @@ final class Portal {
 
   private int sendFromBatch(long most, Replies replies) {
     int first = sent;
+    if (first == 0 && !warned && command instanceof Command.Sql && numbersAsText() >= 0) {
+      warned = true;
+      replies.warning("01000", misfit(numbersAsText()));
+    }
     while (sent < rows.size() && sent - first < most && !replies.isFull()) {
       replies.row(rows.get(sent++), types, formats);
     }
@@ -136,11 +168,9 @@ final class Portal {
 
   private void checkFit(List<List<Object>> batch, boolean mayPrepareAgain) {
     for (int i = 0; i < types.length; i++) {
-      if (!statement.results.fit(types[i], batch, i)) {
+      if (!statement.results.fit(types[i], columns.get(i), batch, i)) {
         close();
-        String why =
-            "\"%s\" is %s, but a row has a value of another type; CAST it to one type"
-                .formatted(columns.get(i).name(), types[i]);
+        String why = misfit(i);
         throw mayPrepareAgain ? PgError.staleDescription(why) : new PgError("42804", why);
       }
     }

@@ -22,6 +22,7 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
 
   /** Takes the fields of Parse. A simple query has neither a name nor types. */
   void prepare(String name, String text, int[] types, Consumer<Statement> then) {
+    variables.foreignZone().ifPresent(zone -> LocalTimes.refuse(text, zone));
     Command command = Translation.of(text);
     int[] all = Arrays.copyOf(types, Math.max(types.length, parameters(command)));
     Map<Integer, SqlType> casts =
@@ -37,7 +38,7 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
                     text,
                     command,
                     new ParameterTypes(
-                        all, namesNumbers, casts, signature, driver, variables.postgresTypes()),
+                        all, namesNumbers, casts, signature, driver, variables.postgresTypes(), variables::storedZone),
                     new ResultTypes(signature, driver, variables.postgresTypes())));
     if (command instanceof Command.Sql sql && needsSignature(sql, !name.isEmpty(), all)) {
       transaction.admit(command);

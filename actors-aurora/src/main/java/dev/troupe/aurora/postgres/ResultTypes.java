@@ -35,12 +35,15 @@ record ResultTypes(Signature signature, Driver driver, boolean postgresTypes) {
         inferred == SqlType.BIT
             && (postgresTypes || driver == Driver.POSTGRES_JS || driver == Driver.NODE_PG);
     ColumnType type = narrow ? ColumnType.INT4 : ColumnType.of(inferred, postgresTypes);
-    if (rows.stream().allMatch(row -> row.get(index) == null)) {
+    boolean open = type == null || type == ColumnType.BYTEA || inferred == SqlType.NUMBER;
+    if (!open && type.holdsAll(rows, index)) {
+      return type;
+    } else if (rows.stream().allMatch(row -> row.get(index) == null)) {
       return type == null ? ColumnType.TEXT : type;
     }
-    boolean open = isOpen(column, index) || type == ColumnType.BYTEA;
-    return Stream.of(open ? null : type, ColumnType.INT8, ColumnType.FLOAT8, ColumnType.TEXT)
-        .filter(it -> it != null && it.holdsAll(rows, index))
+    boolean json = driver == Driver.POSTGRES_JS && hasNumber(rows, index);
+    return Stream.of(ColumnType.INT8, ColumnType.FLOAT8, json ? ColumnType.JSON : ColumnType.TEXT)
+        .filter(it -> it.holdsAll(rows, index))
         .findFirst()
         .orElseGet(() -> withBlobs(type, index, rows));
   }
@@ -82,18 +85,30 @@ record ResultTypes(Signature signature, Driver driver, boolean postgresTypes) {
   }
 
   /** False for rows that the client would misread with the type that it has been told. */
-  boolean fit(ColumnType told, List<List<Object>> rows, int index) {
+  boolean fit(ColumnType told, SqlColumn column, List<List<Object>> rows, int index) {
+    boolean onlyBlobs = told == ColumnType.BYTEA && isOpen(column, index);
     for (List<Object> row : rows) {
-      if (row.get(index) != null && !fits(told, row.get(index))) {
+      Object value = row.get(index);
+      if (value != null && (!fits(told, value) || (onlyBlobs && driver != Driver.PSQL && value instanceof String))) {
         return false;
       }
     }
     return true;
   }
 
+  static boolean hasNumber(List<List<Object>> rows, int index) {
+    for (List<Object> row : rows) {
+      if (row.get(index) instanceof Number) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** JDBC's getLong and getString are right for a number that comes as text. */
   private boolean fits(ColumnType told, Object value) {
     boolean numberAsText = told == ColumnType.TEXT && value instanceof Number;
     return driver == Driver.PSQL
-        || (told.holds(value) && !(numberAsText && (postgresTypes || driver == Driver.ASYNCPG)));
+        || (told.holds(value) && !(numberAsText && (postgresTypes || driver != Driver.PGJDBC)));
   }
 }

@@ -1,12 +1,12 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.types.TimeCollation;
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.types.Signature;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** A parsed statement, with what the client was last told about its columns. */
 final class Statement {
@@ -21,13 +21,18 @@ final class Statement {
 
   ColumnType[] types;
 
+  /** Whether the types were chosen with rows at hand, as they would be after a new Parse. */
+  boolean learnt;
+
   Statement(String text, Command command, ParameterTypes parameters, ResultTypes results) {
     this.text = text;
     this.command = command;
     this.parameters = parameters;
     this.results = results;
-    long lookups =
-        results.signature().parameters().stream().mapToLong(it -> 32L + it.lookup().length()).sum();
+    long lookups = 0;
+    for (Signature.Parameter it : results.signature().parameters()) {
+      lookups += 32L + it.lookup().length();
+    }
     bytes = 512 + 4L * text.length() + 8L * parameters.count() + lookups;
   }
 
@@ -36,7 +41,7 @@ final class Statement {
     return new Statement(
         text,
         Translation.of(text),
-        new ParameterTypes(new int[0], false, Map.of(), Signature.UNKNOWN, Driver.PSQL, false),
+        new ParameterTypes(new int[0], false, Map.of(), Signature.UNKNOWN, Driver.PSQL, false, () -> TimeCollation.TROUPE_TIME_UTC),
         new ResultTypes(Signature.UNKNOWN, Driver.PSQL, false));
   }
 
@@ -47,6 +52,7 @@ final class Statement {
   /** Chooses its types with its first rows at hand. */
   void learn(List<SqlColumn> found, List<List<Object>> rows) {
     columns = found;
+    learnt = true;
     types = new ColumnType[columns.size()];
     Arrays.setAll(types, i -> results.of(columns.get(i), i, rows));
   }
@@ -58,6 +64,7 @@ final class Statement {
   void foresee(Signature signature, ColumnType[] last) {
     results = new ResultTypes(signature, results.driver(), results.postgresTypes());
     columns = signature.columns();
+    learnt = false;
     types = new ColumnType[columns.size()];
     boolean known = last != null && last.length == types.length;
     Arrays.setAll(
@@ -69,9 +76,11 @@ final class Statement {
   }
 
   boolean hasColumns(List<SqlColumn> found) {
-    return found.size() == columns.size()
-        && IntStream.range(0, found.size())
-            .allMatch(i -> ResultTypes.isSame(columns.get(i), found.get(i)));
+    boolean same = found.size() == columns.size();
+    for (int i = 0; same && i < found.size(); i++) {
+      same = ResultTypes.isSame(columns.get(i), found.get(i));
+    }
+    return same;
   }
 
   void describe(Formats formats, Replies replies) {

@@ -52,6 +52,11 @@ final class Temporals {
     return Stream.<Object>of(stored, sent, zone.equals("+00") ? local : sent).distinct().toList();
   }
 
+  static boolean hasZone(Object value) {
+    Matcher form = FORM.matcher(value.toString());
+    return form.matches() && form.group("zone") != null;
+  }
+
   /** As PostgreSQL's cast, which drops the parts that the type lacks. */
   static String convert(String text, SqlType type) {
     return parse(text, type, type == SqlType.TIMESTAMPTZ)

@@ -1,7 +1,6 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.types.TimeCollation;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -36,7 +35,7 @@ final class TimeConditions {
   /** IN ignores the collations of its list. */
   private void collateLeftOperand(int in) {
     int at = tokens.keyword(in - 1).equals("NOT") ? in - 1 : in;
-    elements(in + 1).stream()
+    tokens.elements(in + 1).stream()
         .filter(this::isTime)
         .findFirst()
         .ifPresent(it -> prepend(at, "COLLATE " + tokens.text(end(it) - 1) + " "));
@@ -59,7 +58,7 @@ final class TimeConditions {
                   ? ordered(right, left) + ordered(left, last)
                   : "");
       case "IN" ->
-          prepend(left, tokens.text(right).equals("(") ? among(left, elements(right)) : "");
+          prepend(left, tokens.text(right).equals("(") ? among(left, tokens.elements(right)) : "");
       case "=", "==" -> prepend(left, ordered(right, left) + ordered(left, right));
       default -> {}
     }
@@ -88,18 +87,6 @@ final class TimeConditions {
         " FROM (VALUES (" + String.join("), (", list.stream().map(this::text).toList()) + ")))";
     return FROM.formatted(text(column), "(SELECT min(coalesce(datetime(column1), ''))" + values)
         + UNTIL.formatted(text(column), "(SELECT max(coalesce(datetime(column1), '~'))" + values);
-  }
-
-  private List<Integer> elements(int parenthesis) {
-    List<Integer> starts = new ArrayList<>(List.of(parenthesis + 1));
-    for (int at = parenthesis + 1;
-        !tokens.keyword(at).matches("|\\)|SELECT");
-        at = tokens.behind(at)) {
-      if (tokens.text(at).equals(",")) {
-        starts.add(at + 1);
-      }
-    }
-    return starts;
   }
 
   /** The token behind a name, a constant, a call or a row, with its collation. */

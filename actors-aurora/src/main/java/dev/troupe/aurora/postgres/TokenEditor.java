@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.troupe.aurora.engine.Tokens;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -62,20 +64,31 @@ final class TokenEditor {
     return sql.substring(starts[first], ends[Math.min(last, size() - 1)]);
   }
 
-  /** The next token, or the one behind its partner if this one opens a parenthesis. */
+  /** The next token, or the one behind its partner if this one opens a parenthesis or a CASE. */
   int behind(int at) {
     if (partners == null) {
       partners = new HashMap<>();
       Deque<Integer> open = new ArrayDeque<>();
       for (int i = 0; i < size(); i++) {
-        if (text(i).equals("(")) {
+        if (text(i).equals("(") || keyword(i).equals("CASE")) {
           open.push(i);
-        } else if (text(i).equals(")")) {
+        } else if (text(i).equals(")") || (keyword(i).equals("END") && !open.isEmpty() && !text(open.peek()).equals("("))) {
           partners.put(open.poll(), i);
         }
       }
     }
     return partners.getOrDefault(at, at) + 1;
+  }
+
+  /** The first token of each element of a list. */
+  List<Integer> elements(int parenthesis) {
+    List<Integer> firsts = new ArrayList<>(List.of(parenthesis + 1));
+    for (int at = parenthesis + 1; !keyword(at).matches("|\\)|SELECT"); at = behind(at)) {
+      if (text(at).equals(",")) {
+        firsts.add(at + 1);
+      }
+    }
+    return firsts;
   }
 
   String keyword(int at) {

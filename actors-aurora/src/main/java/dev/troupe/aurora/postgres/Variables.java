@@ -1,5 +1,7 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.aurora.types.TimeCollation;
+import java.util.Optional;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +19,8 @@ final class Variables {
   private static final Pattern LOGIN = Pattern.compile("user|database|options|_pq_\\..*");
 
   private static final String TYPES = "postgres_types";
+  private static final String ZONE = "timezone";
+  private static final String STORED_ZONE = "stored_time_zone";
 
   /** Pools send these at each login. They change no answer, so they only get a warning. */
   private static final Pattern TUNING =
@@ -57,6 +61,7 @@ final class Variables {
                 "serializable|repeatable read|read (un)?committed"),
             new Variable("bytea_output", "hex", false, "hex"),
             new Variable(TYPES, "off", false, "on|off"),
+new Variable(STORED_ZONE, "unknown", false, "unknown|utc|local"),
             new Variable(TIMEOUT, "0", false, DURATION.pattern()),
             new Variable("application_name", "", true, ".*"),
             new Variable("DateStyle", "ISO, MDY", true, "ISO.*"),
@@ -99,17 +104,35 @@ final class Variables {
     if (driver == Driver.ASYNCPG) { // It could not send a date otherwise.
       values.putIfAbsent(TYPES, "on");
     }
+    if (driver != Driver.PGJDBC && foreignZone().isPresent()) {
+      replies.warning("01000", "the engine's time zone is UTC, and cannot be changed");
+    }
     atStart = Map.copyOf(values);
     KNOWN.keySet().forEach(this::changed);
   }
 
   String get(String name) {
-    return values.getOrDefault(name, known(name).initial());
+    String initial = known(name).initial();
+    return name.equals(ZONE) && foreignZone().isPresent() ? initial : values.getOrDefault(name, initial);
+  }
+
+  /** The zone that the login has asked for, unless it is the engine's. */
+  Optional<String> foreignZone() {
+    return Optional.ofNullable(values.get(ZONE)).filter(it -> !UTC.matcher(it).matches());
+  }
+
+  /** The collation for a time with a zone and a stored one without. */
+  TimeCollation storedZone() {
+    return switch (get(STORED_ZONE).toLowerCase(Locale.ROOT)) {
+      case "utc" -> TimeCollation.TROUPE_TIME_UTC;
+      case "local" -> TimeCollation.TROUPE_TIME_LOCAL;
+      default -> TimeCollation.TROUPE_TIME_CHECKED;
+    };
   }
 
   void set(Command.SetVariable set) {
     // A login may name any zone, because pgjdbc sends its JVM's unasked.
-    if ("timezone".equals(set.name())
+    if (ZONE.equals(set.name())
         && set.value() != null
         && !UTC.matcher(set.value()).matches()) {
       throw new PgError("22023", "the engine's time zone is UTC, and cannot be changed");

@@ -1,7 +1,6 @@
 package dev.troupe.aurora.types;
 
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -53,7 +52,12 @@ public enum SqlType {
   }
 
   private static boolean has(String name, String... parts) {
-    return Stream.of(parts).anyMatch(name::contains);
+    for (String part : parts) {
+      if (name.contains(part)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether it is one of the kinds of number. */

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.types;
 
+import java.util.function.Consumer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.time.DateTimeException;
@@ -18,9 +19,11 @@ public enum TimeCollation {
   /** A timestamp without a zone is in UTC. */
   TROUPE_TIME_UTC,
   /** A timestamp without a zone is in that of the other one. */
-  TROUPE_TIME_LOCAL;
+  TROUPE_TIME_LOCAL,
+  /** As the local one, but the statement fails if a time of SQLite's clock sorts otherwise in UTC. */
+  TROUPE_TIME_CHECKED;
 
-  /** The start of both names. */
+  /** The start of all names. */
   public static final String PREFIX = "TROUPE_TIME_";
 
   /** A date, a time or both, as drivers write them. */
@@ -28,6 +31,9 @@ public enum TimeCollation {
       Pattern.compile(
           "(?=\\d)(?<date>\\d{4}-\\d\\d-\\d\\d)?[ T]?(?<time>\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?)?"
               + " ?(?<zone>Z|[-+]\\d\\d(:\\d\\d){0,2})?");
+
+  /** The forms of CURRENT_TIMESTAMP and datetime(). */
+  private static final Pattern CLOCK = Pattern.compile(".{10} ..:..:..(\\.\\d{3})?");
 
   private record Timestamp(LocalDateTime local, ZoneOffset zone) {
     LocalDateTime utc() {
@@ -40,16 +46,25 @@ public enum TimeCollation {
     return " COLLATE " + name();
   }
 
-  /** Compares two texts in UTF-8. */
-  public int compare(byte[] left, byte[] right) {
+  /** Compares two texts in UTF-8, and reports a time whose missing zone decides the order. */
+  int compare(byte[] left, byte[] right, Consumer<String> onAmbiguous) {
     Timestamp one = parse(left);
     Timestamp other = parse(right);
     if (one == null || other == null) {
       return Arrays.compareUnsigned(left, right);
     }
-    return this == TROUPE_TIME_LOCAL && (one.zone() == null || other.zone() == null)
-        ? one.local().compareTo(other.local())
-        : one.utc().compareTo(other.utc());
+    int inUtc = one.utc().compareTo(other.utc());
+    if (this == TROUPE_TIME_UTC || (one.zone() != null && other.zone() != null)) {
+      return inUtc;
+    }
+    int local = one.local().compareTo(other.local());
+    if (this == TROUPE_TIME_CHECKED && Integer.signum(local) != Integer.signum(inUtc)) {
+      String withoutZone = new String(one.zone() == null ? left : right, ISO_8859_1);
+      if (CLOCK.matcher(withoutZone).matches()) {
+        onAmbiguous.accept(withoutZone);
+      }
+    }
+    return local;
   }
 
   private static Timestamp parse(byte[] text) {

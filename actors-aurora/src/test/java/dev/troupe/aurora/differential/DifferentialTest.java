@@ -1,5 +1,8 @@
 package dev.troupe.aurora.differential;
 
+import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -37,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * PostgreSQL, and runs it on native SQLite. {@code -Ddifferential.seed=N} chooses other work.
  */
 @Tag("slow")
+@Isolated("changes the default time zone")
 @Timeout(300)
 class DifferentialTest {
   private static final long SEED = Long.getLong("differential.seed", 1);
@@ -95,7 +99,7 @@ class DifferentialTest {
       strings = {"pgjdbc", "psycopg2", "psycopg", "asyncpg", "pg", "postgres", "postgres3", HRANA})
   void aDriverGetsTheOriginalsAnswersOrAnErrorWithTheRemedy(String driver) throws Exception {
     for (String url : List.of(sqlUrl, postgres.url())) {
-      execute(url, "DROP TABLE IF EXISTS t, visits, events, loose");
+      execute(url, "DROP TABLE IF EXISTS t, visits, events, loose, mixed, stamps");
     }
     List<Answer> ours = run(driver, driver.equals(HRANA) ? hranaUrl : sqlUrl, steps);
     compareWithSqlite(ours);
@@ -114,17 +118,44 @@ class DifferentialTest {
     assertThat(differences.stream().limit(3)).isEmpty();
   }
 
+  @Test
+  void aLoginsZoneIsAnErrorWhereSqliteWouldUseIt() throws SQLException {
+    String local = "SELECT time('12:00', 'localtime')";
+    List<Step> work =
+        Stream.of("SHOW TimeZone", "SELECT time('12:00'), 'utc'", local, "SET TIME ZONE 'UTC'", local)
+            .map(sql -> new Step("zones", sql, List.of()))
+            .toList();
+
+    assertThat(JdbcClient.run("jdbc:" + sqlUrl, work))
+        .map(it -> it.failed() ? it.state() : String.join(", ", it.values()))
+        .containsExactly("text UTC", "text 12:00:00, text utc", "0A000", "", "text 12:00:00");
+  }
+
+  /** pg is missing because it sends the same bytes for both, and asyncpg refuses the number. */
+  @ParameterizedTest
+  @ValueSource(strings = {"pgjdbc", "psycopg2", "psycopg", "postgres", "postgres3"})
+  void aParameterWithoutATypeArrivesAsItWasSent(String driver) throws Exception {
+    List<Work.Argument> sent = List.of(new Work.Argument(Work.Kind.INTEGER, "7"), new Work.Argument(Work.Kind.TEXT, "7"), new Work.Argument(Work.Kind.BOOLEAN, "true"));
+    List<Step> work = List.of(new Step("sqlite", "SELECT json_array($1, $2, $3)", sent));
+
+    assertThat(run(driver, sqlUrl, work).get(0).values()).containsExactly("text [7,\"7\",1]");
+  }
+
   private void compareWithSqlite(List<Answer> ours) {
     for (int i = 0; i < steps.size(); i++) {
       Answer our = ours.get(i);
-      if (steps.get(i).lacksTypes()
-          && our.failed()
-          && our.message().matches("(?s).*(CAST it|expected str).*")) {
+      if (our.failed() && isRefusal(steps.get(i), our.message())) {
         refusals.merge(steps.get(i).sql() + " (" + our.state() + ")", 1, Integer::sum);
       } else if (steps.get(i).suitsSqlite()) {
         expect(our.agreesWith(sqlite.get(i)), i, our, "SQLite has " + sqlite.get(i));
       }
     }
+  }
+
+  /** asyncpg itself refuses a time with a zone for a TIMESTAMP, as it does with PostgreSQL. */
+  private static boolean isRefusal(Step step, String message) {
+    return message.contains("offset-naive and offset-aware")
+        || (step.lacksTypes() && message.matches("(?s).*(CAST it|SET stored_time_zone|expected str).*"));
   }
 
   /** Also compares the states of errors, and that a statement's types never change. */
@@ -198,7 +229,7 @@ class DifferentialTest {
     Path errors = folder.resolve("errors");
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(errors.toFile());
-    builder.environment().putAll(Map.of("NODE_PATH", "" + NODE_MODULES, "TZ", "Asia/Kolkata"));
+    builder.environment().putAll(Map.of("NODE_PATH", "" + NODE_MODULES, "TZ", Work.ZONE));
     Process process = builder.start();
     try {
       assertThat(process.waitFor(240, TimeUnit.SECONDS)).as("the driver ends").isTrue();

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.differential;
 
+import java.util.TimeZone;
 import dev.troupe.aurora.differential.Work.Argument;
 import dev.troupe.aurora.differential.Work.Step;
 import java.math.BigDecimal;
@@ -21,7 +22,18 @@ import java.util.UUID;
 final class JdbcClient {
   private JdbcClient() {}
 
+  /** pgjdbc takes the zone of its login and of its timestamps from the JVM. */
   static List<Answer> run(String url, List<Step> steps) throws SQLException {
+    TimeZone before = TimeZone.getDefault();
+    TimeZone.setDefault(TimeZone.getTimeZone(Work.ZONE));
+    try {
+      return answers(url, steps);
+    } finally {
+      TimeZone.setDefault(before);
+    }
+  }
+
+  private static List<Answer> answers(String url, List<Step> steps) throws SQLException {
     List<Answer> answers = new ArrayList<>();
     try (Connection db = DriverManager.getConnection(url)) {
       for (Step step : steps) {
@@ -33,6 +45,9 @@ final class JdbcClient {
               sql.execute()
                   ? rows(sql.getResultSet())
                   : new Answer(List.of(), sql.getUpdateCount(), List.of(), null, null));
+          if (sql.getWarnings() != null) {
+            answers.set(answers.size() - 1, new Answer(null, 0, null, "only a warning", sql.getWarnings().getMessage()));
+          }
         } catch (SQLException e) {
           answers.add(new Answer(null, 0, null, "" + e.getSQLState(), e.getMessage()));
         }
@@ -53,7 +68,7 @@ final class JdbcClient {
       case BOOLEAN -> Boolean.valueOf(text);
       case DATE -> sqlite ? text : Date.valueOf(text);
       case TIME -> sqlite ? text : Time.valueOf(text);
-      case INSTANT -> sqlite ? text.replace("Z", "") : Timestamp.from(Instant.parse(text));
+      case INSTANT -> sqlite ? text.replace("Z", "").replace('T', ' ') : Timestamp.from(Instant.parse(text));
       case LOCAL -> sqlite ? text : Timestamp.valueOf(text.replace('T', ' '));
       case UUID -> sqlite ? text : UUID.fromString(text);
     };

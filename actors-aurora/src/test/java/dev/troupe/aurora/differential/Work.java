@@ -1,5 +1,7 @@
 package dev.troupe.aurora.differential;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,9 @@ import java.util.regex.Pattern;
 /** Draws a seed's steps from the statements of {@code work.sql}. */
 final class Work {
   static final Path FOLDER = Path.of("src/test/resources/drivers").toAbsolutePath();
+
+  /** The zone of all clients. */
+  static final String ZONE = "Asia/Kolkata";
 
   /** Drivers change their ways after a statement's fifth run. */
   private static final int ROUNDS = 8;
@@ -45,9 +50,9 @@ final class Work {
       return !section.equals("postgres");
     }
 
-    /** Whether statement and schema leave a type open, so that it may be refused. */
+    /** Whether statement and schema leave a type or a zone open, so that it may be refused. */
     boolean lacksTypes() {
-      return section.equals("untyped");
+      return section.equals("untyped") || section.equals("zones");
     }
   }
 
@@ -107,6 +112,9 @@ final class Work {
       case "instant" ->
           any(Kind.INSTANT, "2024-12-31T23:30:00Z|2024-12-31T23:30:00.250Z|1999-01-01T00:00:00Z");
       case "local" -> any(Kind.LOCAL, "2025-01-01T09:00:00|2024-12-31T09:00:00");
+      case "recently" -> any(Kind.INSTANT, "" + Instant.now().minusSeconds(3600).truncatedTo(ChronoUnit.SECONDS));
+      case "seven" -> any(Kind.INTEGER, "7");
+      case "digit" -> any(Kind.TEXT, "7");
       case "two" -> any(Kind.REAL, "2.0");
       case "uuid" -> any(Kind.UUID, "123e4567-e89b-12d3-a456-42661417400" + random.nextInt(3));
       default -> throw new IllegalArgumentException(name);

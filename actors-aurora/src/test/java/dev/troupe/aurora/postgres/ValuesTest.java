@@ -1,5 +1,6 @@
 package dev.troupe.aurora.postgres;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,7 +105,6 @@ class ValuesTest {
           at >= ? AND at <= ?        | 2024-01-02 03:04:05+01 | [1, 2]
           ok = ?                     | true                   | [1, 2]
           ok <> ?                    | false                  | [1, 2]
-          v = ?                      | 7                      | [1, 2]
           """)
   void rowsAreFoundInEitherForm(String condition, String argument, String ids) throws SQLException {
     int count = (int) condition.chars().filter(c -> c == '?').count();
@@ -159,13 +159,56 @@ class ValuesTest {
   }
 
   @Test
-  void rowsWithoutAZoneAreLocalUnlessTheirDefaultIsUtc() throws SQLException {
+  void aStoredTimeWithoutAZoneIsRefusedWhereItsZoneDecides() throws SQLException {
     run("UPDATE t SET at = '2024-01-02 03:04:05' WHERE id = 1");
+    String delete = "DELETE FROM t WHERE id = 1 AND at < ? RETURNING id";
+    for (String types : List.of("on", "off")) {
+      run("RESET ALL; SET postgres_types = " + types);
+      assertThat(run(delete, "2024-01-02 02:30:00+01")).isEmpty();
+      assertState("0A000", () -> run(delete, "2024-01-02 03:30:00+01"));
+      run("SET stored_time_zone = utc");
+      assertThat(run(delete, "2024-01-02 03:30:00+01")).isEmpty();
+    }
+    run("SET stored_time_zone = local");
 
     assertThat(run("SELECT id FROM t WHERE at = ?", "2024-01-02T03:04:05.000+01:00"))
         .containsExactly(1L, 2L);
     assertThat(run("SELECT id FROM t WHERE day < ?", "2024-01-03T00:00:00.000-08:00"))
         .containsExactly(1L, 2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"v = ?", "? = t.v", "NOT (v) <> ?", "v IN (0, ?)", "v BETWEEN ? AND '8'", "v BETWEEN -1.5 AND ? AND v >= ?",
+      "? <= v AND id < 3", "CASE WHEN id THEN v END = ?", "json_array(iif(id < 3, v, 0)) ->> 0 = ?", "v COLLATE NOCASE = ?"})
+  void aStringWithoutATypeNeverEqualsANumber(String condition) throws SQLException {
+    String delete = "DELETE FROM t WHERE " + condition + " RETURNING id";
+    Object[] sevens = condition.chars().filter(c -> c == '?').mapToObj(c -> "7").toArray();
+    assertState("0A000", () -> run(delete, sevens));
+    run("UPDATE t SET v = 6 WHERE id = 1");
+
+    assertThat(run(delete, sevens)).containsExactly(2L);
+  }
+
+  @Test
+  void aRefusedComparisonUndoesItsTransaction() throws SQLException {
+    run("BEGIN; DELETE FROM t WHERE id = 3");
+    assertState("0A000", () -> run("DELETE FROM t WHERE v = ?", "7"));
+    run("COMMIT");
+
+    assertThat(run("SELECT count(*) FROM t")).containsExactly(3L);
+  }
+
+  @Test
+  void anUndeclaredValueKeepsItsTypeAfterAnyEarlierRuns() throws SQLException {
+    PreparedStatement select = db.prepareStatement("SELECT (SELECT v FROM t WHERE id = ?)");
+    Object[] stored = {null, 7L, "7", new byte[1]};
+    for (int id : new int[] {0, 0, 0, 0, 0, 0, 1, 2, 3, 2, 1, 3, 1}) {
+      select.setInt(1, id);
+      ResultSet row = select.executeQuery();
+      row.next();
+
+      assertThat(row.getObject(1)).isEqualTo(stored[id]);
+    }
   }
 
   @Test

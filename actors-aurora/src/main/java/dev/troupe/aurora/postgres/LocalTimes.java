@@ -1,0 +1,25 @@
+package dev.troupe.aurora.postgres;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Refuses the only SQL that depends on a session's zone: SQLite's modifiers for local time. */
+final class LocalTimes {
+  private static final Pattern MODIFIER = Pattern.compile("(?i)'(localtime|utc)'");
+  private static final Set<String> FUNCTIONS = Set.of("DATE", "TIME", "DATETIME", "JULIANDAY", "UNIXEPOCH", "STRFTIME");
+
+  private LocalTimes() {}
+
+  static void refuse(String sql, String zone) {
+    TokenEditor tokens = new TokenEditor(MODIFIER.matcher(sql).find() ? sql : "");
+    for (int at = 0; at < tokens.size(); at++) {
+      if (FUNCTIONS.contains(tokens.keyword(at))
+          && tokens.text(at + 1).equals("(")
+          && tokens.elements(at + 1).stream().map(tokens::text).anyMatch(MODIFIER.asMatchPredicate())) {
+        throw new PgError("0A000",
+            "the engine's time zone is UTC, not the login's " + zone
+                + "; replace 'localtime' or 'utc' by an offset such as '+05:30', or SET TIME ZONE 'UTC'");
+      }
+    }
+  }
+}
