@@ -2,9 +2,12 @@ package dev.troupe.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.app.ops.Waits;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -67,6 +70,43 @@ class AuroraLargeTableSoak {
       String count = "SELECT count(*) FROM t INDEXED BY by_name WHERE name > ''";
       psql(count, line -> assertThat(line).isEqualTo("" + ROWS));
     }
+  }
+
+  /** Under the lower limit, these 6 MB spill to the disk and commit in about 200 steps. */
+  @Test
+  @Timeout(value = 10, unit = TimeUnit.MINUTES)
+  void aKillDuringALargeCommitLeavesAllOrNothing() throws Exception {
+    Files.writeString(
+        folder.resolve("troupe.conf"),
+        "troupe.aurora.volume.max-transaction-bytes = 32 KiB\ntroupe.node.roles = [store, gfs, aurora]");
+    try (TestCluster started = new TestCluster(folder, 1)) {
+      cluster = started;
+      cluster.up().expect(0);
+      port = cluster.node(1).at("/ports/sql").asInt();
+      psql(
+          "CREATE TABLE t AS WITH RECURSIVE c(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM c LIMIT 1500)"
+              + " SELECT 2 AS n, randomblob(4000) AS body FROM c",
+          line -> {});
+      long whole = durableLsn();
+      Cli.Running update = cluster.start("sql", "UPDATE t SET n = 3");
+      assertThat(Waits.until(Cli.LIMIT, Duration.ofMillis(20), () -> durableLsn() > whole * 1.1))
+          .isTrue();
+      cluster.kill(1);
+      var unused = update.await();
+      cluster.up().expect(0);
+
+      List<String> found = new ArrayList<>();
+      psql("SELECT n, count(*) FROM t GROUP BY n; PRAGMA integrity_check", found::add);
+      System.out.printf(
+          "LSN %s before the commit, and %s after the kill: %s%n", whole, durableLsn(), found);
+      assertThat(found).isIn(List.of("2|1500", "ok"), List.of("3|1500", "ok"));
+      psql("UPDATE t SET n = 4", line -> {});
+      psql("SELECT sum(n) FROM t", line -> assertThat(line).isEqualTo("6000"));
+    }
+  }
+
+  private long durableLsn() {
+    return TestCluster.json(cluster.execute("sql", "status", "--json")).findValue("vdl").asLong();
   }
 
   private void readAll() throws Exception {

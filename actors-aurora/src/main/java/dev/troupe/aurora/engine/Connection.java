@@ -1,6 +1,5 @@
 package dev.troupe.aurora.engine;
 
-import dev.troupe.aurora.types.AmbiguityCheck;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.SqlColumn;
@@ -8,6 +7,7 @@ import dev.troupe.aurora.SqlDescription;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlException.Reason;
 import dev.troupe.aurora.SqlResult;
+import dev.troupe.aurora.types.AmbiguityCheck;
 import dev.troupe.aurora.types.Signature;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -52,7 +52,8 @@ final class Connection {
    * code as its argument. The last is our own.
    */
   private static final List<String> FUNCTIONS =
-      List.of("changes", "total_changes", "fts3_tokenizer", "fts3_tokenizer", AmbiguityCheck.FUNCTION);
+      List.of(
+          "changes", "total_changes", "fts3_tokenizer", "fts3_tokenizer", AmbiguityCheck.FUNCTION);
 
   private static final int[] ARITIES = {0, 0, 1, 2, 2};
 

@@ -1,6 +1,5 @@
 package dev.troupe.aurora.engine;
 
-import dev.troupe.aurora.types.AmbiguityCheck;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.dylibso.chicory.runtime.ByteArrayMemory;
@@ -15,6 +14,7 @@ import com.dylibso.chicory.wasm.WasmModule;
 import com.dylibso.chicory.wasm.types.FunctionImport;
 import com.dylibso.chicory.wasm.types.MemoryLimits;
 import dev.troupe.aurora.SqlException;
+import dev.troupe.aurora.types.AmbiguityCheck;
 import dev.troupe.aurora.types.TimeCollation;
 import io.roastedroot.sqlite4j.SQLiteModule;
 import java.util.Arrays;
@@ -103,8 +103,10 @@ final class Sqlite {
 
   /** The arguments are the collation's index, and the length and address of each text. */
   private int collate(Memory memory, long[] args) {
-    return ambiguities.compare(COLLATIONS.get((int) args[0]), memory.readBytes((int) args[2], (int) args[1]),
-            memory.readBytes((int) args[4], (int) args[3]));
+    return ambiguities.compare(
+        COLLATIONS.get((int) args[0]),
+        memory.readBytes((int) args[2], (int) args[1]),
+        memory.readBytes((int) args[4], (int) args[3]));
   }
 
   /** Each step would copy the whole memory, and doubling could pass the limit. */

@@ -1,8 +1,7 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.types.TimeCollation;
-import java.util.regex.Pattern;
 import dev.troupe.aurora.types.Signature;
+import dev.troupe.aurora.types.TimeCollation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -55,7 +55,13 @@ final class Binding {
   }
 
   private void guard(int parameter, int textForm, boolean isString) {
-    guarded.put(parameter, new TypeGuards.Parameter(parameter, () -> placeholder(parameter, textForm), () -> placeholder(parameter, 1 - textForm), isString && textForm == 0));
+    guarded.put(
+        parameter,
+        new TypeGuards.Parameter(
+            parameter,
+            () -> placeholder(parameter, textForm),
+            () -> placeholder(parameter, 1 - textForm),
+            isString && textForm == 0));
   }
 
   /** The client's, and behind them those that {@link #rewrite} has added. */
@@ -97,7 +103,8 @@ final class Binding {
   /** The forms of a date sort next to each other, so a range ends at the first or last of them. */
   private String bound(int parameter, boolean last) {
     List<Object> all = forms.get(parameter - 1);
-    if (!(all.get(0) instanceof String) || (guarded.containsKey(parameter) && guarded.get(parameter).isString())) {
+    if (!(all.get(0) instanceof String)
+        || (guarded.containsKey(parameter) && guarded.get(parameter).isString())) {
       return placeholder(parameter, 0);
     } else if (all.get(1) instanceof Number) {
       throw new PgError(
@@ -184,7 +191,8 @@ final class Binding {
       boolean asSent =
           clause.equals(TimeCollation.TROUPE_TIME_CHECKED.clause())
               && hasForms(parameter)
-              && (COMPARISON.matcher(before).matches() || COMPARISON.matcher(tokens.keyword(at + 1)).matches())
+              && (COMPARISON.matcher(before).matches()
+                  || COMPARISON.matcher(tokens.keyword(at + 1)).matches())
               && !Temporals.hasZone(arguments.get(parameter - 1));
       if (!asSent) {
         return tokens.text(at) + clause;

@@ -17,8 +17,11 @@ final class JsonArgument {
   static List<Object> forms(String json, Function<String, List<Object>> ofString) {
     try (JsonParser parser = JSON.createParser(json)) {
       JsonToken first = parser.nextToken();
-      if (first == null || first == JsonToken.VALUE_NULL || json.startsWith("{\"type\":\"Buffer\",")) {
-        throw new PgError("42P18", "a parameter without a type takes no bytes, NaN or Infinity; CAST it");
+      if (first == null
+          || first == JsonToken.VALUE_NULL
+          || json.startsWith("{\"type\":\"Buffer\",")) {
+        throw new PgError(
+            "42P18", "a parameter without a type takes no bytes, NaN or Infinity; CAST it");
       }
       return switch (first) {
         case VALUE_STRING -> ofString.apply(parser.getText());

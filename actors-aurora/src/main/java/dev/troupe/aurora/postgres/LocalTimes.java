@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /** Refuses the only SQL that depends on a session's zone: SQLite's modifiers for local time. */
 final class LocalTimes {
   private static final Pattern MODIFIER = Pattern.compile("(?i)'(localtime|utc)'");
-  private static final Set<String> FUNCTIONS = Set.of("DATE", "TIME", "DATETIME", "JULIANDAY", "UNIXEPOCH", "STRFTIME");
+  private static final Set<String> FUNCTIONS =
+      Set.of("DATE", "TIME", "DATETIME", "JULIANDAY", "UNIXEPOCH", "STRFTIME");
 
   private LocalTimes() {}
 
@@ -15,9 +16,13 @@ final class LocalTimes {
     for (int at = 0; at < tokens.size(); at++) {
       if (FUNCTIONS.contains(tokens.keyword(at))
           && tokens.text(at + 1).equals("(")
-          && tokens.elements(at + 1).stream().map(tokens::text).anyMatch(MODIFIER.asMatchPredicate())) {
-        throw new PgError("0A000",
-            "the engine's time zone is UTC, not the login's " + zone
+          && tokens.elements(at + 1).stream()
+              .map(tokens::text)
+              .anyMatch(MODIFIER.asMatchPredicate())) {
+        throw new PgError(
+            "0A000",
+            "the engine's time zone is UTC, not the login's "
+                + zone
                 + "; replace 'localtime' or 'utc' by an offset such as '+05:30', or SET TIME ZONE 'UTC'");
       }
     }

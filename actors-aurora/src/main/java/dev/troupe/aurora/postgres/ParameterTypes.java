@@ -1,6 +1,5 @@
 package dev.troupe.aurora.postgres;
 
-import java.util.function.Supplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.aurora.types.Signature;
@@ -10,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -54,8 +54,9 @@ final class ParameterTypes {
       Map<Integer, SqlType> casts,
       Signature signature,
       Driver driver,
-      boolean postgresTypes, Supplier<TimeCollation> storedZone) {
- this.storedZone = storedZone;
+      boolean postgresTypes,
+      Supplier<TimeCollation> storedZone) {
+    this.storedZone = storedZone;
     this.postgresTypes = postgresTypes;
     this.named =
         Arrays.stream(named).map(it -> it == UNKNOWN ? Parameters.UNSPECIFIED : it).toArray();
@@ -99,7 +100,8 @@ final class ParameterTypes {
   /** Told int8, asyncpg would cut 2.5 to 2. Told bool, postgres.js would send 1 as false. */
   private int oid(int index) {
     SqlType type = expected(index);
-    boolean open = type == SqlType.ANY || (type == SqlType.NONE && !signature.parameters().isEmpty());
+    boolean open =
+        type == SqlType.ANY || (type == SqlType.NONE && !signature.parameters().isEmpty());
     if (open && driver == Driver.POSTGRES_JS) {
       return Parameters.JSON;
     } else if (type.isNumber() && driver == Driver.ASYNCPG) {
@@ -127,8 +129,13 @@ final class ParameterTypes {
     }
     if (form.group("zone") == null) {
       boolean dropped = oid == Parameters.UNSPECIFIED && forms.size() > 1;
-      boolean utc = (postgresTypes && expected != SqlType.DATE) || (expected == SqlType.TIMESTAMPTZ && driver != Driver.PGJDBC);
-      return (dropped ? storedZone.get() : utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL).clause();
+      boolean utc =
+          (postgresTypes && expected != SqlType.DATE)
+              || (expected == SqlType.TIMESTAMPTZ && driver != Driver.PGJDBC);
+      return (dropped
+              ? storedZone.get()
+              : utc ? TimeCollation.TROUPE_TIME_UTC : TimeCollation.TROUPE_TIME_LOCAL)
+          .clause();
     }
     // PostgreSQL reads a time without a zone in the session's, which only pgjdbc sets.
     boolean utc =
@@ -144,7 +151,9 @@ final class ParameterTypes {
 
   /** Whether an argument has both forms, and meets a value without a type. */
   boolean isTextOrNumber(int index, List<Object> forms) {
-    return forms.size() == 2 && expected(index) == SqlType.ANY && forms.stream().anyMatch(Number.class::isInstance);
+    return forms.size() == 2
+        && expected(index) == SqlType.ANY
+        && forms.stream().anyMatch(Number.class::isInstance);
   }
 
   /** Whether the client would have marked a number as one. */
@@ -187,7 +196,11 @@ final class ParameterTypes {
     boolean temporal =
         Parameters.isTemporal(oid)
             || (untyped && (driver == Driver.PGJDBC || expected.isTemporal()));
-    boolean dropsZone = untyped && postgresTypes && expected == SqlType.TIMESTAMP && storedZone.get() != TimeCollation.TROUPE_TIME_UTC;
+    boolean dropsZone =
+        untyped
+            && postgresTypes
+            && expected == SqlType.TIMESTAMP
+            && storedZone.get() != TimeCollation.TROUPE_TIME_UTC;
     List<Object> forms =
         temporal ? Temporals.forms(text, dropsZone ? Parameters.TIMESTAMP : oid) : List.of(text);
     if (!untyped || forms.size() > 1 || expected == SqlType.TEXT) {

@@ -81,7 +81,9 @@ final class Portal {
    */
   void refreshStaleText() {
     int column = numbersAsText();
-    if (column >= 0 && statement.learnt && statement.results.of(columns.get(column), column, rows) != ColumnType.TEXT) {
+    if (column >= 0
+        && statement.learnt
+        && statement.results.of(columns.get(column), column, rows) != ColumnType.TEXT) {
       close();
       throw PgError.staleDescription(misfit(column));
     }

@@ -38,7 +38,13 @@ record Preparer(SqlSession session, Steps steps, Variables variables, Transactio
                     text,
                     command,
                     new ParameterTypes(
-                        all, namesNumbers, casts, signature, driver, variables.postgresTypes(), variables::storedZone),
+                        all,
+                        namesNumbers,
+                        casts,
+                        signature,
+                        driver,
+                        variables.postgresTypes(),
+                        variables::storedZone),
                     new ResultTypes(signature, driver, variables.postgresTypes())));
     if (command instanceof Command.Sql sql && needsSignature(sql, !name.isEmpty(), all)) {
       transaction.admit(command);

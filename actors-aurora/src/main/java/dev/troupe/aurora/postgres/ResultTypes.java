@@ -89,7 +89,9 @@ record ResultTypes(Signature signature, Driver driver, boolean postgresTypes) {
     boolean onlyBlobs = told == ColumnType.BYTEA && isOpen(column, index);
     for (List<Object> row : rows) {
       Object value = row.get(index);
-      if (value != null && (!fits(told, value) || (onlyBlobs && driver != Driver.PSQL && value instanceof String))) {
+      if (value != null
+          && (!fits(told, value)
+              || (onlyBlobs && driver != Driver.PSQL && value instanceof String))) {
         return false;
       }
     }

@@ -129,9 +129,12 @@ final class Runner {
                     portal.ran(sql.tag(), result, describing);
                     if (describing && sql.parameters() > 0) {
                       prepared.remember(portal.statement);
-                    } else if (!describing && last && sql.kind() == Kind.QUERY && transaction.status() == 'I') {
- portal.refreshStaleText();
-}
+                    } else if (!describing
+                        && last
+                        && sql.kind() == Kind.QUERY
+                        && transaction.status() == 'I') {
+                      portal.refreshStaleText();
+                    }
                   }));
     }
     // A write whose rows may yet be refused must not have committed by then.

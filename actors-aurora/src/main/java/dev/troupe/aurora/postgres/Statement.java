@@ -1,9 +1,9 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.types.TimeCollation;
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.types.Signature;
+import dev.troupe.aurora.types.TimeCollation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,14 @@ final class Statement {
     return new Statement(
         text,
         Translation.of(text),
-        new ParameterTypes(new int[0], false, Map.of(), Signature.UNKNOWN, Driver.PSQL, false, () -> TimeCollation.TROUPE_TIME_UTC),
+        new ParameterTypes(
+            new int[0],
+            false,
+            Map.of(),
+            Signature.UNKNOWN,
+            Driver.PSQL,
+            false,
+            () -> TimeCollation.TROUPE_TIME_UTC),
         new ResultTypes(Signature.UNKNOWN, Driver.PSQL, false));
   }
 

@@ -1,11 +1,11 @@
 package dev.troupe.aurora.postgres;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.troupe.aurora.engine.Tokens;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -72,7 +72,8 @@ final class TokenEditor {
       for (int i = 0; i < size(); i++) {
         if (text(i).equals("(") || keyword(i).equals("CASE")) {
           open.push(i);
-        } else if (text(i).equals(")") || (keyword(i).equals("END") && !open.isEmpty() && !text(open.peek()).equals("("))) {
+        } else if (text(i).equals(")")
+            || (keyword(i).equals("END") && !open.isEmpty() && !text(open.peek()).equals("("))) {
           partners.put(open.poll(), i);
         }
       }

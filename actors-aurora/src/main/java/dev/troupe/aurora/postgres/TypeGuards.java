@@ -18,10 +18,27 @@ import java.util.stream.Collectors;
  */
 final class TypeGuards {
   private static final Set<String> BEFORE_CONDITION =
-      Set.of("WHERE", "AND", "OR", "NOT", "ON", "WHEN", "THEN", "ELSE", "HAVING", "SELECT", "DISTINCT", "RETURNING", "BY", "(", ",", "=");
+      Set.of(
+          "WHERE",
+          "AND",
+          "OR",
+          "NOT",
+          "ON",
+          "WHEN",
+          "THEN",
+          "ELSE",
+          "HAVING",
+          "SELECT",
+          "DISTINCT",
+          "RETURNING",
+          "BY",
+          "(",
+          ",",
+          "=");
 
   /** Any other operator would give its result a type. */
-  private static final Set<String> WITHIN_OPERAND = Set.of(".", "->", "->>", "COLLATE", "FILTER", "OVER");
+  private static final Set<String> WITHIN_OPERAND =
+      Set.of(".", "->", "->>", "COLLATE", "FILTER", "OVER");
 
   /**
    * A parameter with the placeholders of its two forms.
@@ -81,7 +98,11 @@ final class TypeGuards {
     }
     String reading =
         "CASE (%1$s IN (%2$s)) - (%1$s IN (%3$s)) WHEN 1 THEN %4$s WHEN -1 THEN %5$s END"
-            .formatted(text(value), forms(all, Parameter::text), forms(all, Parameter::number), TEXT,
+            .formatted(
+                text(value),
+                forms(all, Parameter::text),
+                forms(all, Parameter::number),
+                TEXT,
                 all.get(0).isString() ? TEXT | NUMBER : NUMBER);
     return call(all.get(0), reading);
   }
@@ -98,7 +119,12 @@ final class TypeGuards {
     }
     String reading =
         "iif((typeof(%1$s) = 'text') <> %4$s AND (%1$s < %2$s, %1$s > %2$s) <> (%1$s < %3$s, %1$s > %3$s), %5$s, 0)"
-            .formatted(text(value), it.text().get(), it.number().get(), it.isString() ? 1 : 0, TEXT | NUMBER);
+            .formatted(
+                text(value),
+                it.text().get(),
+                it.number().get(),
+                it.isString() ? 1 : 0,
+                TEXT | NUMBER);
     return call(it, reading);
   }
 
@@ -125,7 +151,8 @@ final class TypeGuards {
 
   private int behindTerm(int term) {
     int first = term;
-    while (tokens.text(first).matches("[-+.~]") || (tokens.keyword(first).equals("X") && tokens.text(first + 1).startsWith("'"))) {
+    while (tokens.text(first).matches("[-+.~]")
+        || (tokens.keyword(first).equals("X") && tokens.text(first + 1).startsWith("'"))) {
       first++;
     }
     int at = tokens.behind(first);

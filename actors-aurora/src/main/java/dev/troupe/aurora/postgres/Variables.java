@@ -1,12 +1,12 @@
 package dev.troupe.aurora.postgres;
 
 import dev.troupe.aurora.types.TimeCollation;
-import java.util.Optional;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -61,7 +61,7 @@ final class Variables {
                 "serializable|repeatable read|read (un)?committed"),
             new Variable("bytea_output", "hex", false, "hex"),
             new Variable(TYPES, "off", false, "on|off"),
-new Variable(STORED_ZONE, "unknown", false, "unknown|utc|local"),
+            new Variable(STORED_ZONE, "unknown", false, "unknown|utc|local"),
             new Variable(TIMEOUT, "0", false, DURATION.pattern()),
             new Variable("application_name", "", true, ".*"),
             new Variable("DateStyle", "ISO, MDY", true, "ISO.*"),
@@ -113,7 +113,9 @@ new Variable(STORED_ZONE, "unknown", false, "unknown|utc|local"),
 
   String get(String name) {
     String initial = known(name).initial();
-    return name.equals(ZONE) && foreignZone().isPresent() ? initial : values.getOrDefault(name, initial);
+    return name.equals(ZONE) && foreignZone().isPresent()
+        ? initial
+        : values.getOrDefault(name, initial);
   }
 
   /** The zone that the login has asked for, unless it is the engine's. */
@@ -132,9 +134,7 @@ new Variable(STORED_ZONE, "unknown", false, "unknown|utc|local"),
 
   void set(Command.SetVariable set) {
     // A login may name any zone, because pgjdbc sends its JVM's unasked.
-    if (ZONE.equals(set.name())
-        && set.value() != null
-        && !UTC.matcher(set.value()).matches()) {
+    if (ZONE.equals(set.name()) && set.value() != null && !UTC.matcher(set.value()).matches()) {
       throw new PgError("22023", "the engine's time zone is UTC, and cannot be changed");
     }
     for (String name : set.name() == null ? List.copyOf(values.keySet()) : List.of(set.name())) {

@@ -28,7 +28,8 @@ public final class AmbiguityCheck {
 
   /** Notes how a parameter was read for one row. All rows must agree. */
   public void read(int parameter, int bits) {
-    if (bits != 0 && readings.merge(parameter, bits, (one, other) -> one | other) == (TEXT | NUMBER)) {
+    if (bits != 0
+        && readings.merge(parameter, bits, (one, other) -> one | other) == (TEXT | NUMBER)) {
       refusal =
           "$%s has no type, and matches other rows as text than as a number; CAST it, or the value that it is compared with"
               .formatted(parameter);
@@ -42,7 +43,9 @@ public final class AmbiguityCheck {
 
   private void lacksZone(String time) {
     refusal =
-        "the stored time '" + time + "' has no zone, and the answer depends on it;"
+        "the stored time '"
+            + time
+            + "' has no zone, and the answer depends on it;"
             + " SET stored_time_zone = utc if CURRENT_TIMESTAMP wrote it, or = local if it is the client's time";
   }
 

@@ -1,14 +1,28 @@
 package dev.troupe.aurora.types;
 
-import java.util.Set;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** A row of {@code EXPLAIN}. SQLite's page "The SQLite Bytecode Engine" explains the operands. */
 record Instruction(int address, String opcode, int p1, int p2, int p3, String p4, int p5) {
   private static final Set<String> COMPARISONS = Set.of("Eq", "Ne", "Lt", "Le", "Gt", "Ge");
-  private static final Set<String> SEEKS = Set.of("SeekLT","SeekLE","SeekGE","SeekGT","SeekRowid","IdxLT","IdxLE","IdxGE","IdxGT","Found","NotFound","NoConflict","NotExists");
+  private static final Set<String> SEEKS =
+      Set.of(
+          "SeekLT",
+          "SeekLE",
+          "SeekGE",
+          "SeekGT",
+          "SeekRowid",
+          "IdxLT",
+          "IdxLE",
+          "IdxGE",
+          "IdxGT",
+          "Found",
+          "NotFound",
+          "NoConflict",
+          "NotExists");
 
   static Instruction of(List<Object> row) {
     return new Instruction(
@@ -114,7 +128,8 @@ record Instruction(int address, String opcode, int p1, int p2, int p3, String p4
           "NotNull",
           "IsType",
           "MustBeInt",
-"SeekScan",          "Last",
+          "SeekScan",
+          "Last",
           "Sort",
           "SorterSort",
           "SorterCompare",

@@ -139,9 +139,7 @@ final class ParameterUses {
   }
 
   private List<Integer> parameters(Value value) {
-    return flow.parameters(value).stream()
-        .map(it -> it.constant.p1())
-        .toList();
+    return flow.parameters(value).stream().map(it -> it.constant.p1()).toList();
   }
 
   private void expect(Instruction op, Role role, SqlType type, int... registers) {

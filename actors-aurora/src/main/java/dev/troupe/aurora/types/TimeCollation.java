@@ -1,6 +1,5 @@
 package dev.troupe.aurora.types;
 
-import java.util.function.Consumer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.time.DateTimeException;
@@ -9,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.annotation.InternalApi;
@@ -20,7 +20,9 @@ public enum TimeCollation {
   TROUPE_TIME_UTC,
   /** A timestamp without a zone is in that of the other one. */
   TROUPE_TIME_LOCAL,
-  /** As the local one, but the statement fails if a time of SQLite's clock sorts otherwise in UTC. */
+  /**
+   * As the local one, but the statement fails if a time of SQLite's clock sorts otherwise in UTC.
+   */
   TROUPE_TIME_CHECKED;
 
   /** The start of all names. */

@@ -1,8 +1,5 @@
 package dev.troupe.aurora.differential;
 
-import java.util.stream.Stream;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -27,11 +24,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -122,7 +122,8 @@ class DifferentialTest {
   void aLoginsZoneIsAnErrorWhereSqliteWouldUseIt() throws SQLException {
     String local = "SELECT time('12:00', 'localtime')";
     List<Step> work =
-        Stream.of("SHOW TimeZone", "SELECT time('12:00'), 'utc'", local, "SET TIME ZONE 'UTC'", local)
+        Stream.of(
+                "SHOW TimeZone", "SELECT time('12:00'), 'utc'", local, "SET TIME ZONE 'UTC'", local)
             .map(sql -> new Step("zones", sql, List.of()))
             .toList();
 
@@ -135,7 +136,11 @@ class DifferentialTest {
   @ParameterizedTest
   @ValueSource(strings = {"pgjdbc", "psycopg2", "psycopg", "postgres", "postgres3"})
   void aParameterWithoutATypeArrivesAsItWasSent(String driver) throws Exception {
-    List<Work.Argument> sent = List.of(new Work.Argument(Work.Kind.INTEGER, "7"), new Work.Argument(Work.Kind.TEXT, "7"), new Work.Argument(Work.Kind.BOOLEAN, "true"));
+    List<Work.Argument> sent =
+        List.of(
+            new Work.Argument(Work.Kind.INTEGER, "7"),
+            new Work.Argument(Work.Kind.TEXT, "7"),
+            new Work.Argument(Work.Kind.BOOLEAN, "true"));
     List<Step> work = List.of(new Step("sqlite", "SELECT json_array($1, $2, $3)", sent));
 
     assertThat(run(driver, sqlUrl, work).get(0).values()).containsExactly("text [7,\"7\",1]");
@@ -155,7 +160,8 @@ class DifferentialTest {
   /** asyncpg itself refuses a time with a zone for a TIMESTAMP, as it does with PostgreSQL. */
   private static boolean isRefusal(Step step, String message) {
     return message.contains("offset-naive and offset-aware")
-        || (step.lacksTypes() && message.matches("(?s).*(CAST it|SET stored_time_zone|expected str).*"));
+        || (step.lacksTypes()
+            && message.matches("(?s).*(CAST it|SET stored_time_zone|expected str).*"));
   }
 
   /** Also compares the states of errors, and that a statement's types never change. */

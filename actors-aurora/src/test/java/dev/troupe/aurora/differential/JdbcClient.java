@@ -1,6 +1,5 @@
 package dev.troupe.aurora.differential;
 
-import java.util.TimeZone;
 import dev.troupe.aurora.differential.Work.Argument;
 import dev.troupe.aurora.differential.Work.Step;
 import java.math.BigDecimal;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.UUID;
 
 /** Runs steps through pgjdbc, or on native SQLite. */
@@ -46,7 +46,9 @@ final class JdbcClient {
                   ? rows(sql.getResultSet())
                   : new Answer(List.of(), sql.getUpdateCount(), List.of(), null, null));
           if (sql.getWarnings() != null) {
-            answers.set(answers.size() - 1, new Answer(null, 0, null, "only a warning", sql.getWarnings().getMessage()));
+            answers.set(
+                answers.size() - 1,
+                new Answer(null, 0, null, "only a warning", sql.getWarnings().getMessage()));
           }
         } catch (SQLException e) {
           answers.add(new Answer(null, 0, null, "" + e.getSQLState(), e.getMessage()));
@@ -68,7 +70,8 @@ final class JdbcClient {
       case BOOLEAN -> Boolean.valueOf(text);
       case DATE -> sqlite ? text : Date.valueOf(text);
       case TIME -> sqlite ? text : Time.valueOf(text);
-      case INSTANT -> sqlite ? text.replace("Z", "").replace('T', ' ') : Timestamp.from(Instant.parse(text));
+      case INSTANT ->
+          sqlite ? text.replace("Z", "").replace('T', ' ') : Timestamp.from(Instant.parse(text));
       case LOCAL -> sqlite ? text : Timestamp.valueOf(text.replace('T', ' '));
       case UUID -> sqlite ? text : UUID.fromString(text);
     };

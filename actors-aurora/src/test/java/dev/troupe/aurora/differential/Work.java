@@ -1,10 +1,10 @@
 package dev.troupe.aurora.differential;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -112,7 +112,8 @@ final class Work {
       case "instant" ->
           any(Kind.INSTANT, "2024-12-31T23:30:00Z|2024-12-31T23:30:00.250Z|1999-01-01T00:00:00Z");
       case "local" -> any(Kind.LOCAL, "2025-01-01T09:00:00|2024-12-31T09:00:00");
-      case "recently" -> any(Kind.INSTANT, "" + Instant.now().minusSeconds(3600).truncatedTo(ChronoUnit.SECONDS));
+      case "recently" ->
+          any(Kind.INSTANT, "" + Instant.now().minusSeconds(3600).truncatedTo(ChronoUnit.SECONDS));
       case "seven" -> any(Kind.INTEGER, "7");
       case "digit" -> any(Kind.TEXT, "7");
       case "two" -> any(Kind.REAL, "2.0");

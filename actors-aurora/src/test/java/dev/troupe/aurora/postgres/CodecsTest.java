@@ -1,10 +1,10 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.aurora.types.TimeCollation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.aurora.types.Signature;
+import dev.troupe.aurora.types.TimeCollation;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -50,7 +50,14 @@ class CodecsTest {
   @ValueSource(strings = {"007", "1.10", "+1", "-0", "1e3", "0.00001", "0.1234567890123456", " 1"})
   void textWithoutATypeStaysTextIfANumberWouldChangeIt(String text) {
     var types =
-        new ParameterTypes(new int[1], false, Map.of(), Signature.UNKNOWN, Driver.OTHER, false, () -> TimeCollation.TROUPE_TIME_UTC);
+        new ParameterTypes(
+            new int[1],
+            false,
+            Map.of(),
+            Signature.UNKNOWN,
+            Driver.OTHER,
+            false,
+            () -> TimeCollation.TROUPE_TIME_UTC);
 
     assertThat(types.read(0, false, text.getBytes(UTF_8))).containsExactly(text);
   }

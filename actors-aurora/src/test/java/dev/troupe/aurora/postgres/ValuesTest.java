@@ -1,6 +1,5 @@
 package dev.troupe.aurora.postgres;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.troupe.aurora.postgres.PostgresPortTest.assertState;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dates, casts and the types of results, also with rows that an earlier release has stored. */
 @Timeout(120)
@@ -178,8 +178,19 @@ class ValuesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"v = ?", "? = t.v", "NOT (v) <> ?", "v IN (0, ?)", "v BETWEEN ? AND '8'", "v BETWEEN -1.5 AND ? AND v >= ?",
-      "? <= v AND id < 3", "CASE WHEN id THEN v END = ?", "json_array(iif(id < 3, v, 0)) ->> 0 = ?", "v COLLATE NOCASE = ?"})
+  @ValueSource(
+      strings = {
+        "v = ?",
+        "? = t.v",
+        "NOT (v) <> ?",
+        "v IN (0, ?)",
+        "v BETWEEN ? AND '8'",
+        "v BETWEEN -1.5 AND ? AND v >= ?",
+        "? <= v AND id < 3",
+        "CASE WHEN id THEN v END = ?",
+        "json_array(iif(id < 3, v, 0)) ->> 0 = ?",
+        "v COLLATE NOCASE = ?"
+      })
   void aStringWithoutATypeNeverEqualsANumber(String condition) throws SQLException {
     String delete = "DELETE FROM t WHERE " + condition + " RETURNING id";
     Object[] sevens = condition.chars().filter(c -> c == '?').mapToObj(c -> "7").toArray();

@@ -17,7 +17,8 @@ public interface Machine {
 
   /**
    * The newest behaviour of the system calls. Copies of two releases must execute a step alike, so
-   * each change needs a new number. Since 1, connections end as on Linux. Since 2, the listener can be closed.
+   * each change needs a new number. Since 1, connections end as on Linux. Since 2, the listener can
+   * be closed.
    */
   int REVISION = 2;
 

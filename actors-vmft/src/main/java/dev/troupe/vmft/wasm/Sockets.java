@@ -106,9 +106,10 @@ final class Sockets {
   }
 
   private void connect(long connection, Turn turn) {
-    if (!isOpen(LISTENER) || (isLikeLinux
-        && backlog.size() >= MOST_RESET_WAITING
-        && backlog.stream().filter(waiting -> waiting.reset).count() >= MOST_RESET_WAITING)) {
+    if (!isOpen(LISTENER)
+        || (isLikeLinux
+            && backlog.size() >= MOST_RESET_WAITING
+            && backlog.stream().filter(waiting -> waiting.reset).count() >= MOST_RESET_WAITING)) {
       turn.outputs.add(new Output.Reset(connection));
     } else {
       backlog.add(new Socket(connection));

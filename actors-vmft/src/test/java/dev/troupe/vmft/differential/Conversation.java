@@ -129,7 +129,9 @@ final class Conversation implements AutoCloseable {
     try (Socket another = connect()) {
       observed.add("another client: reads " + another.getInputStream().read());
     } catch (SocketException e) {
-      observed.add("another client: " + (e.getMessage().contains("refused") ? "ECONNREFUSED" : "ECONNRESET"));
+      observed.add(
+          "another client: "
+              + (e.getMessage().contains("refused") ? "ECONNREFUSED" : "ECONNRESET"));
     }
   }
 

@@ -46,7 +46,12 @@ class LinuxDifferentialTest {
 
   private static final List<Difference> KNOWN =
       List.of(
-new Difference(Scenario.SERVER_CLOSES_ITS_LISTENER, "another client", "ECONNREFUSED", "ECONNRESET", "the gateway keeps the port"),
+          new Difference(
+              Scenario.SERVER_CLOSES_ITS_LISTENER,
+              "another client",
+              "ECONNREFUSED",
+              "ECONNRESET",
+              "the gateway keeps the port"),
           new Difference(
               Scenario.CLIENT_RESETS_DURING_A_WRITE,
               "server write",

@@ -1,12 +1,12 @@
 package dev.troupe.journal;
 
-import org.rocksdb.Priority;
-import org.rocksdb.Env;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.rocksdb.Env;
 import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 
 /**

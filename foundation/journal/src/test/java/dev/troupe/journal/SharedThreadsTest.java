@@ -43,7 +43,11 @@ class SharedThreadsTest {
   void theTablesTakeWritesWhileAStoreCompacts() throws Exception {
     NativeLibrary.load(folder);
     try (LongCompaction compaction = new LongCompaction();
-        Options options = new Options().setCreateIfMissing(true).setLevel0FileNumCompactionTrigger(1).setListeners(List.of(compaction));
+        Options options =
+            new Options()
+                .setCreateIfMissing(true)
+                .setLevel0FileNumCompactionTrigger(1)
+                .setListeners(List.of(compaction));
         FlushOptions flush = new FlushOptions();
         RocksDB store = RocksDB.open(options, folder.resolve("store").toString())) {
       try {
