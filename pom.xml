@@ -95,7 +95,7 @@
     <pcollections.version>4.0.2</pcollections.version> <!-- immutable maps: state that a checkpoint may hold on to -->
     <luaj.version>3.0.1</luaj.version>               <!-- compiles the store's Lua scripts; logs replay by its bytecode -->
     <sshd.version>2.20.1</sshd.version>              <!-- Apache MINA SSHD: the SFTP port of the file system -->
-    <bouncycastle.version>1.87</bouncycastle.version> <!-- its ed25519 keys and post-quantum key exchange -->
+    <bouncycastle.version>1.87</bouncycastle.version> <!-- its ed25519 keys and post-quantum key exchange; the certificates of `troupe init` -->
     <zookeeper.version>3.9.5</zookeeper.version>     <!-- its client, for recipes and commands; its server, to compare with -->
     <sqlite4j.version>3.50.4.1</sqlite4j.version>    <!-- SQLite as JVM bytecode, on pages that Aurora supplies; brings Chicory -->
     <scram.version>3.4</scram.version>               <!-- SCRAM's messages and functions, for passwords on PostgreSQL's port -->
@@ -708,6 +708,11 @@
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>

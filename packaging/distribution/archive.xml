@@ -25,6 +25,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${project.basedir}/conf/alerts.yml</source>
+      <outputDirectory>conf</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.basedir}/../../cluster-app/src/main/resources/troupe-template.conf</source>
       <outputDirectory>conf</outputDirectory>
       <fileMode>0644</fileMode>
@@ -109,6 +114,7 @@
         <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/Ledger.java</include>
         <include>foundation/testkit/src/test/java/dev/troupe/testkit/example/LedgerTest.java</include>
         <include>packaging/distribution/Dockerfile</include>
+        <include>packaging/distribution/conf/alerts.yml</include>
         <include>pom.xml</include>
         <include>scripts/redis-suite-differences.txt</include>
         <include>scripts/zookeeper-standin/zookeeper-classes.txt</include>

@@ -45,7 +45,7 @@ public final class PrivateFolder {
     }
   }
 
-  private static boolean isOpen(Path folder) {
+  static boolean isOpen(Path folder) {
     try {
       for (Path at = folder.toRealPath(); at != null; at = at.getParent()) {
         if (!Files.getPosixFilePermissions(at).contains(PosixFilePermission.OTHERS_EXECUTE)) {

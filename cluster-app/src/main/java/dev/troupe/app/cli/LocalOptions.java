@@ -4,7 +4,9 @@ import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeFile;
+import dev.troupe.app.ops.RemoteAccess;
 import dev.troupe.app.ops.StatusClient;
+import dev.troupe.net.LaneSettings;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,6 +47,11 @@ final class LocalOptions {
   /** True if any of the options names a cluster. */
   boolean isGiven() {
     return node != null || cluster.isGiven() || config.cluster(cluster).isPresent();
+  }
+
+  /** The files for TLS, if an administrator's folder names the cluster. */
+  Optional<LaneSettings.Tls> administratorTls() {
+    return config.cluster(cluster).flatMap(KnownCluster::remote).map(RemoteAccess::files);
   }
 
   /** The one that was named; see {@link ClusterOptions#find}. */
@@ -92,7 +99,8 @@ final class LocalOptions {
     if (!node.substring(0, colon).matches(LOOPBACK)) {
       throw CommandFailure.usage(
           "--node: HTTP ports are on loopback alone: run this on the node's machine, with 127.0.0.1:"
-              + port);
+              + port
+              + ", or name the administrator's folder by --config");
     }
     return Integer.parseInt(port);
   }

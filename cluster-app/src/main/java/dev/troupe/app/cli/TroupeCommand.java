@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       UpCommand.class,
       DownCommand.class,
+      InitCommand.class,
       StatusCommand.class,
       PageCommand.class,
       MembersCommand.class,

@@ -268,7 +268,8 @@ final class TxCommand implements Runnable {
     return ApplicationSite.of(
         site,
         Optional.ofNullable(tls)
-            .map(files -> new LaneSettings.Tls(files.get(0), files.get(1), files.get(2))),
+            .map(files -> new LaneSettings.Tls(files.get(0), files.get(1), files.get(2)))
+            .or(options::administratorTls),
         limit());
   }
 }

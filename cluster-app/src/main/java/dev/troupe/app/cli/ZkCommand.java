@@ -9,6 +9,7 @@ import dev.troupe.app.zk.ZkConnection;
 import dev.troupe.app.zk.ZkLogin;
 import dev.troupe.app.zk.ZkNodes;
 import dev.troupe.app.zk.ZkTransport;
+import dev.troupe.net.LaneSettings;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -115,7 +116,11 @@ final class ZkCommand implements Runnable {
   }
 
   ZkTransport transport() {
-    return ZkTransport.of("--", trust.tls, trust.cacert, cert);
+    Path cacert =
+        trust.cacert == null && servers == null
+            ? cluster.administratorTls().map(LaneSettings.Tls::ca).orElse(null)
+            : trust.cacert;
+    return ZkTransport.of("--", trust.tls, cacert, cert);
   }
 
   Optional<String> auth() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -42,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * /health/NAME}: the same of one service. {@code GET /metrics}: what it measures, for Prometheus.
  * {@code GET /nodes}: how all nodes of the cluster stand. {@code POST /members} and {@code
  * /shards}: see {@link MembersHttp}. {@code GET /}: see {@link PageRoutes}. Services add routes of
- * their own. A {@link MonitoringPort} shows health and meters to other machines.
+ * their own. A {@link MonitoringPort} shows health and meters to other machines, and an {@link
+ * AdminPort} everything.
  */
 final class NodeHttp {
 
@@ -107,6 +109,12 @@ final class NodeHttp {
       var open = MonitoringPort.bind(node.system(), monitoring.get(), http::answerMonitor);
       http.bindings.add(PortBinding.await(open, where + " (troupe.node.monitoring)"));
       LOG.info("/health and /metrics are open at {}", where);
+    }
+    Optional<Integer> admin = AdminPort.number(node.system().settings().config(), node.settings());
+    if (admin.isPresent()) {
+      var open = AdminPort.bind(node.system(), node.settings(), admin.get(), http::answer);
+      http.bindings.add(
+          PortBinding.await(open, "port %s (troupe.node.admin-port)".formatted(admin.get())));
     }
     return http;
   }

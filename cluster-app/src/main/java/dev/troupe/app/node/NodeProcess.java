@@ -5,12 +5,12 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
-import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.LockFile;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.PidFile;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
+import dev.troupe.cluster.PrivateFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +49,7 @@ public final class NodeProcess {
     try (LockFile lock = lockFolder(settings.data());
         PortClaim ports = PortClaim.of(config, settings)) {
       openLog(settings);
+      PrivateFolder.warnIfOpen(settings.data());
       checkParts(config, settings);
       NodeSettings placed = settings.votes() ? settings : NodeSettings.of(ports.config());
       checkPorts(placed);
@@ -67,6 +68,7 @@ public final class NodeProcess {
   private static void checkParts(Config config, NodeSettings settings) {
     try {
       MonitoringSettings.of(config, settings);
+      AdminPort.number(config, settings);
       NodeConfig.checkParts(NodeConfig.complete(config, settings));
     } catch (BadSetting e) {
       throw new CommandFailure(ExitCode.USAGE, e.getMessage(), e);
@@ -74,7 +76,7 @@ public final class NodeProcess {
   }
 
   private static LockFile lockFolder(Path data) throws IOException {
-    Disk.createFolders(data);
+    PrivateFolder.create(data);
     return LockFile.take(data.resolve("node.lock"))
         .orElseThrow(
             () ->

@@ -8,6 +8,7 @@ import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.Ports;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.zookeeper.ZooKeeperService;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The nodes of this machine that play ZooKeeper: those that are ready, or all if none is. */
+/** The nodes that play ZooKeeper: those that are ready, or all if none is. */
 public final class ZkNodes {
   private final List<NodeView> nodes;
 
@@ -75,6 +76,9 @@ public final class ZkNodes {
   /** A port that listens at all addresses is reached on loopback. */
   private static String address(NodeView node) {
     int port = node.ports().get(NodePort.ZOOKEEPER);
+    if (node.place().remote().isPresent()) {
+      return Ports.inAddress(node.place().host()) + ":" + port;
+    }
     return service(node)
         .path("address")
         .asText(Place.LOOPBACK + ":" + port)

@@ -1,0 +1,145 @@
+package dev.troupe.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import dev.troupe.app.ops.AdminFile;
+import dev.troupe.app.ops.AdminTunnel;
+import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.KnownCluster;
+import dev.troupe.app.ops.Place;
+import dev.troupe.app.ops.Ports;
+import dev.troupe.app.ops.StatusClient;
+import dev.troupe.net.tls.ClientTls;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node of {@code troupe init}, as the administrator's folder and strangers reach it. */
+@Tag("slow")
+class AdminPortTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  @TempDir private static Path top;
+  private static NodeRuntime node;
+  private static KnownCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    String init = "init 127.0.0.1 --base-port " + Ports.freeBase(1);
+    InitTest.run(0, init, "--out", top);
+    InitTest.run(0, init, "--out", top.resolve("other"));
+    Config config = NodeConfig.load(top.resolve("n1/node.conf"));
+    CompletableFuture<Void> serves = new CompletableFuture<>();
+    node =
+        new NodeRuntime(
+            config, NodeSettings.of(config), AllServices::start, () -> serves.complete(null));
+    new Thread(
+            () -> {
+              try {
+                node.run();
+              } catch (Exception e) {
+                serves.completeExceptionally(e);
+              }
+            })
+        .start();
+    serves.get(3, TimeUnit.MINUTES);
+    cluster = AdminFile.cluster(top.resolve("admin/admin.conf")).orElseThrow();
+    NodesInThisJvm.await(() -> new ClusterView(new StatusClient().ask(cluster)).exitCode() == 0);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.stop();
+  }
+
+  private static String admin(int status, String line) {
+    return InitTest.run(status, line, "--config", top.resolve("admin"));
+  }
+
+  @Test
+  void commandsReachEachKindOfPort() {
+    assertThat(admin(0, "status --json")).contains(top.resolve("n1/data").toString());
+    assertThat(admin(0, "shards")).contains("kv");
+    assertThat(admin(0, "users list")).contains("admin");
+    admin(0, "kv put a b --timeout 60");
+    admin(0, "gfs ls /");
+    admin(0, "zk create /a b");
+    assertThat(admin(2, "down")).contains("run it on the node's");
+  }
+
+  @Test
+  void anotherClustersFolderIsToldWhy() {
+    assertThat(InitTest.run(4, "status", "--config", top.resolve("other/admin")))
+        .contains("SSLHandshakeException");
+  }
+
+  @Test
+  void aClientWithoutACertificateGetsNoAnswer() throws IOException {
+    ClientTls tls = ClientTls.trusting(top.resolve("admin/ca.pem"));
+    String answer;
+    try {
+      answer =
+          get(
+              tls.connect(Place.LOOPBACK, cluster.remote().orElseThrow().port(), LIMIT, LIMIT),
+              "localhost",
+              "");
+    } catch (IOException refused) {
+      answer = "";
+    }
+    assertThat(answer).isEmpty();
+  }
+
+  @Test
+  void theTunnelKeepsThePagesGuards() throws IOException {
+    String user = Files.readString(top.resolve("admin/admin.user")).strip();
+    String login =
+        "Authorization: Basic "
+            + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8))
+            + "\r\n";
+    try (AdminTunnel tunnel = new AdminTunnel(cluster.places(), 0, warning -> {})) {
+      new Thread(
+              new FutureTask<Void>(
+                  () -> {
+                    tunnel.run();
+                    return null;
+                  }))
+          .start();
+      assertThat(get(browser(tunnel), "localhost", login))
+          .startsWith("HTTP/1.1 200")
+          .contains("n1");
+      assertThat(get(browser(tunnel), "localhost", "")).startsWith("HTTP/1.1 401");
+      assertThat(get(browser(tunnel), "example.org", login)).startsWith("HTTP/1.1 403");
+    }
+  }
+
+  private static Socket browser(AdminTunnel tunnel) throws IOException {
+    return new Socket(InetAddress.getLoopbackAddress(), tunnel.port());
+  }
+
+  private static String get(Socket socket, String host, String headers) throws IOException {
+    try (socket) {
+      socket.setSoTimeout((int) LIMIT.toMillis());
+      String request =
+          "GET /page/cluster/nodes HTTP/1.1\r\nHost: "
+              + host
+              + "\r\nConnection: close\r\n"
+              + headers
+              + "\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

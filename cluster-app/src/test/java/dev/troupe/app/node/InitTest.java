@@ -1,0 +1,146 @@
+package dev.troupe.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import dev.troupe.app.cli.TroupeCommand;
+import dev.troupe.app.ops.ConfigFiles;
+import dev.troupe.app.ops.Disk;
+import dev.troupe.net.tls.Credentials;
+import dev.troupe.net.tls.PemFiles;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The folders of {@code troupe init}; {@code scripts/three-machines} runs them on several machines.
+ */
+class InitTest {
+  @TempDir private Path top;
+
+  static String run(int status, String line, String option, Path folder) {
+    String[] words =
+        Stream.concat(Stream.of(line.split(" ")), Stream.of(option, folder.toString()))
+            .toArray(String[]::new);
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said, true);
+    assertThat(TroupeCommand.commandLineFor(words).setOut(out).setErr(out).execute(words))
+        .as("%s", said)
+        .isEqualTo(status);
+    return said.toString();
+  }
+
+  private String init(int status, String line) {
+    return run(status, "init " + line, "--out", top);
+  }
+
+  private NodeSettings node(String folder) {
+    Config config = NodeConfig.load(top.resolve(folder).resolve("node.conf"));
+    NodeSettings settings = NodeSettings.of(config);
+    NodeConfig.checkParts(NodeConfig.complete(config, settings));
+    return settings;
+  }
+
+  private Credentials checked(String certificate, String key, String ca) throws IOException {
+    return Credentials.checked(
+        new PemFiles(
+            top.resolve(certificate + "/cert.pem"),
+            top.resolve(key + "/key.pem"),
+            Optional.of(top.resolve(ca + "/ca.pem"))));
+  }
+
+  @Test
+  void aNodesFolderIsCompleteWhereverItIsMoved() throws IOException {
+    init(0, "192.0.2.1 2001:db8::2 --with aurora,craq");
+    Path moved = Files.move(top.resolve("n2"), top.resolve("a \"b\" $c"));
+    NodeSettings n2 = node(moved.toString());
+    assertThat(n2.data()).isEqualTo(moved.resolve("data"));
+    assertThat(n2.members()).containsOnlyKeys("n1", "n2");
+    assertThat(n2.roles()).contains("aurora", "craq", "store");
+    assertThat(moved.toFile().list())
+        .containsOnly("node.conf", "cert.pem", "key.pem", "ca.pem", "users.seed");
+    String secret =
+        Files.readString(top.resolve("admin/admin.user")).strip().substring("admin:".length());
+    assertThat(moved.resolve("users.seed")).content().doesNotContain(secret);
+    try (Stream<Path> all = Files.walk(top)) {
+      assertThat(all.skip(1))
+          .allSatisfy(
+              file ->
+                  assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                      .endsWith("------"));
+    }
+  }
+
+  @Test
+  void furtherNodesNeedOnlyTheAuthority() throws IOException {
+    init(0, "192.0.2.1 --base-port 8400 --data /var/lib/troupe");
+    Disk.deleteTree(top.resolve("n1"));
+    init(0, "add 192.0.2.2 --no-vote");
+    assertThat(init(0, "add 192.0.2.3")).contains("members add n3 192.0.2.3:8412");
+    assertThat(init(2, "add 192.0.2.3")).contains("has a node already");
+    assertThat(node("n2").votes()).isFalse();
+    NodeSettings n3 = node("n3");
+    assertThat(n3.joins()).isTrue();
+    assertThat(n3.data()).hasToString("/var/lib/troupe");
+    assertThat(n3.members()).containsOnlyKeys("n1", "n3");
+    assertThat(
+            ConfigFiles.parse(top.resolve("admin/admin.conf"))
+                .resolve()
+                .getStringList("troupe.admin.hosts"))
+        .containsExactly("192.0.2.1", "192.0.2.3");
+  }
+
+  @Test
+  void renewedFilesMayBeCopiedInAnyOrder() throws Exception {
+    init(0, "n1.example.org --days 2");
+    Files.move(top.resolve("n1"), top.resolve("old"));
+    init(0, "renew --days 100");
+    Credentials renewed = checked("n1", "old", "old");
+    assertThat(renewed.ends())
+        .isAfter(checked("old", "old", "n1").ends().plus(Duration.ofDays(97)));
+    assertThat(renewed.chain().get(0).getSubjectAlternativeNames())
+        .containsExactly(List.of(2, "n1.example.org"));
+  }
+
+  @Test
+  void noKeyOrForeignCertificateIsReplaced() throws IOException {
+    init(0, "192.0.2.1");
+    Credentials before = checked("n1", "n1", "authority");
+    assertThat(init(1, "192.0.2.1")).contains("replaces no keys");
+    run(0, "init 192.0.2.1", "--out", top.resolve("other"));
+    assertThat(init(2, "renew --authority " + top.resolve("other/authority")))
+        .contains("is not of the authority");
+    assertThat(checked("n1", "n1", "authority")).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a A, has a node already",
+"a_b, must be an address",
+"a:7412, must be an address",
+        "0.0.0.0, must be an address",
+    "a localhost, cannot reach",
+"a b c d e f g h i j, 1 to 9 voters",
+"a --with s3, --with takes",
+        "a --days 0, --days",
+    "a --base-port 60000, --base-port",
+"a --data here, absolute",
+"renew, has no ca.key",
+        "--with vm add a, for a new cluster"
+  })
+  void aMistakeWritesNothing(String line, String why) {
+    assertThat(init(2, line)).contains(why);
+    assertThat(top).isEmptyDirectory();
+  }
+}
