@@ -30,7 +30,7 @@ record Certificates(Path certificate, Path key, Path ca) {
   private static final String PASSWORD = "only for this test";
 
   /**
-   * Made by the commands of docs/operate/cluster.md, as they stand there. Where there is no
+   * Made by the commands of docs/operate/security.md, as they stand there. Where there is no
    * openssl, by the JDK's keytool instead, which is said; on CI that fails.
    */
   static Certificates ofTheManual(Path folder) throws Exception {
@@ -39,7 +39,7 @@ record Certificates(Path certificate, Path key, Path ca) {
       System.out.println("no openssl: the commands of the manual are not tried");
       return make(folder);
     }
-    String page = Files.readString(Path.of("../../docs/operate/cluster.md"));
+    String page = Files.readString(Path.of("../../docs/operate/security.md"));
     int start = page.indexOf("openssl req -x509");
     String commands = page.substring(start, page.indexOf("```", start));
     run(folder, List.of("sh", "-e", "-c", commands));

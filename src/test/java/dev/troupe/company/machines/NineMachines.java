@@ -84,7 +84,7 @@ final class NineMachines implements Callable<Integer> {
   private void build(Path run) throws IOException {
     Switch network = new Switch(Transport.TLS.address(100));
     Authority authority =
-        new Authority(run.resolve("authority"), Path.of("../../docs/operate/cluster.md"));
+        new Authority(run.resolve("authority"), Path.of("../../docs/operate/security.md"));
     for (int i = 1; i <= 9; i++) {
       String name = i <= 3 ? "n" + i : "w" + (i - 3);
       // The machines share this one's processors.

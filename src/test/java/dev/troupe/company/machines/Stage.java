@@ -29,7 +29,7 @@ final class Stage {
     this.network = new Switch(transport.address(100));
     Path run = Files.createTempDirectory(folder, "run-");
     Authority authority =
-        new Authority(run.resolve("authority"), Path.of("../../docs/operate/cluster.md"));
+        new Authority(run.resolve("authority"), Path.of("../../docs/operate/security.md"));
     for (int i = 1; i <= MACHINES; i++) {
       Machine machine =
           new Machine(

@@ -127,17 +127,17 @@ class InitTest {
   @ParameterizedTest
   @CsvSource({
     "a A, has a node already",
-"a_b, must be an address",
-"a:7412, must be an address",
-        "0.0.0.0, must be an address",
+    "a_b, must be an address",
+    "a:7412, must be an address",
+    "0.0.0.0, must be an address",
     "a localhost, cannot reach",
-"a b c d e f g h i j, 1 to 9 voters",
-"a --with s3, --with takes",
-        "a --days 0, --days",
+    "a b c d e f g h i j, 1 to 9 voters",
+    "a --with s3, --with takes",
+    "a --days 0, --days",
     "a --base-port 60000, --base-port",
-"a --data here, absolute",
-"renew, has no ca.key",
-        "--with vm add a, for a new cluster"
+    "a --data here, absolute",
+    "renew, has no ca.key",
+    "--with vm add a, for a new cluster"
   })
   void aMistakeWritesNothing(String line, String why) {
     assertThat(init(2, line)).contains(why);
