@@ -22,6 +22,7 @@ import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.child.Folders;
 import dev.troupe.mapreduce.task.input.ReplicaRange;
 import dev.troupe.mapreduce.task.output.OutputRing;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +118,9 @@ final class AttemptWork {
             taken -> taken ? mapReplica(order, own, head, ends) : mapCopy(order, own, head))
         .thenCompose(
             result ->
-                order.spec().isMapOnly() ? save(result.output(), result.counters()) : keep(result));
+                order.spec().isMapOnly()
+                    ? save(order.spec(), result.output(), result.counters())
+                    : keep(result));
   }
 
   private Optional<ShortCircuit> shortCircuit() {
@@ -199,6 +202,7 @@ final class AttemptWork {
               Run<Result> byFile =
                   () -> made(own.resolve("work")).thenApply(in).thenCompose(this::reduceToFile);
               return shortCircuit()
+                  .filter(way -> TableParameters.folders(job.spec()).isEmpty())
                   .map(way -> reduceToRing(way, in.apply(own.resolve("work-to-ring")), byFile))
                   .orElseGet(byFile::start);
             });
@@ -209,7 +213,8 @@ final class AttemptWork {
   }
 
   private CompletionStage<Result> reduceToFile(ReduceTask task) {
-    return runReduce(task).thenCompose(result -> save(result.output(), result.counters()));
+    return runReduce(task)
+        .thenCompose(result -> save(task.job(), result.output(), result.counters()));
   }
 
   /** A write that fails half way must not cost an attempt: the task runs again, the other way. */
@@ -251,13 +256,15 @@ final class AttemptWork {
   }
 
   /** A part of the job's output waits as a draft until the coordinator gives it its name. */
-  private CompletionStage<Result> save(Path part, SortedMap<String, Long> counters) {
+  private CompletionStage<Result> save(JobSpec spec, Path part, SortedMap<String, Long> counters) {
     LongConsumer onPiece =
         bytes -> {
           endCopyIfStopped();
           progress.accept(1);
         };
-    return orStopped(() -> setup.files().save(part, JobPaths.draft(id), onPiece))
+    return orStopped(
+            () ->
+                new OutputCommit(setup.files(), id.job(), spec).saveDraft(id, part, disk, onPiece))
         .thenApply(done -> new Result(new long[0], counters));
   }
 

@@ -340,10 +340,8 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
   private void movePart(Draft draft) {
     AttemptId attempt = draft.attempt().id();
     if (scheduler.beginsMove(attempt.task())) {
-      String part = JobPaths.part(setup.job(), setup.spec(), attempt.task());
       context.pipeToSelf(
-          setup.files().move(JobPaths.draft(attempt), part, true),
-          (done, failure) -> new PartMoved(draft, failure));
+          commit().commitTask(attempt), (done, failure) -> new PartMoved(draft, failure));
     }
   }
 
@@ -365,7 +363,11 @@ final class Coordinator extends MastersBehavior<Coordinator.Command, OfCoordinat
     String folder = setup.spec().outputFolder();
     return setup.spec().isMapOnly() && setup.splits().isEmpty()
         ? setup.files().makeFolder(folder)
-        : setup.files().move(JobPaths.output(setup.job()), folder, false);
+        : commit().commitJob();
+  }
+
+  private OutputCommit commit() {
+    return new OutputCommit(setup.files(), setup.job(), setup.spec());
   }
 
   private Effect<OfCoordinator, JobState> onOutputMoved(Committing state, OutputMoved moved) {

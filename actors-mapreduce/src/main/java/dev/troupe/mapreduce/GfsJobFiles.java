@@ -18,6 +18,7 @@ import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.RangeCut;
 import dev.troupe.mapreduce.task.input.RecordLines;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -271,6 +273,10 @@ public final class GfsJobFiles implements JobFiles {
   private Source<ByteString, NotUsed> cut(JobSpec job, Split split, byte[] head) {
     if (RecordLines.isHead(head)) {
       return lines(job, split, head);
+    }
+    Optional<RangeCut> ranges = RangeCut.of(job, split, head);
+    if (ranges.isPresent()) {
+      return splits.ranges(split, ranges.get());
     }
     SplitCut cut = Inputs.cut(job, split, head);
     return cut.isComplete() ? Source.empty() : taken(split, cut, cut.from());

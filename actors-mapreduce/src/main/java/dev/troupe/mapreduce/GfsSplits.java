@@ -3,6 +3,9 @@ package dev.troupe.mapreduce;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.input.RangeCut;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.RandomInput;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -31,6 +34,30 @@ record GfsSplits(Gfs gfs) {
     }
     return from(
         split, file -> gfs.read(file, offset, Math.min(length, split.fileLength() - offset)));
+  }
+
+  /** The ranges that the cut chooses, as a task's input has them. */
+  Source<ByteString, NotUsed> ranges(Split split, RangeCut cut) {
+    return from(split, file -> ranges(file, cut));
+  }
+
+  private Source<ByteString, NotUsed> ranges(FileStatus file, RangeCut cut) {
+    BinaryFormat.Needs needs = cut.next();
+    if (needs.complete()) {
+      return Source.from(needs.ranges())
+          .flatMapConcat(
+              range ->
+                  gfs.read(file, range.start(), range.length())
+                      .prepend(Source.single(ByteString.fromArrayUnsafe(RangeCut.header(range)))));
+    }
+    RandomInput.Range range = needs.ranges().get(0);
+    return gfs.read(file, range.start(), range.length())
+        .fold(ByteString.emptyByteString(), ByteString::concat)
+        .flatMapConcat(
+            bytes -> {
+              cut.show(range, bytes.toArrayUnsafe());
+              return ranges(file, cut);
+            });
   }
 
   Source<ByteString, NotUsed> records(Split split, int chunk) {

@@ -13,6 +13,7 @@ import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
 import dev.troupe.mapreduce.task.input.ReplicaRange;
+import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.output.OutputRing;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -38,7 +39,8 @@ record ShortCircuit(GfsJobFiles files, Gfs gfs, ActorSystem<?> system, LocalDisk
   CompletionStage<Boolean> fetchEnds(JobSpec job, Split split, byte[] head, Path input) {
     if (split.length() <= GfsLimits.PIECE
         || FileList.isList(split)
-        || !InputKinds.readsStreams(job)) {
+        || !InputKinds.readsStreams(job)
+        || TableInput.binaryFormat(job, head).isPresent()) {
       return NOT_TAKEN;
     }
     return new GfsSplits(gfs)

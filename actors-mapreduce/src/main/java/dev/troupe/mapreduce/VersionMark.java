@@ -2,6 +2,7 @@ package dev.troupe.mapreduce;
 
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.stream.Stream;
 
 /**
@@ -13,15 +14,25 @@ final class VersionMark {
 
   static final String PATH = "/this job needs a newer version of Troupe on the masters' node";
 
+  /** Stands before the output of a job on tables, so that 08f2418d refuses it too. */
+  private static final String TABLES =
+      "(tables need a newer version of Troupe on the masters' node) ";
+
   private VersionMark() {}
 
   static JobSpec addIfNeeded(JobSpec spec) {
+    if (TableParameters.areUsed(spec)) {
+      return spec.withOutputFolder(TABLES + spec.outputFolder());
+    }
     return JobFormat.needsCurrent(spec)
         ? spec.withInputs(Stream.concat(Stream.of(PATH), spec.inputs().stream()).toList())
         : spec;
   }
 
   static JobSpec remove(JobSpec spec) {
+    if (spec.outputFolder().startsWith(TABLES)) {
+      return spec.withOutputFolder(spec.outputFolder().substring(TABLES.length()));
+    }
     return spec.withInputs(spec.inputs().stream().filter(path -> !path.equals(PATH)).toList());
   }
 }

@@ -26,5 +26,12 @@ public enum InputKind implements KryoMessage {
   JSON_LINES,
 
   /** What the job's own {@link InputReader} makes of each file; see {@link JobBuilder#reader}. */
-  READER
+  READER,
+
+  /**
+   * Rows of Parquet, Avro, CSV or JSON Lines, as each file's content tells. The value is the
+   * mapper's own record, a {@link JsonValue}, or a string of JSON. The key grows from row to row of
+   * a file. A mapper that takes a record gets this kind without asking.
+   */
+  TABLE
 }

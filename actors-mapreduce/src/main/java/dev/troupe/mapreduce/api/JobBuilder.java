@@ -10,8 +10,19 @@ import dev.troupe.mapreduce.task.MapperInputs;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.join.JoinMapper;
+import dev.troupe.mapreduce.task.join.JoinReducer;
+import dev.troupe.mapreduce.task.join.JoinTypes;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
+import dev.troupe.mapreduce.task.table.ColumnNames;
+import dev.troupe.mapreduce.task.table.RecordColumns;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import dev.troupe.mapreduce.task.type.TypeArguments;
+import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,6 +57,7 @@ public final class JobBuilder {
   private Class<?> reducer;
   private Class<?> combiner;
   private Class<?> partitioner;
+  private Class<?> join;
   private InputKind input = InputKind.TEXT;
   private OutputKind output = OutputKind.TEXT;
   private int reducers = 4;
@@ -123,6 +135,22 @@ public final class JobBuilder {
   }
 
   /**
+   * Joins the job's two inputs, which are tables, in place of mappers and a reducer.
+   *
+   * @param leftKey a component of the first input's record, or several with commas between them
+   * @param rightKey the components of the second input's record that must equal them
+   */
+  public JobBuilder join(Class<? extends Join> type, String leftKey, String rightKey) {
+    join = type;
+    set(JoinTypes.CLASS, type.getName())
+        .set(JoinTypes.LEFT_KEY, leftKey)
+        .set(JoinTypes.RIGHT_KEY, rightKey);
+    return mapper(0, JoinMapper.Right.class)
+        .mapper(1, JoinMapper.Left.class)
+        .reducer(JoinReducer.class);
+  }
+
+  /**
    * The job has no reducer and sorts nothing: each map task writes what it emits, in that order, to
    * a file {@code part-m-NNNNN}.
    */
@@ -190,6 +218,11 @@ public final class JobBuilder {
     return this;
   }
 
+  /** Writes a table to folders such as {@code day=2026-12-01}, whose files lack these columns. */
+  public JobBuilder foldersBy(String... columns) {
+    return parameter(TableParameters.FOLDERS, String.join(",", columns));
+  }
+
   public JobBuilder reducers(int count) {
     reducers = count;
     choseReducers = true;
@@ -239,12 +272,15 @@ public final class JobBuilder {
     if (input == InputKind.TEXT || InputKinds.isInParameters(input)) {
       input = InputKinds.named(parameters).orElse(input);
     }
+    List<String> paths = join == null ? inputs : joinInputs(inputs, reduces);
+    OutputKind storedOutput = storedOutput();
     String mapperName = mapperName(inputs.size());
     InputKind stored = storedInput(mapperName.equals(MapperInputs.SEVERAL));
     Optional<String> partitionerName = reduces == 0 ? Optional.empty() : partitionerName();
     if (reduces == 0
         || groupBy != null
         || stored != input
+        || TableParameters.output(parameters).isPresent()
         || parameters.asMap().containsKey(InputParameters.MALFORMED)
         || mapperName.equals(MapperInputs.SEVERAL)
         || !SideFiles.of(parameters.asMap()).isEmpty()
@@ -258,8 +294,8 @@ public final class JobBuilder {
         Optional.ofNullable(reduces == 0 ? null : combiner).map(Class::getName),
         partitionerName,
         stored,
-        output,
-        inputs,
+        storedOutput,
+        paths,
         outputFolder.replaceAll("(?<=.)/+$", ""), // shells add one
         reduces,
         number("job.split-bytes", 0, 0, Long.MAX_VALUE),
@@ -270,6 +306,60 @@ public final class JobBuilder {
         Duration.ofSeconds(number("job.limit-seconds", 3_600, 1, 30 * 86_400)),
         (int) number("job.heap-megabytes", 256, 32, 1 << 20),
         skipsBadRecords());
+  }
+
+  /** The right table is mapped first, so that its rows come first to the reducer. */
+  private List<String> joinInputs(List<String> inputs, int reduces) {
+    if (inputs.size() != 2) {
+      throw new IllegalArgumentException(
+          "a join has two inputs, not %s; quote a pattern, so that it is one input"
+              .formatted(inputs.size()));
+    }
+    if (reduces == 0
+        || reducer != JoinReducer.class
+        || mapper != null
+        || combiner != null
+        || partitioner != null) {
+      throw new IllegalArgumentException(
+          "a join needs reduce tasks, and has no mapper, reducer, combiner or partitioner of its own");
+    }
+    return List.of(inputs.get(1), inputs.get(0));
+  }
+
+  /**
+   * Also sets the parameters of a job that writes a table. Pairs are for the next job, and stay.
+   */
+  private OutputKind storedOutput() {
+    if (output == OutputKind.PAIRS) {
+      return output;
+    } else if (output != OutputKind.TEXT) {
+      parameter(TableParameters.OUTPUT, output.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+    Optional<OutputKind> table = TableParameters.output(parameters);
+    if (table.isPresent()) {
+      OutputPacking.forTable(table.get(), parameters).forEach(this::set);
+    } else if (!parameters.get(TableParameters.FOLDERS, "").isEmpty()) {
+      throw new IllegalArgumentException(
+          "only a table has folders by a column: -D output.kind=parquet, csv or json-lines");
+    }
+    return OutputKind.TEXT;
+  }
+
+  /** A mapper that takes a record reads a table. Also sets the parameter that names its columns. */
+  private InputKind kindFor(Class<?> type, InputKind asked) {
+    Type row =
+        join == null
+            ? TypeArguments.of(type, Mapper.class).get(1)
+            : TypeArguments.of(join, Join.class).get(type == JoinMapper.Left.class ? 0 : 1);
+    if (!RecordColumns.isRow(row)
+        || !EnumSet.of(InputKind.TEXT, InputKind.CSV, InputKind.JSON_LINES, InputKind.TABLE)
+            .contains(asked)) {
+      return asked;
+    }
+    set(
+        TableParameters.COLUMNS + type.getName(),
+        String.join(",", ColumnNames.of(RecordColumns.of("row", row).children())));
+    return InputKind.TABLE;
   }
 
   /** Also sets the parameter that has a later kind; see {@link InputKinds}. */
@@ -286,6 +376,7 @@ public final class JobBuilder {
   /** Also sets the parameters that name a mapper for each input. */
   private String mapperName(int inputs) {
     if (mappers.isEmpty() && kinds.isEmpty()) {
+      input = kindFor(mapper, input);
       return mapper.getName();
     }
     for (int position :
@@ -304,7 +395,7 @@ public final class JobBuilder {
                 .formatted(position));
       }
       set(MapperInputs.mapper(position), own.getName());
-      set(MapperInputs.kind(position), kinds.getOrDefault(position, input).name());
+      set(MapperInputs.kind(position), kindFor(own, kinds.getOrDefault(position, input)).name());
     }
     return MapperInputs.SEVERAL;
   }

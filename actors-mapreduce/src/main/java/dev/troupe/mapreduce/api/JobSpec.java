@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A job as coordinator and workers know it: names of classes, not the classes, which only the child
@@ -19,7 +20,8 @@ import java.util.Optional;
  *     decides (§4.1)
  * @param input how input files become records (§4.4); {@link JobBuilder} stores {@code CSV}, {@code
  *     JSON_LINES} and {@code READER} as {@code TEXT} with the parameter {@code input.kind}
- * @param output how pairs are written
+ * @param output how pairs are written; a table is stored as {@code TEXT} with the parameter {@code
+ *     output.kind}
  * @param inputs paths in GFS: files, or folders, of which all files are read
  * @param outputFolder path in GFS that must not exist; its files are {@code part-r-NNNNN}
  * @param reducers number of reduce tasks, the paper's R; 0 for a map-only job
@@ -60,15 +62,21 @@ public record JobSpec(
 
   /** The same job with other parameters. */
   public JobSpec withParameters(Map<String, String> others) {
-    return with(inputs, others);
+    return with(inputs, outputFolder, others);
   }
 
   /** The same job with other inputs. */
   public JobSpec withInputs(List<String> others) {
-    return with(others, parameters);
+    return with(others, outputFolder, parameters);
   }
 
-  private JobSpec with(List<String> paths, Map<String, String> others) {
+  /** The same job with another output. */
+  @InternalApi
+  public JobSpec withOutputFolder(String other) {
+    return with(inputs, other, parameters);
+  }
+
+  private JobSpec with(List<String> paths, String folder, Map<String, String> others) {
     return new JobSpec(
         name,
         mapper,
@@ -78,7 +86,7 @@ public record JobSpec(
         input,
         output,
         paths,
-        outputFolder,
+        folder,
         reducers,
         splitBytes,
         others,

@@ -9,5 +9,18 @@ public enum OutputKind implements KryoMessage {
   TEXT,
 
   /** Keys and values with their types, to be read with {@link InputKind#PAIRS}. */
-  PAIRS
+  PAIRS,
+
+  /**
+   * A table in Parquet. A row has the components of the key's record, and then those of the
+   * value's. Other types make a column {@code key} or {@code value}, and {@link Nothing} makes
+   * none.
+   */
+  PARQUET,
+
+  /** The same rows in CSV, with a header in each file. */
+  CSV,
+
+  /** The same rows, each as a line with an object of JSON. */
+  JSON_LINES
 }

@@ -24,7 +24,8 @@ final class Fields {
   /** Whether the job's records have fields. */
   static boolean areInput(JobBuilder job) {
     InputKind kind = InputKinds.named(job.parameters()).orElse(InputKind.TEXT);
-    boolean fields = kind == InputKind.CSV || kind == InputKind.JSON_LINES;
+    boolean fields =
+        kind == InputKind.CSV || kind == InputKind.JSON_LINES || kind == InputKind.TABLE;
     if (!fields && job.parameters().asMap().containsKey(FIELD)) {
       throw new IllegalArgumentException(
           "%s needs -D %s=csv or json-lines".formatted(FIELD, InputKinds.KIND));

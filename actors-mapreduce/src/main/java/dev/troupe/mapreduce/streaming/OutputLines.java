@@ -1,24 +1,51 @@
 package dev.troupe.mapreduce.streaming;
 
-import dev.troupe.mapreduce.api.Context;
-import dev.troupe.mapreduce.api.Nothing;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Writes pairs into the job's output, as the lines of Hadoop's TextOutputFormat. */
+import dev.troupe.mapreduce.api.Context;
+import dev.troupe.mapreduce.api.JsonValue;
+import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Writes pairs into the job's output, as the lines of Hadoop's TextOutputFormat or as JSON Lines.
+ */
 final class OutputLines {
   private final byte[] separator;
+  private final boolean rows;
   private final Context<byte[], Nothing> context;
 
   OutputLines(StreamSettings settings, Context<byte[], Nothing> context) {
     this.separator = settings.outputSeparator();
     this.context = context;
+    rows = TableParameters.output(context.parameters()).isPresent();
   }
 
   void write(byte[] key, byte[] value) {
-    context.emit(PairFormat.join(key, separator, value), Nothing.NOTHING);
+    byte[] line = rows && value.length == 0 ? key : PairFormat.join(key, separator, value);
+    if (rows) {
+      writeRow(line);
+    } else {
+      context.emit(line, Nothing.NOTHING);
+    }
+  }
+
+  private void writeRow(byte[] line) {
+    try {
+      JsonValue.parse(UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString()).asMap();
+    } catch (IllegalArgumentException | IOException e) {
+      throw BadValue.of(
+          new String(line, UTF_8),
+          "was printed, but a row is an object of JSON in UTF-8: " + e.getMessage());
+    }
+    context.emit(line, Nothing.NOTHING);
   }
 
   /** Takes the lines of a program that prints pairs in this format. */
   LineSplitter.Receiver of(PairFormat format) {
-    return line -> format.split(line, this::write);
+    return rows ? this::writeRow : line -> format.split(line, this::write);
   }
 }

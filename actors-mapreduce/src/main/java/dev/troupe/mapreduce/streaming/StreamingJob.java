@@ -3,7 +3,9 @@ package dev.troupe.mapreduce.streaming;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.OutputKind;
 import dev.troupe.mapreduce.task.JobFormat;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -38,6 +40,12 @@ public final class StreamingJob implements Job {
   public void define(JobBuilder job) {
     StreamSettings settings = new StreamSettings(job.parameters());
     check(settings);
+    if (TableParameters.output(job.parameters()).orElse(OutputKind.JSON_LINES)
+            != OutputKind.JSON_LINES
+        || settings.find(TableParameters.FOLDERS).isPresent()) {
+      throw new IllegalArgumentException(
+          "a streaming job gives rows with -D output.kind=json-lines; `mr convert` makes other formats and folders of them");
+    }
     job.name(settings.get(StreamSettings.NAME, "streaming"))
         .parameter(JobFormat.NEEDS, String.valueOf(JobFormat.CURRENT))
         .parameter(

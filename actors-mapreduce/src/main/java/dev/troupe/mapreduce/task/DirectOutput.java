@@ -1,7 +1,5 @@
 package dev.troupe.mapreduce.task;
 
-import dev.troupe.mapreduce.api.Parameters;
-import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.output.PairWriter;
 import dev.troupe.mapreduce.task.sort.Run;
 import java.nio.file.Path;
@@ -17,16 +15,11 @@ final class DirectOutput implements MapSink {
   private long records;
   private boolean closed;
 
-  DirectOutput(MapTask task, JobClasses classes, Parameters parameters, Tally tally) {
+  DirectOutput(
+      MapTask task, JobClasses classes, EngineSettings settings, Tally tally, TaskStatus status) {
     this.tally = tally;
     file = task.folder().resolve("map-output");
-    writer =
-        PairWriter.of(
-            task.job(),
-            () -> new AlignedOutput(file),
-            classes.keys(),
-            classes.values(),
-            InputParameters.maxRecord(parameters));
+    writer = classes.writer(task.job(), () -> new AlignedOutput(file), file, settings, status);
   }
 
   @Override

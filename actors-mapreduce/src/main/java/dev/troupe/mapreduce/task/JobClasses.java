@@ -5,16 +5,29 @@ import dev.troupe.mapreduce.api.InputKind;
 import dev.troupe.mapreduce.api.InputReader;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Join;
 import dev.troupe.mapreduce.api.JsonValue;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Partitioner;
 import dev.troupe.mapreduce.api.Reducer;
+import dev.troupe.mapreduce.streaming.StreamingJob;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.InputPiece;
 import dev.troupe.mapreduce.task.input.Readers;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.input.TableInput;
+import dev.troupe.mapreduce.task.join.JoinReducer;
+import dev.troupe.mapreduce.task.join.JoinTypes;
+import dev.troupe.mapreduce.task.output.PairWriter;
+import dev.troupe.mapreduce.task.output.TableWriter;
+import dev.troupe.mapreduce.task.output.Target;
+import dev.troupe.mapreduce.task.sort.SortSettings;
+import dev.troupe.mapreduce.task.table.OutputColumns;
+import dev.troupe.mapreduce.task.table.RowReader;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import dev.troupe.mapreduce.task.type.Codec;
 import dev.troupe.mapreduce.task.type.Codecs;
 import dev.troupe.mapreduce.task.type.TypeArguments;
@@ -22,6 +35,7 @@ import dev.troupe.mapreduce.task.type.UnknownTypeException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Type;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +52,9 @@ public final class JobClasses {
   private final ClassLoader loader;
   private final TypeArguments mapper;
 
+  /** Null unless the job is a join. */
+  private final JoinTypes join;
+
   /** Emits the job's output; in a map-only job that is the mapper. */
   private final TypeArguments reducer;
 
@@ -51,18 +68,37 @@ public final class JobClasses {
     this.job = inputs.get(0);
     this.loader = loader;
     mapper = arguments(this.job.mapper(), Mapper.class);
+    join =
+        JoinTypes.classOf(job)
+            .map(name -> new JoinTypes(this.job, arguments(name, Join.class)))
+            .orElse(null);
     bindInput();
     reducer = job.isMapOnly() ? mapper : checkedReducer();
-    for (int i = 0; i < 2; i++) {
-      codec(mapper, this.job.mapper(), 2 + i);
-      codec(reducer, job.reducer(), 2 + i);
-    }
+    checkEmittedTypes();
     job.combiner().ifPresent(this::checkCombiner);
     Grouping.ownPartitioner(job).ifPresent(this::checkPartitioner);
     grouping();
     for (JobSpec other : inputs.subList(1, inputs.size())) {
       bind(new JobClasses(other, loader).mapper, other.mapper(), 2, 2);
     }
+  }
+
+  private void checkEmittedTypes() {
+    if (OutputColumns.areFoundLater(job)) {
+      return;
+    }
+    keys();
+    values();
+    outputKeys();
+    outputValues();
+    if (writesRows()) {
+      var unused = new OutputColumns(job, reducer.get(2), reducer.get(3));
+    }
+  }
+
+  /** A streaming job's programs print their rows as lines. */
+  private boolean writesRows() {
+    return TableParameters.output(job).isPresent() && !StreamingJob.runsPrograms(job);
   }
 
   /** The classes for a map task of the same job, which may have another mapper. */
@@ -79,6 +115,7 @@ public final class JobClasses {
       names.add(job.reducer());
     }
     job.combiner().ifPresent(names::add);
+    JoinTypes.classOf(job).ifPresent(names::add);
     Grouping.ownPartitioner(job).ifPresent(names::add);
     Optional.ofNullable(job.parameters().get(InputKinds.READER)).ifPresent(names::add);
     return names;
@@ -87,6 +124,9 @@ public final class JobClasses {
   private TypeArguments checkedReducer() {
     TypeArguments arguments = arguments(job.reducer(), Reducer.class);
     bind(arguments, job.reducer(), 0, 2);
+    if (join != null) {
+      arguments.bind(2, join.output());
+    }
     return arguments;
   }
 
@@ -100,6 +140,7 @@ public final class JobClasses {
           case PAIRS -> new Type[] {mapper.get(0), mapper.get(1)};
           case CSV -> new Type[] {Long.class, CsvRow.class};
           case JSON_LINES -> new Type[] {Long.class, JsonValue.class};
+          case TABLE -> new Type[] {Long.class, rowType()};
           case READER -> {
             TypeArguments reader = arguments(readerName(), InputReader.class);
             yield new Type[] {reader.get(0), reader.get(1)};
@@ -121,6 +162,11 @@ public final class JobClasses {
       codec(mapper, job.mapper(), 0);
       codec(mapper, job.mapper(), 1);
     }
+  }
+
+  private Type rowType() {
+    Type taken = join == null ? mapper.get(1) : join.input();
+    return TableParameters.givesRowsAs(taken) ? taken : JsonValue.class;
   }
 
   private String readerName() {
@@ -180,7 +226,7 @@ public final class JobClasses {
 
   private static Codec<Object> codec(TypeArguments arguments, String name, int index) {
     try {
-      return Codecs.of(arguments.get(index));
+      return index % 2 == 0 ? Codecs.ofKey(arguments.get(index)) : Codecs.of(arguments.get(index));
     } catch (UnknownTypeException e) {
       throw new InvalidJobException(name + ": " + e.getMessage(), e);
     }
@@ -210,7 +256,10 @@ public final class JobClasses {
 
   @SuppressWarnings("unchecked") // Likewise.
   Reducer<Object, Object, Object, Object> reducer() {
-    return make(job.reducer(), Reducer.class);
+    return join == null
+        ? make(job.reducer(), Reducer.class)
+        : Reducer.class.cast(
+            new JoinReducer<Object>(make(JoinTypes.classOf(job).orElseThrow(), Join.class)));
   }
 
   @SuppressWarnings("unchecked") // Likewise.
@@ -227,16 +276,48 @@ public final class JobClasses {
 
   /** Which keys share a call of the reducer; empty if each key has its own. */
   Optional<Grouping> grouping() {
-    return Grouping.of(job, keys());
+    return job.partitioner().isEmpty() ? Optional.empty() : Grouping.of(job, keys());
   }
 
   /** The reader of one file, for a task of the job that these classes are {@link #of}. */
-  RecordReader<?, ?> reader(JobSpec task, InputPiece piece, BadInput bad) {
+  RecordReader<?, ?> reader(MapTask map, InputPiece piece, BadInput bad) {
+    JobSpec task = map.job();
+    if (InputKinds.of(task) == InputKind.TABLE) {
+      return RowReader.of(
+          rowType(),
+          TableInput.open(map, piece, bad),
+          piece.split().path(),
+          new Parameters(task.parameters()),
+          bad);
+    }
     if (InputKinds.of(task) == InputKind.READER) {
       InputReader<?, ?> own = make(readerName(), InputReader.class);
       return new UserReader(own, piece, new Parameters(task.parameters()));
     }
     return Readers.open(task, piece, bad, this::inputKeys, this::inputValues);
+  }
+
+  /** The writer of a task's output, which goes to the target, or to folders in {@code output}. */
+  PairWriter<Object, Object> writer(
+      JobSpec task, Target target, Path output, EngineSettings settings, TaskStatus status) {
+    if (!writesRows()) {
+      return PairWriter.of(
+          task,
+          target,
+          UndecodedText.ifUnread(task, outputKeys()),
+          outputValues(),
+          InputParameters.maxRecord(new Parameters(task.parameters())));
+    }
+    SortSettings sorting =
+        new SortSettings(
+            output.resolveSibling("rows-by-folder"),
+            1,
+            settings.bufferBytes() / 2,
+            settings.mergeFanIn(),
+            settings.deflate(),
+            read -> status.alive());
+    return new TableWriter(
+        task, new OutputColumns(task, reducer.get(2), reducer.get(3)), target, output, sorting);
   }
 
   /** Of the pairs that the mapper takes; only for {@link InputKind#PAIRS}. */
@@ -250,11 +331,11 @@ public final class JobClasses {
 
   /** Of the pairs between mapper and reducer. */
   Codec<Object> keys() {
-    return codec(mapper, job.mapper(), 2);
+    return join == null ? codec(mapper, job.mapper(), 2) : join.keys();
   }
 
   Codec<Object> values() {
-    return codec(mapper, job.mapper(), 3);
+    return join == null ? codec(mapper, job.mapper(), 3) : join.values();
   }
 
   /** Of the pairs that the reducer emits. */

@@ -11,7 +11,9 @@ import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.input.MapInput;
 import dev.troupe.mapreduce.task.input.RecordLines;
 import dev.troupe.mapreduce.task.input.RecordReader;
+import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codec;
 import java.io.IOException;
@@ -99,10 +101,18 @@ public final class KeySample {
         takesBeginning(job, head)
             ? FileList.whole(piece.path(), Math.min(piece.fileLength(), first))
             : piece;
+    if (isParquet(job, head)) {
+      // A split of no bytes asks for the beginning of the row group that lies there.
+      split = new Split(piece.path(), piece.start(), piece.start(), piece.fileLength());
+    }
     Path input = Files.createTempFile(folder, "sample-", "");
     source.copy(split, head, input);
     AttemptId id = new AttemptId("sample", TaskId.map(number), 0);
     return new MapTask(id, job, split, input, head, List.of(), folder, Optional.empty());
+  }
+
+  private static boolean isParquet(JobSpec job, byte[] head) {
+    return TableInput.binaryFormat(job, head).filter(BinaryFormat.PARQUET::equals).isPresent();
   }
 
   private static boolean takesBeginning(JobSpec job, byte[] head) {
@@ -211,11 +221,11 @@ public final class KeySample {
             }
           }
         };
-    boolean cutOff = takesBeginning(task.job(), task.head());
+    boolean cutOff = takesBeginning(task.job(), task.head()) || isParquet(task.job(), task.head());
     try (MapInput input = MapInput.open(task)) {
       if (goesOn(input::next, cutOff)) {
         BadInput bad = new BadInput(task.split().path(), task.job().skipBadRecords());
-        try (RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
+        try (RecordReader<?, ?> reader = classes.reader(task, input.piece(), bad)) {
           Mapper<Object, Object, Object, Object> mapper = classes.mapper();
           mapper.begin(context);
           long mostBytes = cutOff ? (long) pieces * PIECE_BYTES : Long.MAX_VALUE;

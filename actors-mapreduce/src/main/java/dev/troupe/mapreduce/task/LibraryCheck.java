@@ -4,6 +4,7 @@ import dev.troupe.mapreduce.api.InputReader;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Join;
 import dev.troupe.mapreduce.api.Mapper;
 import dev.troupe.mapreduce.api.Partitioner;
 import dev.troupe.mapreduce.api.Reducer;
@@ -74,7 +75,7 @@ final class LibraryCheck {
 
   /** What the engine calls. A method without parameters may have such a name by chance. */
   private static final List<Method> ENTRIES =
-      Stream.of(Mapper.class, Reducer.class, Partitioner.class, InputReader.class)
+      Stream.of(Mapper.class, Reducer.class, Partitioner.class, InputReader.class, Join.class)
           .flatMap(contract -> Stream.of(contract.getMethods()))
           .filter(method -> method.getParameterCount() > 0)
           .toList();

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.files.FileWalk;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.SplitPlan;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.RangeCut;
 import dev.troupe.mapreduce.task.packing.Packing;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Input on the local disk in the place of GFS. */
@@ -140,6 +142,11 @@ public final class LocalFiles {
   public static void copy(JobSpec job, Split split, byte[] head, Path to) throws IOException {
     if (FileList.isList(split)) {
       bundle(split, to);
+      return;
+    }
+    Optional<RangeCut> ranges = RangeCut.of(job, split, head);
+    if (ranges.isPresent()) {
+      ranges.get().copy(Path.of(split.path()), to);
       return;
     }
     SplitCut cut = Inputs.cut(job, split, head);

@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.scratch.LocalGuard;
 import dev.troupe.mapreduce.task.files.InputListing;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.output.FolderWriter;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -216,7 +217,7 @@ public final class LocalRunner {
       }
     }
     for (int i = 0; i < job.reducers(); i++) {
-      Files.move(reduce(i, partitions.get(i)).output(), part(parts, partName(i)));
+      move(reduce(i, partitions.get(i)).output(), part(parts, partName(i)));
     }
   }
 
@@ -225,13 +226,25 @@ public final class LocalRunner {
         job.isMapOnly()
             ? part(parts, String.format(Locale.ROOT, "part-m-%05d", maps))
             : folder.resolve("map-" + maps);
-    Files.move(result.output(), file);
+    move(result.output(), file);
     for (int i = 0; i < job.reducers(); i++) {
       partitions
           .get(i)
           .add(new ReduceTask.Segment(maps, file, result.offset(i), result.lengths().get(i)));
     }
     maps++;
+  }
+
+  /** The output of a task that writes folders by a column has a file for each. */
+  private static void move(Path output, Path to) throws IOException {
+    if (!Files.isDirectory(output)) {
+      Files.move(output, to);
+      return;
+    }
+    for (var file : FolderWriter.filesIn(output).entrySet()) {
+      Path parent = Files.createDirectories(to.resolveSibling(NativeText.fileName(file.getKey())));
+      Files.move(file.getValue(), parent.resolve(to.getFileName()));
+    }
   }
 
   private Path part(Path parts, String name) {

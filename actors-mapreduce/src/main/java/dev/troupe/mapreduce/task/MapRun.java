@@ -45,7 +45,7 @@ public final class MapRun {
     parameters = new Parameters(job.parameters());
     output =
         job.isMapOnly()
-            ? new DirectOutput(task, classes, parameters, tally)
+            ? new DirectOutput(task, classes, settings, tally, status)
             : new MapOutput(task, classes, settings, parameters, tally, status);
     skip = new HashSet<>(task.skip());
   }
@@ -123,7 +123,7 @@ public final class MapRun {
         new Scope(task.id(), task.job(), task.folder(), Optional.of(input.piece().split()));
     AttemptScoped scoped = AttemptScoped.open(mapper, scope);
     try (scoped;
-        RecordReader<?, ?> reader = classes.reader(task.job(), input.piece(), bad)) {
+        RecordReader<?, ?> reader = classes.reader(task, input.piece(), bad)) {
       LineMapper ofBytes = reader instanceof Lines lines ? ofBytes(mapper, lines) : null;
       mapper.begin(context);
       while (reader.next()) {

@@ -26,7 +26,9 @@ final class ParameterWarnings {
       job.heap-megabytes job.skip-bad-records job.check-classes record.max-bytes input.kind
       input.field input.reader input.encoding input.malformed input.unpack
       input.max-unpacked-bytes input.share-tasks output.compression csv.header csv.separator
-      csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline grep.pattern
+      csv.quote csv.escape csv.skip-lines csv.uneven csv.multiline csv.null input.decimal input.date-format input.timestamp-format input.time-zone
+      output.kind output.folders-by output.timestamps
+      grep.pattern
       pagerank.iterations pagerank.damping-percent stream.mapper stream.combiner stream.reducer
       stream.max-growth-bytes stream.map.input.ignoreKey stream.non.zero.exit.is.failure
       stream.stderr.reporter.prefix stream.map.input stream.map.input.field.separator
@@ -52,12 +54,14 @@ final class ParameterWarnings {
           "input.charset",
           "input.encoding",
           "input.format",
-          "input.kind");
+          "input.kind",
+          "output.format",
+          "output.kind");
 
   /** Set by Troupe itself, or followed by a name of the user's. */
   private static final Pattern OPEN =
       Pattern.compile(
-          "job\\.(file|folder|library|mapper|input|group|needs)[.-].*|stream\\.env\\..*");
+          "job\\.(file|folder|library|mapper|input|group|join|needs)[.-].*|stream\\.env\\..*");
 
   private static final Pattern OUR_GROUP = Pattern.compile("(job|csv|input|output|record)\\..*");
   private static final Pattern RESERVED =

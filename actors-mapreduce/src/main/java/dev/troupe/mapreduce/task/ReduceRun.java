@@ -3,7 +3,7 @@ package dev.troupe.mapreduce.task;
 import dev.troupe.mapreduce.api.Parameters;
 import dev.troupe.mapreduce.api.Reducer;
 import dev.troupe.mapreduce.task.AttemptScoped.Scope;
-import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.join.JoinTypes;
 import dev.troupe.mapreduce.task.output.OutputRing;
 import dev.troupe.mapreduce.task.output.PairWriter;
 import dev.troupe.mapreduce.task.sort.MergedSegments;
@@ -45,7 +45,7 @@ public final class ReduceRun {
     status.begin(task.segments().stream().mapToLong(ReduceTask.Segment::length).sum());
     return TaskFaults.guard(
         task.job(),
-        "reducer " + task.job().reducer(),
+        "reducer " + JoinTypes.classOf(task.job()).orElse(task.job().reducer()),
         status,
         () -> new ReduceRun(task, classes, settings, status).run());
   }
@@ -56,13 +56,13 @@ public final class ReduceRun {
     boolean toRing = ring.exists();
     Path output = toRing ? ring.path() : task.folder().resolve("reduce-output");
     PairWriter<Object, Object> writer =
-        PairWriter.of(
+        classes.writer(
             task.job(),
             () ->
                 toRing ? new AlignedOutput(ring.writer(status::paused)) : new AlignedOutput(output),
-            UndecodedText.ifUnread(task.job(), classes.outputKeys()),
-            classes.outputValues(),
-            InputParameters.maxRecord(parameters));
+            output,
+            settings,
+            status);
     try (writer;
         MergedSegments segments = new MergedSegments(runs(), sortSettings())) {
       Emitter emitter = new Emitter(writer);

@@ -5,7 +5,9 @@ import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileTree.Entry;
+import dev.troupe.mapreduce.task.input.InputKinds;
 import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.packing.Packing;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -133,7 +135,9 @@ public final class SplitPlan {
             why -> {
               throw new InvalidJobException(why);
             });
-    return Packing.isPacked(job, head) ? List.of(path) : List.of();
+    boolean wholeTable =
+        InputKinds.of(job) == InputKind.TABLE && InputKinds.readsFromStart(job, head);
+    return wholeTable || Packing.isPacked(job, head) ? List.of(path) : List.of();
   }
 
   /**
@@ -147,6 +151,9 @@ public final class SplitPlan {
     List<Split> shared = null;
     long sharedBytes = 0;
     for (Entry file : files) {
+      if (file.length() == 0) {
+        TableInput.checkMark(job, file.path(), new byte[0]); // no task would see it
+      }
       Split whole = FileList.whole(file.path(), file.length()).withFileId(file.fileId());
       if (isSmall(file)) {
         sharedBytes += file.length();

@@ -52,6 +52,12 @@ public final class BadInput {
   }
 
   void found(Place place, String what) {
+    found(place.toString(), what);
+  }
+
+  /** Returns if the record at this place is to be left out. */
+  @InternalApi
+  public void found(String place, String what) {
     if (!skip) {
       throw failure(place, what);
     }
@@ -64,6 +70,12 @@ public final class BadInput {
   }
 
   FaultException failure(Place place, String what) {
+    return failure(place.toString(), what);
+  }
+
+  /** Names the file and the place in it. */
+  @InternalApi
+  public FaultException failure(String place, String what) {
     return new FaultException(
         Fault.of(Fault.Kind.BAD_INPUT, "%s, %s: %s".formatted(path, place, what)));
   }
@@ -79,7 +91,13 @@ public final class BadInput {
   }
 
   void count(String counter) {
-    counters.merge(counter, 1L, Long::sum);
+    count(counter, 1);
+  }
+
+  /** Adds to one of the task's counters. */
+  @InternalApi
+  public void count(String counter, long amount) {
+    counters.merge(counter, amount, Long::sum);
   }
 
   /** What the task counts besides the {@link #skipped} records. */

@@ -236,6 +236,10 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
                 CsvOptions.SKIP_LINES));
   }
 
+  char separator() {
+    return layout.separator();
+  }
+
   private boolean isBlank() {
     return lines.text().isBlank();
   }

@@ -24,7 +24,10 @@ public final class InputKinds {
 
   /** Whether the kind stands in a job's parameters. */
   public static boolean isInParameters(InputKind kind) {
-    return kind == InputKind.CSV || kind == InputKind.JSON_LINES || kind == InputKind.READER;
+    return kind == InputKind.CSV
+        || kind == InputKind.JSON_LINES
+        || kind == InputKind.READER
+        || kind == InputKind.TABLE;
   }
 
   /** The kind as a value of {@link #KIND}. */
@@ -44,7 +47,8 @@ public final class InputKinds {
     if (!parameters.asMap().containsKey(KIND)) {
       return Optional.empty();
     }
-    String name = InputParameters.choice(parameters, KIND, "text", "csv", "json-lines", "reader");
+    String name =
+        InputParameters.choice(parameters, KIND, "text", "csv", "json-lines", "reader", "table");
     return Optional.of(InputKind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')));
   }
 
@@ -61,7 +65,7 @@ public final class InputKinds {
    */
   public static boolean readsFromStart(JobSpec job, byte[] head) {
     InputKind kind = of(job);
-    if (kind == InputKind.CSV) {
+    if (kind == InputKind.CSV || TableInput.isCsv(job, head)) {
       // The head of a file of records has no header for the later splits.
       return CsvOptions.of(new Parameters(job.parameters())).multiline()
           || RecordLines.isHead(head);

@@ -51,7 +51,8 @@ public final class InputParameters {
   }
 
   /** Which of these values the parameter has; the first if it is not set. */
-  static String choice(Parameters parameters, String name, String... values) {
+  @InternalApi
+  public static String choice(Parameters parameters, String name, String... values) {
     String value = parameters.get(name, values[0]);
     if (!List.of(values).contains(value)) {
       throw new IllegalArgumentException(

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.util.List;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -30,6 +31,10 @@ public final class Inputs {
       FileList.isAllowed(job);
       if (MapperInputs.of(job).stream().anyMatch(one -> InputKinds.of(one) == InputKind.CSV)) {
         CsvOptions.of(parameters);
+      }
+      if (MapperInputs.of(job).stream().anyMatch(one -> InputKinds.of(one) == InputKind.TABLE)) {
+        CsvOptions.of(parameters);
+        TableParameters.checkInput(parameters);
       }
     } catch (IllegalArgumentException e) {
       throw new InvalidJobException(e.getMessage(), e);
@@ -71,7 +76,9 @@ public final class Inputs {
   /** How many of a file's first bytes the job's tasks need. */
   @InternalApi
   public static int headBytes(JobSpec job) {
-    return InputKinds.of(job) == InputKind.CSV && !InputKinds.readsFromStart(job, new byte[0])
+    InputKind kind = InputKinds.of(job);
+    return (kind == InputKind.CSV || kind == InputKind.TABLE)
+            && !CsvOptions.of(new Parameters(job.parameters())).multiline()
         ? LONGEST_HEAD
         : Packing.HEAD;
   }
@@ -94,7 +101,7 @@ public final class Inputs {
       return new FirstBytes(split.start() == 0 ? split.fileLength() : 0);
     }
     return switch (job.input()) {
-      case TEXT, CSV, JSON_LINES, READER ->
+      case TEXT, CSV, JSON_LINES, READER, TABLE ->
           new LineCut(split, TextEncoding.of(head, parameters), maxRecord);
       case WHOLE_FILE -> new WholeFileCut(split, maxRecord);
       case PAIRS -> new PairsCut(split);

@@ -131,19 +131,23 @@ public final class MapInput implements AutoCloseable {
       return new InputPiece(split, head, in);
     }
     content = Packing.unpack(job, split, head, in);
-    PushbackInputStream unpacked = new PushbackInputStream(content, Packing.HEAD);
-    byte[] contentHead = peek(unpacked);
-    refuse(Packing.refusalOfContent(job, split.path(), contentHead));
-    return new InputPiece(FileList.whole(split.path(), UNKNOWN_LENGTH), contentHead, unpacked);
+    return unpacked(job, split.path(), content);
   }
 
-  private static byte[] peek(PushbackInputStream in) throws IOException {
+  static InputPiece unpacked(JobSpec job, String path, InputStream content) throws IOException {
+    PushbackInputStream unpacked = new PushbackInputStream(content, Packing.HEAD);
+    byte[] contentHead = peek(unpacked);
+    refuse(Packing.refusalOfContent(job, path, contentHead));
+    return new InputPiece(FileList.whole(path, UNKNOWN_LENGTH), contentHead, unpacked);
+  }
+
+  static byte[] peek(PushbackInputStream in) throws IOException {
     byte[] head = in.readNBytes(Packing.HEAD);
     in.unread(head);
     return head;
   }
 
-  private static void refuse(Optional<String> why) {
+  static void refuse(Optional<String> why) {
     if (why.isPresent()) {
       throw new FaultException(Fault.of(Fault.Kind.BAD_INPUT, why.get()));
     }

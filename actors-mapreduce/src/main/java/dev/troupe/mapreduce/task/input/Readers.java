@@ -46,7 +46,8 @@ public final class Readers {
       case TEXT -> new TextReaders(job, piece, bad).lines();
       case CSV -> new TextReaders(job, piece, bad).csv();
       case JSON_LINES -> new TextReaders(job, piece, bad).jsonLines();
-      case READER -> throw new IllegalArgumentException("the job's classes make its own reader");
+      case READER, TABLE ->
+          throw new IllegalArgumentException("the job's classes make its own reader");
       case WHOLE_FILE -> new WholeFileReader(in, split.path(), maxRecord, bad);
       case RECORDS ->
           new FramesReader(new BufferedInputStream(in, 64 << 10), split, maxRecord, bad);

@@ -1,12 +1,17 @@
 package dev.troupe.mapreduce.task.packing;
 
 import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import org.apache.pekko.annotation.InternalApi;
 
 /** How a job's output files are compressed: as the tool of the same name would do it. */
@@ -20,15 +25,43 @@ public enum OutputPacking {
 
   private static final String PARAMETER = "output.compression";
 
+  /**
+   * Ends the parameter of a job that writes a table. An older worker refuses it, and so writes no
+   * text instead.
+   */
+  private static final String FOR_TABLE = " for a table, which needs a newer version of Troupe";
+
+  private static final String SNAPPY = "snappy";
+
   private final String suffix;
 
   OutputPacking(String suffix) {
     this.suffix = suffix;
   }
 
+  /** The parameter for a job that writes a table. Parquet compresses within its file. */
+  public static Map<String, String> forTable(OutputKind kind, Parameters parameters) {
+    TableParameters.writesNanos(parameters);
+    String name =
+        kind == OutputKind.PARQUET
+            ? InputParameters.choice(parameters, PARAMETER, SNAPPY, "zstd", "gzip", "lz4", "none")
+            : parameters.get(PARAMETER, "none");
+    return Map.of(PARAMETER, name + FOR_TABLE);
+  }
+
+  public static boolean isForTable(JobSpec job) {
+    return job.parameters().getOrDefault(PARAMETER, "").endsWith(FOR_TABLE);
+  }
+
+  /** The compression as the user has named it. */
+  public static String nameIn(JobSpec job) {
+    return job.parameters().getOrDefault(PARAMETER, "none").replace(FOR_TABLE, "");
+  }
+
   /** What the job asks for; throws an {@link IllegalArgumentException} for an unknown name. */
   public static OutputPacking of(JobSpec job) {
-    String name = job.parameters().getOrDefault(PARAMETER, "none");
+    String name =
+        TableParameters.output(job).orElse(null) == OutputKind.PARQUET ? "none" : nameIn(job);
     return Arrays.stream(values())
         .filter(packing -> packing.name().equalsIgnoreCase(name))
         .findFirst()
@@ -42,7 +75,14 @@ public enum OutputPacking {
   /** What the names of the job's output files end with. */
   public static String suffix(JobSpec job) {
     try {
-      return of(job).suffix;
+      String format =
+          switch (TableParameters.output(job).orElse(OutputKind.TEXT)) {
+            case PARQUET -> ".parquet";
+            case CSV -> ".csv";
+            case JSON_LINES -> ".jsonl";
+            case TEXT, PAIRS -> "";
+          };
+      return format + of(job).suffix;
     } catch (IllegalArgumentException e) {
       return ""; // Its tasks fail and say why; its coordinator must not.
     }

@@ -9,6 +9,7 @@ import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.SplitCut;
 import dev.troupe.mapreduce.task.input.FirstBytes;
 import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.TableInput;
 import dev.troupe.mapreduce.task.type.PairPages;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -75,7 +76,10 @@ public final class Packing {
   }
 
   private static Optional<PackedFormat> format(JobSpec job, byte[] head) {
-    boolean plain = !applies(job) || (job.input() == InputKind.PAIRS && isFirstPage(head));
+    boolean plain =
+        !applies(job)
+            || TableInput.binaryFormat(job, head).isPresent()
+            || (job.input() == InputKind.PAIRS && isFirstPage(head));
     // A job's own reader is there for formats such as Avro and tar.
     boolean ownReader = InputKinds.of(job) == InputKind.READER;
     return plain
@@ -101,8 +105,11 @@ public final class Packing {
         .map(
             format ->
                 ("%s is in the format %s, which jobs do not unpack; they read plain files, gzip,"
-                        + " zstd, bzip2 and lz4. -D %s=false reads its bytes as they are")
-                    .formatted(path, format.title, UNPACK));
+                            + " zstd, bzip2 and lz4. -D %s=false reads its bytes as they are")
+                        .formatted(path, format.title, UNPACK)
+                    + (format == PackedFormat.PARQUET || format == PackedFormat.AVRO
+                        ? ", and -D input.kind=table reads its rows"
+                        : ""));
   }
 
   /** What a split needs of its file, if that is packed. */

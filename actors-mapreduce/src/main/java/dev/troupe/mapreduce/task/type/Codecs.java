@@ -5,8 +5,13 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -16,17 +21,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Finds the codec of a type. A codec serves one thread. */
 public final class Codecs {
 
   private static final String KNOWN =
-      "String, Long, Integer, Double, Boolean, byte[], enums, Duration, and lists, Optionals, maps"
-          + " and records of them";
+      "String, Long, Integer, Double, Float, BigDecimal, Boolean, byte[], enums, Duration, Instant,"
+          + " LocalDate, LocalTime, LocalDateTime, and lists, Optionals, maps and records of them";
 
   private final Deque<Class<?>> within = new ArrayDeque<>();
 
-  private Codecs() {}
+  private final boolean ordered;
+
+  private Codecs(boolean ordered) {
+    this.ordered = ordered;
+  }
 
   /**
    * The codec of values of this type.
@@ -35,7 +45,13 @@ public final class Codecs {
    */
   @SuppressWarnings("unchecked") // The codec of a type writes and reads that type.
   public static <T> Codec<T> of(Type type) {
-    return (Codec<T>) new Codecs().find(type, Map.of());
+    return (Codec<T>) new Codecs(false).find(type, Map.of());
+  }
+
+  /** The same for keys, in which decimals of equal value have equal bytes. */
+  @InternalApi
+  public static Codec<Object> ofKey(Type type) {
+    return new Codecs(true).find(type, Map.of());
   }
 
   @SuppressWarnings("unchecked") // Likewise.
@@ -68,6 +84,18 @@ public final class Codecs {
       return new BytesCodec();
     } else if (type == Duration.class) {
       return new ScalarCodecs.OfDuration();
+    } else if (type == Float.class || type == float.class) {
+      return new ScalarCodecs.OfFloat();
+    } else if (type == BigDecimal.class) {
+      return ordered ? new DecimalCodec.Ordered() : new DecimalCodec();
+    } else if (type == LocalDate.class) {
+      return new TimeCodecs.OfDate();
+    } else if (type == LocalTime.class) {
+      return new TimeCodecs.OfTime();
+    } else if (type == LocalDateTime.class) {
+      return new TimeCodecs.OfDateTime();
+    } else if (type == Instant.class) {
+      return new TimeCodecs.OfInstant();
     } else if (type == Path.class) {
       return new ScalarCodecs.OfPath();
     } else if (type == Nothing.class) {

@@ -1,63 +1,35 @@
 package dev.troupe.mapreduce.task.type;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** A record: its components one after the other, which also order it. */
 final class RecordCodec implements Codec<Object> {
 
   private final Class<?> type;
-  private final Constructor<?> constructor;
-  private final List<Method> accessors = new ArrayList<>();
+  private final RecordAccess access;
   private final List<Codec<Object>> codecs;
 
   RecordCodec(Class<?> type, List<Codec<Object>> codecs) {
     this.type = type;
     this.codecs = codecs;
-    RecordComponent[] components = type.getRecordComponents();
-    Class<?>[] types =
-        Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-    try {
-      constructor = type.getDeclaredConstructor(types);
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException("a record has a constructor of all components: " + type, e);
-    }
-    constructor.setAccessible(true);
-    for (RecordComponent component : components) {
-      component.getAccessor().setAccessible(true);
-      accessors.add(component.getAccessor());
-    }
-  }
-
-  private Object component(Object value, int i) {
-    try {
-      return accessors.get(i).invoke(value);
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(accessors.get(i) + " of a record fails", e);
-    }
+    access = RecordAccess.of(type);
   }
 
   /** Which field a codec has found null. Of records within records the innermost names it. */
   private RuntimeException named(NullPointerException found, Object value, int i) {
     String problem =
-        component(value, i) == null
+        access.get(value, i) == null
             ? "is null; make it an Optional if it may be missing"
             : "has a null element";
     return new IllegalArgumentException(
-        "the field %s of %s %s".formatted(accessors.get(i).getName(), type.getName(), problem),
-        found);
+        "the field %s of %s %s".formatted(access.name(i), type.getName(), problem), found);
   }
 
   @Override
   public void write(Object value, ByteSink out) {
     for (int i = 0; i < codecs.size(); i++) {
       try {
-        codecs.get(i).writePart(component(value, i), out);
+        codecs.get(i).writePart(access.get(value, i), out);
       } catch (NullPointerException e) {
         throw named(e, value, i);
       }
@@ -70,11 +42,7 @@ final class RecordCodec implements Codec<Object> {
     for (int i = 0; i < values.length; i++) {
       values[i] = codecs.get(i).readPart(in);
     }
-    try {
-      return constructor.newInstance(values);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the constructor of " + type + " fails", e);
-    }
+    return access.make(values);
   }
 
   /** The components, separated by spaces. */
@@ -85,7 +53,7 @@ final class RecordCodec implements Codec<Object> {
         out.put(' ');
       }
       try {
-        codecs.get(i).writeText(component(value, i), out);
+        codecs.get(i).writeText(access.get(value, i), out);
       } catch (NullPointerException e) {
         throw named(e, value, i);
       }

@@ -72,6 +72,26 @@ final class ScalarCodecs {
     }
   }
 
+  /** {@code Float}, as the double of the same value. */
+  static final class OfFloat implements Codec<Float> {
+    private final OfDouble wide = new OfDouble();
+
+    @Override
+    public void write(Float value, ByteSink out) {
+      wide.write(value.doubleValue(), out);
+    }
+
+    @Override
+    public Float read(ByteSource in) {
+      return wide.read(in).floatValue();
+    }
+
+    @Override
+    public String name() {
+      return "Float";
+    }
+  }
+
   /** {@code Boolean}: false before true. */
   static final class OfBoolean implements Codec<Boolean> {
     @Override

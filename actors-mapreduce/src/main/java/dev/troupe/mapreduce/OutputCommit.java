@@ -1,0 +1,95 @@
+package dev.troupe.mapreduce;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.AttemptId;
+import dev.troupe.mapreduce.task.files.Batches;
+import dev.troupe.mapreduce.task.output.FolderWriter;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.apache.pekko.Done;
+
+/**
+ * Brings what tasks have written to the job's output. Each step may be repeated after a crash.
+ *
+ * <p>A task that writes folders by a column has many files. One rename commits them all, so the
+ * files of two attempts never mix. They go to their folders when all tasks are done.
+ */
+record OutputCommit(JobFiles files, String job, JobSpec spec) {
+
+  private boolean hasFolders() {
+    return !TableParameters.folders(spec).isEmpty();
+  }
+
+  private String committed() {
+    return JobPaths.folder(job) + "/committed";
+  }
+
+  /** Saves an attempt's local output as its draft. */
+  CompletionStage<Done> saveDraft(
+      AttemptId attempt, Path output, LocalDisk disk, LongConsumer progress) {
+    String draft = JobPaths.draft(attempt);
+    if (!hasFolders()) {
+      return files.save(output, draft, progress);
+    }
+    String part = JobPaths.part(job, spec, attempt.task());
+    String name = part.substring(part.lastIndexOf('/'));
+    return files
+        .makeFolder(draft)
+        .thenCompose(made -> disk.get(() -> FolderWriter.filesIn(output)))
+        .thenCompose(
+            local ->
+                forEach(
+                    List.copyOf(local.keySet()),
+                    folder ->
+                        files.save(local.get(folder), draft + "/" + folder + name, progress)));
+  }
+
+  /** Makes an attempt's draft its task's output. */
+  CompletionStage<Done> commitTask(AttemptId attempt) {
+    if (!hasFolders()) {
+      return files.move(JobPaths.draft(attempt), JobPaths.part(job, spec, attempt.task()), true);
+    }
+    String folder = committed() + "/" + attempt.task();
+    return files
+        .makeFolder(JobPaths.output(job))
+        .thenCompose(made -> files.exists(folder))
+        .thenCompose(
+            there ->
+                there
+                    ? CompletableFuture.completedStage(Done.getInstance())
+                    : files.move(JobPaths.draft(attempt), folder, false));
+  }
+
+  /** Makes the output appear, whole and at once. */
+  CompletionStage<Done> commitJob() {
+    if (!hasFolders()) {
+      return moveOutput();
+    }
+    return files
+        .inputs(List.of(committed()))
+        .thenCompose(all -> forEach(all, file -> moveToItsFolder(file.path())))
+        .thenCompose(moved -> moveOutput());
+  }
+
+  private CompletionStage<Done> moveToItsFolder(String path) {
+    return files.move(
+        path,
+        JobPaths.output(job) + path.substring(path.indexOf('/', committed().length() + 1)),
+        true);
+  }
+
+  private CompletionStage<Done> moveOutput() {
+    return files.move(JobPaths.output(job), spec.outputFolder(), false);
+  }
+
+  private static <T> CompletionStage<Done> forEach(
+      List<T> all, Function<T, CompletionStage<Done>> step) {
+    return Batches.flatMap(all, one -> step.apply(one).thenApply(done -> List.<Done>of()))
+        .thenApply(none -> Done.getInstance());
+  }
+}

@@ -1,0 +1,115 @@
+package dev.troupe.mapreduce.task.input;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Fault;
+import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/**
+ * The rows of a Parquet or Avro file. Whatever its format throws becomes a fault that names the
+ * file.
+ */
+final class BinaryRows implements Rows {
+  private final BinaryFormat format;
+  private final String path;
+  private final Rows rows;
+  private final Closeable source;
+
+  /** If so, there is one row without values, also in an empty file. */
+  private final boolean onlyColumns;
+
+  private int asked;
+
+  BinaryRows(JobSpec job, BinaryFormat format, RandomInput file, Split split, Closeable source) {
+    this.format = format;
+    this.source = source;
+    path = split.path();
+    onlyColumns = TableParameters.wantsOnlyColumns(job);
+    try {
+      rows = format.read(file, split, TableParameters.wanted(job));
+    } catch (IOException | RuntimeException | StackOverflowError e) {
+      closeSource();
+      throw fault(e);
+    }
+  }
+
+  /**
+   * The formats explain themselves in an {@code IOException}; any other one comes from decoding
+   * garbage.
+   */
+  static String unreadable(String path, BinaryFormat format, Throwable thrown) {
+    Throwable cause = thrown instanceof UncheckedIOException ? thrown.getCause() : thrown;
+    return "%s cannot be read as %s: %s"
+        .formatted(
+            path,
+            format.name(),
+            cause.getClass() == IOException.class
+                ? cause.getMessage()
+                : "it is damaged or cut short (" + cause + ")");
+  }
+
+  private FaultException fault(Throwable thrown) {
+    return thrown instanceof FaultException known
+        ? known
+        : new FaultException(
+            Fault.of(Fault.Kind.BAD_INPUT, unreadable(path, format, thrown)), thrown);
+  }
+
+  @Override
+  public boolean next() {
+    try {
+      return onlyColumns ? asked++ == 0 : rows.next();
+    } catch (RuntimeException | StackOverflowError e) {
+      throw fault(e);
+    }
+  }
+
+  @Override
+  public List<Column> columns() {
+    return rows.columns();
+  }
+
+  @Override
+  public Long key() {
+    return rows.key();
+  }
+
+  @Override
+  public Object[] value() {
+    return rows.value();
+  }
+
+  @Override
+  public String where() {
+    return rows.where();
+  }
+
+  @Override
+  public long bytesRead() {
+    return rows.bytesRead();
+  }
+
+  @Override
+  public void close() {
+    try (rows) {
+      closeSource();
+    }
+  }
+
+  private void closeSource() {
+    try {
+      source.close();
+    } catch (IOException e) {
+      throw FaultException.disk(e);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package dev.troupe.mapreduce.task.input;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Chooses the ranges of a Parquet or Avro file that a split needs. Whoever fetches the split reads
+ * the ranges of {@link #next} and passes them to {@link #show}, until the answer is complete. Those
+ * last ranges are the task's input, each behind its {@link #header}.
+ */
+@InternalApi
+public final class RangeCut implements RandomInput {
+  /** Reading over a smaller gap is cheaper than another request. */
+  private static final int LEAST_GAP = 32 << 10;
+
+  private final BinaryFormat format;
+  private final Split split;
+  private final Predicate<String> columns;
+  private final Map<Long, byte[]> seen = new HashMap<>();
+
+  private RangeCut(BinaryFormat format, Split split, Predicate<String> columns) {
+    this.format = format;
+    this.split = split;
+    this.columns = columns;
+  }
+
+  /** Empty if the job reads this file as a stream. */
+  public static Optional<RangeCut> of(JobSpec job, Split split, byte[] head) {
+    return TableInput.binaryFormat(job, head)
+        .map(name -> new RangeCut(BinaryFormat.named(name), split, TableParameters.wanted(job)));
+  }
+
+  /** Throws an {@link InvalidJobException} that names a bad file. */
+  public BinaryFormat.Needs next() {
+    try {
+      BinaryFormat.Needs needs = format.needs(this, split, columns);
+      return new BinaryFormat.Needs(merged(needs.ranges()), needs.complete());
+    } catch (IOException | RuntimeException | StackOverflowError e) {
+      throw new InvalidJobException(BinaryRows.unreadable(split.path(), format, e), e);
+    }
+  }
+
+  public void show(Range range, byte[] bytes) {
+    if (bytes.length != range.length()) {
+      throw new InvalidJobException(split.path() + " has become shorter since the job began");
+    }
+    seen.put(range.start(), bytes);
+  }
+
+  public static byte[] header(Range range) {
+    return ByteBuffer.allocate(RangeFile.HEADER)
+        .putLong(range.start())
+        .putLong(range.end())
+        .array();
+  }
+
+  /** Makes the task's input from a local file. */
+  public void copy(Path from, Path to) throws IOException {
+    try (RangeFile file = new RangeFile(from, split.fileLength());
+        OutputStream out = Files.newOutputStream(to)) {
+      BinaryFormat.Needs needs = next();
+      for (; !needs.complete(); needs = next()) {
+        show(needs.ranges().get(0), file.bytes(needs.ranges().get(0)));
+      }
+      for (Range range : needs.ranges()) {
+        out.write(header(range));
+        file.stream(range).transferTo(out);
+      }
+    }
+  }
+
+  private static List<Range> merged(List<Range> ranges) {
+    List<Range> merged = new ArrayList<>();
+    for (Range range : ranges.stream().sorted(Comparator.comparingLong(Range::start)).toList()) {
+      int last = merged.size() - 1;
+      if (last >= 0 && range.start() - merged.get(last).end() < LEAST_GAP) {
+        merged.set(
+            last,
+            new Range(merged.get(last).start(), Math.max(range.end(), merged.get(last).end())));
+      } else {
+        merged.add(range);
+      }
+    }
+    return merged;
+  }
+
+  @Override
+  public long length() {
+    return split.fileLength();
+  }
+
+  private Optional<Range> farthestFrom(long offset) {
+    return seen.entrySet().stream()
+        .filter(one -> one.getKey() <= offset)
+        .map(one -> new Range(one.getKey(), one.getKey() + one.getValue().length))
+        .max(Comparator.comparingLong(Range::end));
+  }
+
+  @Override
+  public long availableTo(long offset) {
+    return farthestFrom(offset).map(Range::end).orElse(offset);
+  }
+
+  @Override
+  public void read(long offset, byte[] into, int at, int count) {
+    long start = farthestFrom(offset).orElseThrow().start();
+    System.arraycopy(seen.get(start), (int) (offset - start), into, at, count);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.troupe.mapreduce.task.input;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.FaultException;
+import dev.troupe.mapreduce.task.MapTask;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.packing.Packing;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.Rows;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Tells a table's format by the first bytes of each file, and opens its rows. */
+@InternalApi
+public final class TableInput {
+  private static final Pattern JSON = Pattern.compile("[\ufeff\\s]*+\\[?\\s*+\\{\\s*+[\"}]");
+  private static final int BUFFER = 256 << 10;
+
+  private TableInput() {}
+
+  /** The name of the file's format, if the job reads it as Parquet or Avro. */
+  public static Optional<String> binaryFormat(JobSpec job, byte[] head) {
+    return InputKinds.of(job) == InputKind.TABLE ? BinaryFormat.nameOf(head) : Optional.empty();
+  }
+
+  /** Whether the job reads a table, and this file of it as CSV. */
+  static boolean isCsv(JobSpec job, byte[] head) {
+    return InputKinds.of(job) == InputKind.TABLE
+        && head.length > 0
+        && BinaryFormat.nameOf(head).isEmpty()
+        && !isJson(job, head);
+  }
+
+  private static boolean isJson(JobSpec job, byte[] head) {
+    TextEncoding encoding = TextEncoding.of(head, new Parameters(job.parameters()));
+    return JSON.matcher(
+            new String(head, 0, Math.min(head.length, Packing.HEAD), encoding.charset()))
+        .lookingAt();
+  }
+
+  /** Refuses a file that has lost the mark of its format, and would pass for CSV without rows. */
+  public static void checkMark(JobSpec job, String path, byte[] head) {
+    if ((path.endsWith(".parquet") || path.endsWith(".avro"))
+        && InputKinds.of(job) == InputKind.TABLE
+        && BinaryFormat.nameOf(head).isEmpty()) {
+      throw new InvalidJobException(
+          path + " does not begin as Parquet or Avro does: it is damaged or cut short");
+    }
+  }
+
+  /** The rows of a piece of a task's input. */
+  public static Rows open(MapTask task, InputPiece piece, BadInput bad) {
+    try {
+      Optional<BinaryFormat> format = BinaryFormat.nameOf(piece.head()).map(BinaryFormat::named);
+      return format.isPresent() ? binary(task, piece, format.get()) : text(task.job(), piece, bad);
+    } catch (IOException e) {
+      throw FaultException.disk(e);
+    }
+  }
+
+  private static Rows binary(MapTask task, InputPiece piece, BinaryFormat format)
+      throws IOException {
+    Path local = task.input();
+    Split split = piece.split();
+    if (FileList.isList(task.split()) || Packing.isPacked(task.job(), task.head())) {
+      local = task.folder().resolve("table"); // such a piece is only a stream
+      split =
+          FileList.whole(
+              split.path(), Files.copy(piece.in(), local, StandardCopyOption.REPLACE_EXISTING));
+    }
+    RangeFile file = new RangeFile(local, split.fileLength());
+    return new BinaryRows(task.job(), format, file, split, file);
+  }
+
+  private static Rows text(JobSpec job, InputPiece piece, BadInput bad) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(piece.in(), Packing.HEAD);
+    byte[] head = RecordLines.isHead(piece.head()) ? MapInput.peek(in) : piece.head();
+    checkMark(job, piece.split().path(), head);
+    TextReaders readers =
+        new TextReaders(job, new InputPiece(piece.split(), piece.head(), in), bad);
+    return isJson(job, head)
+        ? new TextRows.Json(readers.jsonLines(), bad)
+        : new TextRows.Csv(readers.csv(), job);
+  }
+
+  /** The rows of a whole file, outside any task. */
+  public static Rows whole(JobSpec job, String path, RandomInput file, BadInput bad)
+      throws IOException {
+    Split split = FileList.whole(path, file.length());
+    byte[] head = file.bytes(new RandomInput.Range(0, Math.min(Packing.HEAD, file.length())));
+    Optional<BinaryFormat> format = BinaryFormat.nameOf(head).map(BinaryFormat::named);
+    if (format.isPresent()) {
+      return new BinaryRows(job, format.get(), file, split, () -> {});
+    }
+    MapInput.refuse(Packing.refusal(job, path, head));
+    InputStream in =
+        new BufferedInputStream(file.stream(new RandomInput.Range(0, file.length())), BUFFER);
+    return text(
+        job,
+        Packing.isPacked(job, head)
+            ? MapInput.unpacked(job, path, Packing.unpack(job, split, head, in))
+            : new InputPiece(split, head, in),
+        bad);
+  }
+}

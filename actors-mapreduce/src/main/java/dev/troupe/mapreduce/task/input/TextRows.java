@@ -1,0 +1,135 @@
+package dev.troupe.mapreduce.task.input;
+
+import dev.troupe.mapreduce.api.CsvRow;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The rows of CSV or JSON Lines. Their columns have names, but no declared types. */
+abstract class TextRows implements Rows {
+  private final RecordReader<Long, ?> reader;
+  private List<Column> columns = List.of();
+  Object[] values;
+
+  private TextRows(RecordReader<Long, ?> reader) {
+    this.reader = reader;
+  }
+
+  void name(List<?> names) {
+    columns = names.stream().map(name -> Column.of((String) name, Column.Kind.UNKNOWN)).toList();
+  }
+
+  @Override
+  public List<Column> columns() {
+    return columns;
+  }
+
+  @Override
+  public Long key() {
+    return reader.key();
+  }
+
+  @Override
+  public Object[] value() {
+    return values;
+  }
+
+  @Override
+  public String where() {
+    return reader.where();
+  }
+
+  @Override
+  public long bytesRead() {
+    return reader.bytesRead();
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+
+  /** Without a header, the columns are the record's components in their order. */
+  static final class Csv extends TextRows {
+    private final CsvRowReader csv;
+    private final List<String> components;
+    private final List<String> missing;
+
+    Csv(CsvRowReader csv, JobSpec job) {
+      super(csv);
+      this.csv = csv;
+      components = TableParameters.components(job).orElse(List.of());
+      missing = TableParameters.names(job.parameters().getOrDefault("csv.null", ""));
+    }
+
+    @Override
+    public boolean next() {
+      if (!csv.next()) {
+        return false;
+      }
+      CsvRow row = csv.value();
+      values = row.fields().toArray();
+      if (values.length != columns().size()) {
+        List<String> names = row.names().isEmpty() ? components : row.names();
+        name(
+            IntStream.range(0, values.length)
+                .mapToObj(
+                    i ->
+                        i < names.size() && !names.get(i).isEmpty()
+                            ? names.get(i)
+                            : "column" + (i + 1))
+                .toList());
+      }
+      for (int i = 0; i < values.length; i++) {
+        if (missing.contains(row.get(i))) {
+          values[i] = null;
+        }
+      }
+      return true;
+    }
+
+    @Override
+    public Syntax syntax() {
+      return csv.separator() == ',' ? Syntax.CSV : Syntax.CSV_WITHOUT_COMMAS;
+    }
+  }
+
+  /** Each line has its own columns. */
+  static final class Json extends TextRows {
+    private final JsonLinesReader lines;
+    private final BadInput bad;
+    private Object[] names;
+
+    Json(JsonLinesReader lines, BadInput bad) {
+      super(lines);
+      this.lines = lines;
+      this.bad = bad;
+    }
+
+    @Override
+    public boolean next() {
+      while (lines.next()) {
+        if (lines.value().plain() instanceof Map<?, ?> fields) {
+          if (!Arrays.equals(names, fields.keySet().toArray())) {
+            names = fields.keySet().toArray();
+            name(Arrays.asList(names));
+          }
+          values = fields.values().toArray();
+          return true;
+        }
+        bad.found(where(), "a row is one object of JSON; jq -c '.[]' makes rows of an array");
+      }
+      return false;
+    }
+
+    @Override
+    public Syntax syntax() {
+      return Syntax.JSON;
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.troupe.mapreduce.task.table;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A row with all its columns, for code that declares no record.
+ *
+ * @param sources for each column, how its values are read
+ */
+record AnyRow(List<Column> columns, List<Scalars> sources, Object[] values) {
+
+  Map<String, Object> toMap() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    for (int i = 0; i < values.length; i++) {
+      fields.put(
+          columns.get(i).name(),
+          "".equals(values[i]) && sources.get(i).syntax.isCsv() ? null : values[i]);
+    }
+    return fields;
+  }
+
+  /** A record of the declared types, and of the values' own where the file declares none. */
+  Column type() {
+    List<Column> types = new ArrayList<>(columns);
+    for (int i = 0; i < values.length; i++) {
+      if (columns.get(i).kind() == Column.Kind.UNKNOWN) {
+        types.set(i, TypeInference.of(columns.get(i).name(), values[i], sources.get(i)));
+      }
+    }
+    return Column.of("row", Column.Kind.RECORD, types);
+  }
+}

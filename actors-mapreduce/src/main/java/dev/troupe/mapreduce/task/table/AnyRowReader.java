@@ -1,0 +1,58 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.JsonValue;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.BadInput;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Gives all columns of a file and its folders, as an {@link AnyRow} or as JSON. */
+final class AnyRowReader extends RowReader {
+  private final Type type;
+  private final Scalars ofFolders = ofFolders();
+
+  /** Has only the folders' values. */
+  private AnyRow template;
+
+  AnyRowReader(Type type, Rows rows, String path, Parameters parameters, BadInput bad) {
+    super(rows, path, parameters, bad);
+    this.type = type;
+  }
+
+  @Override
+  void bind(List<Column> inFile, Scalars ofFile) {
+    List<Column> columns = new ArrayList<>(inFile);
+    List<Scalars> sources = new ArrayList<>(Collections.nCopies(inFile.size(), ofFile));
+    List<Object> values = new ArrayList<>(Collections.nCopies(inFile.size(), null));
+    Set<String> names = new HashSet<>();
+    for (Column column : inFile) {
+      if (!names.add(column.name())) {
+        throw new BadValue("two columns have this name").in(column.name());
+      }
+    }
+    folders.forEach(
+        (name, value) -> {
+          if (!names.contains(name)) {
+            columns.add(Column.of(name, Column.Kind.UNKNOWN));
+            sources.add(ofFolders);
+            values.add(value);
+          }
+        });
+    template = new AnyRow(columns, sources, values.toArray());
+  }
+
+  @Override
+  Object make(Object[] values) {
+    AnyRow row = new AnyRow(template.columns(), template.sources(), template.values().clone());
+    System.arraycopy(values, 0, row.values(), 0, values.length);
+    if (type == AnyRow.class) {
+      return row;
+    }
+    String json = PlainText.json(row.toMap());
+    return type == String.class ? json : JsonValue.parse(json);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.troupe.mapreduce.task.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.input.BinaryCheck;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Parquet or Avro, as a service that the module {@code actors-mapreduce-formats} provides. */
+@InternalApi
+public interface BinaryFormat {
+  String PARQUET = "Parquet";
+  String AVRO = "Avro";
+
+  /**
+   * Ranges of a file that a split needs.
+   *
+   * @param complete whether they are all that its task reads; else the format must see them to say
+   *     more
+   */
+  @InternalApi
+  record Needs(List<RandomInput.Range> ranges, boolean complete) {
+    public static Needs toSee(RandomInput.Range range) {
+      return new Needs(List.of(range), false);
+    }
+  }
+
+  String name();
+
+  /** What the split needs, as far as the available bytes tell. An exception means a bad file. */
+  Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException;
+
+  /**
+   * The split's rows, with values only in these columns. They may throw any exception for a bad
+   * file.
+   */
+  Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException;
+
+  /** A writer that compresses as the job asks, and closes the stream. */
+  default RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
+    throw new InvalidJobException("jobs do not write " + name());
+  }
+
+  /** The name of the format that a file with these first bytes has. */
+  static Optional<String> nameOf(byte[] head) {
+    String mark = new String(head, 0, Math.min(4, head.length), UTF_8);
+    // A header of CSV may begin with PARENT.
+    if ((mark.equals("PAR1") || mark.equals("PARE")) && BinaryCheck.isBinary(head, UTF_8)) {
+      return Optional.of(PARQUET);
+    }
+    return mark.equals("Obj\1") ? Optional.of(AVRO) : Optional.empty();
+  }
+
+  /** Throws an {@link InvalidJobException} if the module is missing. */
+  static BinaryFormat named(String name) {
+    for (BinaryFormat format :
+        ServiceLoader.load(BinaryFormat.class, BinaryFormat.class.getClassLoader())) {
+      if (format.name().equals(name)) {
+        return format;
+      }
+    }
+    throw new InvalidJobException(
+        name + " needs dev.troupe:actors-mapreduce-formats on the class path of every worker");
+  }
+}

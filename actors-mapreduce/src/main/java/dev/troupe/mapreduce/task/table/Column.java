@@ -1,0 +1,133 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.JsonValue;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * A column's name and type.
+ *
+ * @param children the fields of a record, the element of a list, or the key and value of a map
+ * @param precision of a decimal, like {@code scale}
+ * @param declared the user's record or enum; else null
+ */
+@InternalApi
+public record Column(
+    String name,
+    Kind kind,
+    boolean optional,
+    List<Column> children,
+    int precision,
+    int scale,
+    Class<?> declared) {
+  /** The most digits that Spark and DuckDB read in a decimal. */
+  static final int MOST_DIGITS = 38;
+
+  /** The types, each with the class of its plain values. Numbers stand from narrow to wide. */
+  @InternalApi
+  public enum Kind {
+    INT(Integer.class),
+    LONG(Long.class),
+    DECIMAL(BigDecimal.class),
+    FLOAT(Float.class),
+    DOUBLE(Double.class),
+    BOOLEAN(Boolean.class),
+    STRING(String.class),
+    BYTES(byte[].class),
+    DATE(LocalDate.class),
+    TIME(LocalTime.class),
+    DATE_TIME(LocalDateTime.class),
+    INSTANT(Instant.class),
+    LIST(List.class),
+    MAP(Map.class),
+    RECORD(Map.class),
+    /** The file declares no type, as in CSV and JSON. */
+    UNKNOWN(Void.class);
+
+    private static final List<Kind> SCALARS = List.copyOf(EnumSet.range(INT, INSTANT));
+
+    final Class<?> plain;
+
+    Kind(Class<?> plain) {
+      this.plain = plain;
+    }
+
+    static Optional<Kind> ofScalar(Class<?> type) {
+      for (Kind kind : SCALARS) {
+        if (kind.plain == type) {
+          return Optional.of(kind);
+        }
+      }
+      return Optional.empty();
+    }
+
+    boolean isNumber() {
+      return compareTo(DOUBLE) <= 0;
+    }
+  }
+
+  /** An optional column. */
+  public static Column of(String name, Kind kind) {
+    return of(name, kind, List.of());
+  }
+
+  public static Column of(String name, Kind kind, List<Column> children) {
+    return new Column(name, kind, true, children, 0, 0, null);
+  }
+
+  public static Column decimal(String name, int precision, int scale) {
+    return new Column(name, Kind.DECIMAL, true, List.of(), precision, scale, null);
+  }
+
+  public Column with(String otherName, boolean isOptional) {
+    return new Column(otherName, kind, isOptional, children, precision, scale, declared);
+  }
+
+  public Column child(int index) {
+    return children.get(index);
+  }
+
+  public Class<?> scalarClass() {
+    return declared == null ? kind.plain : declared;
+  }
+
+  /** The type as a record would declare it. */
+  public String typeName() {
+    return switch (kind) {
+      case LIST -> "List<" + child(0).typeName() + ">";
+      case MAP -> "Map<" + child(0).typeName() + ", " + child(1).typeName() + ">";
+      case RECORD ->
+          children.stream()
+              .map(field -> field.typeName() + " " + field.name)
+              .collect(Collectors.joining(", ", "record(", ")"));
+      case UNKNOWN -> "String";
+      default -> scalarClass().getSimpleName();
+    };
+  }
+
+  /** For JSON, which {@link #parse} reads as an optional column. */
+  List<Object> toPlain() {
+    return List.of(
+        name, kind.name(), children.stream().map(Column::toPlain).toList(), precision, scale);
+  }
+
+  static Column parse(JsonValue json) {
+    return new Column(
+        json.get(0).asString(),
+        Kind.valueOf(json.get(1).asString()),
+        true,
+        json.get(2).asList().stream().map(Column::parse).toList(),
+        (int) json.get(3).asLong(),
+        (int) json.get(4).asLong(),
+        null);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.troupe.mapreduce.task.table;
+
+import java.text.Normalizer;
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Matches names. An exact match wins; else {@code orderId} also finds {@code Order ID} and {@code
+ * order_id}.
+ */
+@InternalApi
+public final class ColumnNames {
+  private ColumnNames() {}
+
+  public static List<String> of(List<Column> columns) {
+    return columns.stream().map(Column::name).toList();
+  }
+
+  static String folded(String name) {
+    String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
+    StringBuilder letters = new StringBuilder();
+    for (int i = 0; i < composed.length(); i++) {
+      char c = composed.charAt(i);
+      if ("_-. \u00a0\t\r\n()".indexOf(c) < 0) {
+        letters.append(Character.toLowerCase(c));
+      }
+    }
+    return letters.toString();
+  }
+
+  /** The name's index, or -1. Throws a {@link BadValue} if several match. */
+  public static int find(List<String> names, String wanted) {
+    boolean exact = names.contains(wanted);
+    List<String> among = exact ? names : names.stream().map(ColumnNames::folded).toList();
+    String name = exact ? wanted : folded(wanted);
+    int first = among.indexOf(name);
+    int last = among.lastIndexOf(name);
+    if (first != last) {
+      throw new BadValue(
+              "both '%s' and '%s' have this name".formatted(names.get(first), names.get(last)))
+          .in(wanted);
+    }
+    return first;
+  }
+
+  static BadValue missing(String wanted, List<String> names) {
+    return new BadValue(
+            "there is no such column among %s; make it an Optional if it may be missing"
+                .formatted(BadValue.shortened(names.toString(), 400)))
+        .in(wanted);
+  }
+}

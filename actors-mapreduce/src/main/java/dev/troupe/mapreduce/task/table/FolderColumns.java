@@ -1,0 +1,71 @@
+package dev.troupe.mapreduce.task.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.math.BigDecimal;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Columns in the names of folders, such as {@code day=2026-12-01}, as Hive and Spark spell them.
+ */
+@InternalApi
+public final class FolderColumns {
+  private static final String MISSING = "__HIVE_DEFAULT_PARTITION__";
+  private static final Pattern ESCAPED = Pattern.compile("(?:%\\p{XDigit}{2})++");
+
+  /** Readers skip a name that begins with _ or a dot, and DuckDB takes NULL for a missing value. */
+  private static final Pattern SPECIAL =
+      Pattern.compile("[\\p{Cntrl}\"#%'*/:=?\\\\{}\\[\\]^]|^[_.]|^(?i:n(?=ull$))");
+
+  private static final int LONGEST_NAME = 255;
+
+  private FolderColumns() {}
+
+  /** The values in a file's path, by column; null for a missing one. */
+  static Map<String, String> of(String path) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String folder : path.substring(0, path.lastIndexOf('/') + 1).split("/", -1)) {
+      int mark = folder.indexOf('=');
+      if (mark > 0) {
+        String value = folder.substring(mark + 1);
+        values.put(
+            unescaped(folder.substring(0, mark)), value.equals(MISSING) ? null : unescaped(value));
+      }
+    }
+    return values;
+  }
+
+  /** The folder for a plain value. */
+  public static String name(String column, Object value) {
+    String text =
+        PlainText.of(value instanceof BigDecimal number ? number.stripTrailingZeros() : value);
+    String name = escaped(column) + "=" + (value == null ? MISSING : escaped(text));
+    if (text.isEmpty()) {
+      throw new BadValue("an empty string cannot name a folder, but an empty Optional can")
+          .in(column);
+    } else if (name.getBytes(UTF_8).length > LONGEST_NAME) {
+      throw BadValue.of(value, "is too long for a folder's name").in(column);
+    }
+    return name;
+  }
+
+  private static String escaped(String text) {
+    return SPECIAL
+        .matcher(text)
+        .replaceAll(found -> "%%%02X".formatted((int) found.group().charAt(0)));
+  }
+
+  private static String unescaped(String text) {
+    return ESCAPED
+        .matcher(text)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(
+                    new String(HexFormat.of().parseHex(found.group().replace("%", "")), UTF_8)));
+  }
+}

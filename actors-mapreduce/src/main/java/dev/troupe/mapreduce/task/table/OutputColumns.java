@@ -1,0 +1,147 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Nothing;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.type.RecordAccess;
+import java.lang.reflect.Type;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * Makes a row of an emitted pair: the key's columns, and then the value's. A record has a column
+ * for each component, {@code Nothing} has none, and any other type has one.
+ */
+@InternalApi
+public final class OutputColumns {
+  /** Where a column's value is. The access is null if it is the whole key or value. */
+  private record Source(
+      Column column, boolean inKey, RecordAccess access, int component, boolean isPlain) {}
+
+  private final List<Column> columns;
+
+  /** Null if the key is a row already. */
+  private final Source[] sources;
+
+  private final Object[] row;
+
+  /** Throws an {@link InvalidJobException} if these types make no table. */
+  public OutputColumns(JobSpec job, Type key, Type value) {
+    sources =
+        areFoundLater(job)
+            ? null
+            : Stream.concat(sources(true, key), sources(false, value)).toArray(Source[]::new);
+    columns =
+        sources == null
+            ? Convert.columns(new Parameters(job.parameters()))
+            : Stream.of(sources).map(Source::column).toList();
+    row = new Object[columns.size()];
+    check(TableParameters.folders(job));
+  }
+
+  /** Whether only the job's tasks know its columns. */
+  public static boolean areFoundLater(JobSpec job) {
+    return job.mapper().equals(Convert.Copy.class.getName());
+  }
+
+  private static Stream<Source> sources(boolean inKey, Type type) {
+    if (type == Nothing.class) {
+      return Stream.empty();
+    }
+    Column whole = RecordColumns.of(inKey ? "key" : "value", type);
+    if (whole.kind() != Kind.RECORD || whole.optional()) {
+      return Stream.of(new Source(whole, inKey, null, 0, isPlain(whole)));
+    }
+    return IntStream.range(0, whole.children().size())
+        .mapToObj(
+            i ->
+                new Source(
+                    whole.child(i),
+                    inKey,
+                    RecordAccess.of(whole.declared()),
+                    i,
+                    isPlain(whole.child(i))));
+  }
+
+  private static boolean isPlain(Column column) {
+    return !column.optional() && column.declared() == null && column.children().isEmpty();
+  }
+
+  private void check(List<String> folders) {
+    List<String> names = ColumnNames.of(columns);
+    if (Set.copyOf(names).size() < names.size()) {
+      throw new InvalidJobException(
+          "the output's key and value have a column of the same name: " + names);
+    }
+    List<String> scalars =
+        ColumnNames.of(columns.stream().filter(column -> column.children().isEmpty()).toList());
+    if (!scalars.containsAll(folders) || Set.copyOf(folders).size() < folders.size()) {
+      throw new InvalidJobException(
+          "%s takes some of the columns %s, not %s"
+              .formatted(TableParameters.FOLDERS, scalars, folders));
+    } else if (names.size() == folders.size()) {
+      throw new InvalidJobException("the output's files would have no column");
+    }
+  }
+
+  public List<Column> columns() {
+    return columns;
+  }
+
+  /** The pair's plain values, in an array that is used again. */
+  public Object[] row(Object key, Object value) {
+    if (sources == null) {
+      return (Object[]) key;
+    }
+    for (int i = 0; i < row.length; i++) {
+      Source source = sources[i];
+      Object whole = source.inKey ? key : value;
+      Object own = source.access == null ? whole : source.access.get(whole, source.component);
+      row[i] = source.isPlain && own != null ? own : plain(own, source.column);
+    }
+    return row;
+  }
+
+  private static Object plain(Object value, Column column) {
+    if (value == null) {
+      throw new BadValue("the value is null; make it an Optional if it may be missing")
+          .in(column.name());
+    } else if (value instanceof Optional<?> optional) {
+      return optional.isEmpty() ? null : plain(optional.get(), column);
+    }
+    return switch (column.kind()) {
+      case LIST ->
+          ((List<?>) value).stream().map(element -> plain(element, column.child(0))).toList();
+      case MAP -> plainMap((Map<?, ?>) value, column);
+      case RECORD -> plainRecord(value, column);
+      default -> value instanceof Enum<?> constant ? constant.name() : value;
+    };
+  }
+
+  /** Sorted, because the order of {@code Map.of} differs between JVMs, and the output must not. */
+  private static Object plainMap(Map<?, ?> entries, Column column) {
+    Map<Object, Object> map = new TreeMap<>(Comparator.comparing(PlainText::of));
+    entries.forEach(
+        (key, value) -> map.put(plain(key, column.child(0)), plain(value, column.child(1))));
+    return map;
+  }
+
+  private static Object plainRecord(Object record, Column column) {
+    RecordAccess access = RecordAccess.of(column.declared());
+    Map<String, Object> fields = new LinkedHashMap<>();
+    for (Column field : column.children()) {
+      fields.put(field.name(), plain(access.get(record, fields.size()), field));
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,94 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.type.RecordAccess;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Fills a user's record from the columns that have its components' names. */
+final class RecordRowReader extends RowReader {
+  private final List<Column> fields;
+  private final RecordAccess access;
+  private final Conversion ofFolders = new Conversion(ofFolders(), true);
+  private final Object[] components;
+
+  /** For each component its column in the file; -1 if it is the same in all rows. */
+  private final int[] sources;
+
+  /** For each component the class of the values that need no conversion, or null. */
+  private final Class<?>[] ready;
+
+  /** The components for which no row has had a column so far. */
+  private final Set<String> unseen;
+
+  private Conversion conversion;
+  private long count;
+
+  RecordRowReader(Column record, Rows rows, String path, Parameters parameters, BadInput bad) {
+    super(rows, path, parameters, bad);
+    fields = record.children();
+    access = RecordAccess.of(record.declared());
+    components = new Object[fields.size()];
+    sources = new int[fields.size()];
+    ready =
+        fields.stream()
+            .map(field -> field.optional() || field.declared() != null ? null : field.kind().plain)
+            .toArray(Class<?>[]::new);
+    unseen = new HashSet<>(ColumnNames.of(fields));
+  }
+
+  @Override
+  void bind(List<Column> columns, Scalars ofFile) {
+    conversion = new Conversion(ofFile, true);
+    List<String> names = ColumnNames.of(columns);
+    for (int i = 0; i < sources.length; i++) {
+      sources[i] = ColumnNames.find(names, fields.get(i).name());
+      if (sources[i] < 0) {
+        components[i] = fromFolder(fields.get(i), names);
+      } else {
+        unseen.remove(fields.get(i).name());
+      }
+    }
+  }
+
+  private Object fromFolder(Column field, List<String> inFile) {
+    List<String> names = List.copyOf(folders.keySet());
+    int index = ColumnNames.find(names, field.name());
+    if (index >= 0) {
+      unseen.remove(field.name());
+      return ofFolders.field(folders.get(names.get(index)), field);
+    } else if (!field.optional()) {
+      throw ColumnNames.missing(
+          field.name(), Stream.concat(inFile.stream(), names.stream()).toList());
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  Object make(Object[] values) {
+    for (int i = 0; i < sources.length; i++) {
+      if (sources[i] >= 0) {
+        Object value = values[sources[i]];
+        components[i] =
+            value != null && value.getClass() == ready[i]
+                ? value
+                : conversion.field(value, fields.get(i));
+      }
+    }
+    count++;
+    return Conversion.make(access, components);
+  }
+
+  /** A misspelled Optional would otherwise be empty without a word. */
+  @Override
+  public void close() {
+    if (count > 0) {
+      unseen.forEach(name -> bad.count("rows without the column " + name, count));
+    }
+    super.close();
+  }
+}

@@ -1,0 +1,107 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.input.RecordReader;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Makes a mapper's values of a file's rows. It names the file and row of what does not fit. */
+@InternalApi
+public abstract class RowReader implements RecordReader<Long, Object> {
+  final Rows rows;
+  final BadInput bad;
+  final Map<String, String> folders;
+
+  private final Parameters parameters;
+  private Scalars scalars;
+  private List<Column> bound;
+  private Object value;
+
+  RowReader(Rows rows, String path, Parameters parameters, BadInput bad) {
+    this.rows = rows;
+    this.parameters = parameters;
+    this.bad = bad;
+    folders = FolderColumns.of(path);
+  }
+
+  /**
+   * For a mapper that takes a record, an {@link AnyRow}, a {@link JsonValue}, or a string of JSON.
+   */
+  public static RowReader of(
+      Type type, Rows rows, String path, Parameters parameters, BadInput bad) {
+    return RecordColumns.isRow(type)
+        ? new RecordRowReader(RecordColumns.of("row", type), rows, path, parameters, bad)
+        : new AnyRowReader(type, rows, path, parameters, bad);
+  }
+
+  /** Prepares for rows with these columns. */
+  abstract void bind(List<Column> columns, Scalars ofFile);
+
+  abstract Object make(Object[] values);
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // See Rows.columns.
+  public boolean next() {
+    while (rows.next()) {
+      try {
+        if (rows.columns() != bound) {
+          rebind();
+        }
+        value = make(rows.value());
+        return true;
+      } catch (BadValue e) {
+        // A column that a whole file lacks is no bad record.
+        if (bound == null && rows.syntax() != Rows.Syntax.JSON) {
+          throw bad.failure(rows.where(), e.getMessage());
+        }
+        bad.found(rows.where(), e.getMessage());
+      }
+    }
+    return false;
+  }
+
+  private void rebind() {
+    if (scalars == null) {
+      scalars = new Scalars(parameters, rows.syntax());
+    }
+    bound = null;
+    bind(rows.columns(), scalars);
+    bound = rows.columns();
+  }
+
+  /** Programs name the folders, so the job's decimal mark does not hold there. */
+  Scalars ofFolders() {
+    Map<String, String> others = new HashMap<>(parameters.asMap());
+    others.remove(NumberParser.MARK);
+    return new Scalars(new Parameters(others), Rows.Syntax.CSV);
+  }
+
+  @Override
+  public Long key() {
+    return rows.key();
+  }
+
+  @Override
+  public Object value() {
+    return value;
+  }
+
+  @Override
+  public String where() {
+    return rows.where();
+  }
+
+  @Override
+  public long bytesRead() {
+    return rows.bytesRead();
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+  }
+}

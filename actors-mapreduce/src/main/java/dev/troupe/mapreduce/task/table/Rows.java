@@ -1,0 +1,47 @@
+package dev.troupe.mapreduce.task.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.mapreduce.task.input.RecordReader;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The rows of one split, as plain values. The array of {@link #value} is used again for the next
+ * row.
+ */
+@InternalApi
+public interface Rows extends RecordReader<Long, Object[]> {
+
+  /** How a file spells its values. */
+  @InternalApi
+  enum Syntax {
+    BINARY,
+    JSON,
+    CSV,
+    /** CSV with another separator, as countries with a decimal comma write it. */
+    CSV_WITHOUT_COMMAS;
+
+    boolean isCsv() {
+      return this == CSV || this == CSV_WITHOUT_COMMAS;
+    }
+  }
+
+  /**
+   * The columns of the current row, including those that are not read. It is the same list for as
+   * long as they stay the same. A binary file knows them before its first row.
+   */
+  List<Column> columns();
+
+  /** Known from the first row on. */
+  default Syntax syntax() {
+    return Syntax.BINARY;
+  }
+
+  /** The string that these bytes are, or the bytes themselves if they are no UTF-8. */
+  static Object text(byte[] bytes) {
+    String text = new String(bytes, UTF_8);
+    return text.indexOf('\ufffd') < 0 || Arrays.equals(text.getBytes(UTF_8), bytes) ? text : bytes;
+  }
+}

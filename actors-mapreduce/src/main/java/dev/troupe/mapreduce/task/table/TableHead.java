@@ -1,0 +1,47 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.JobBuilder;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.input.BadInput;
+import dev.troupe.mapreduce.task.input.Inputs;
+import dev.troupe.mapreduce.task.input.TableInput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The columns and first rows of a table's file. The types of CSV and JSON are those of these rows.
+ *
+ * @param rows plain values by the names of their columns
+ */
+@InternalApi
+public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
+
+  /**
+   * Throws a {@code FaultException} if the file is no table, and an {@link InvalidJobException} for
+   * a wrong parameter.
+   */
+  public static TableHead of(
+      String path, RandomInput file, Map<String, String> parameters, int most) throws IOException {
+    JobSpec job =
+        JobBuilder.describe(new Convert.Copy(), List.of(path), "", parameters, Optional.empty());
+    Inputs.check(job);
+    BadInput bad = new BadInput(path, job.skipBadRecords());
+    Rows source = TableInput.whole(job, path, file, bad);
+    Column type = Column.of("row", Column.Kind.RECORD, source.columns());
+    List<Map<String, Object>> rows = new ArrayList<>();
+    try (RowReader reader =
+        RowReader.of(AnyRow.class, source, path, new Parameters(job.parameters()), bad)) {
+      while (rows.size() < most && reader.next()) {
+        AnyRow row = (AnyRow) reader.value();
+        type = TypeInference.merge(type, row.type());
+        rows.add(row.toMap());
+      }
+    }
+    return new TableHead(type.children(), rows);
+  }
+}

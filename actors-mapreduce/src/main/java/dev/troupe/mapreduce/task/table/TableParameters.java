@@ -1,0 +1,105 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.InputKind;
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.OutputKind;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.MapperInputs;
+import dev.troupe.mapreduce.task.input.InputKinds;
+import dev.troupe.mapreduce.task.input.InputParameters;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.pekko.annotation.InternalApi;
+
+/** The parameters of a job that reads or writes tables. */
+@InternalApi
+public final class TableParameters {
+  /** Has the kind of output. A job's description says {@code TEXT}, which older nodes can parse. */
+  public static final String OUTPUT = "output.kind";
+
+  /** The columns whose values name the output's folders, with commas between them. */
+  public static final String FOLDERS = "output.folders-by";
+
+  /**
+   * With a mapper's name: its record's components. Workers fetch them without loading its class.
+   */
+  public static final String COLUMNS = "job.input.columns.";
+
+  private TableParameters() {}
+
+  /** The format of the table that the job writes, if it writes one. */
+  public static Optional<OutputKind> output(Parameters parameters) {
+    return switch (InputParameters.choice(
+        parameters, OUTPUT, "text", "parquet", "csv", "json-lines")) {
+      case "parquet" -> Optional.of(OutputKind.PARQUET);
+      case "csv" -> Optional.of(OutputKind.CSV);
+      case "json-lines" -> Optional.of(OutputKind.JSON_LINES);
+      default -> Optional.empty();
+    };
+  }
+
+  /** Likewise. In a job that an earlier release has described, the parameter is the user's own. */
+  public static Optional<OutputKind> output(JobSpec job) {
+    return OutputPacking.isForTable(job)
+        ? output(new Parameters(job.parameters()))
+        : Optional.empty();
+  }
+
+  /** Whether the job reads or writes a table. */
+  public static boolean areUsed(JobSpec job) {
+    return OutputPacking.isForTable(job)
+        || "table".equals(job.parameters().get(InputKinds.KIND))
+        || MapperInputs.of(job).stream().anyMatch(input -> input.input() == InputKind.TABLE);
+  }
+
+  public static List<String> folders(JobSpec job) {
+    return OutputPacking.isForTable(job)
+        ? names(job.parameters().getOrDefault(FOLDERS, ""))
+        : List.of();
+  }
+
+  /** Whether Parquet gets times in nanoseconds, which Spark does not read, or in microseconds. */
+  public static boolean writesNanos(Parameters parameters) {
+    return InputParameters.choice(parameters, "output.timestamps", "micros", "nanos")
+        .equals("nanos");
+  }
+
+  /** The components of the mapper's record; empty if it takes whole rows. */
+  public static Optional<List<String>> components(JobSpec job) {
+    return Optional.ofNullable(job.parameters().get(COLUMNS + job.mapper()))
+        .map(TableParameters::names);
+  }
+
+  /** Whether the job needs only the columns of a file that declares them, and no row. */
+  public static boolean wantsOnlyColumns(JobSpec job) {
+    return job.mapper().equals(Convert.FindColumns.class.getName());
+  }
+
+  /** Tells the columns that the job's mapper reads. */
+  public static Predicate<String> wanted(JobSpec job) {
+    Optional<List<String>> names =
+        components(job).map(all -> all.stream().map(ColumnNames::folded).toList());
+    return names.isEmpty()
+        ? name -> !wantsOnlyColumns(job)
+        : name -> names.get().contains(ColumnNames.folded(name));
+  }
+
+  /** Whether a mapper can take a table's rows as this type. */
+  public static boolean givesRowsAs(Type type) {
+    return RecordColumns.isRow(type) || type == AnyRow.class || type == String.class;
+  }
+
+  /** Throws an {@link IllegalArgumentException} for a wrong format of numbers or times. */
+  public static void checkInput(Parameters parameters) {
+    var unused = new Scalars(parameters, Rows.Syntax.CSV);
+  }
+
+  /** The names in a list with commas. */
+  public static List<String> names(String list) {
+    return list.isBlank() ? List.of() : Stream.of(list.split(",", -1)).map(String::strip).toList();
+  }
+}

@@ -1,0 +1,121 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.Parameters;
+import java.text.ParsePosition;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads dates and times from text: in the job's own formats, or with the year first. */
+final class TimeParser {
+  private static final String DATE = "input.date-format";
+  private static final String TIMESTAMP = "input.timestamp-format";
+  private static final String ZONE = "input.time-zone";
+  private static final List<DateTimeFormatter> USUAL =
+      List.of(yearFirst("uuuu-M-d"), yearFirst("uuuu/M/d"), DateTimeFormatter.ISO_LOCAL_TIME);
+
+  private final List<DateTimeFormatter> formats = new ArrayList<>();
+  private final Optional<ZoneId> zone;
+
+  TimeParser(Parameters parameters) {
+    setting(parameters, DATE, TimeParser::format).ifPresent(formats::add);
+    setting(parameters, TIMESTAMP, TimeParser::format).ifPresent(formats::add);
+    formats.addAll(USUAL);
+    zone = setting(parameters, ZONE, ZoneId::of);
+  }
+
+  private static <T> Optional<T> setting(
+      Parameters parameters, String name, Function<String, T> parse) {
+    try {
+      return Optional.ofNullable(parameters.asMap().get(name)).map(parse);
+    } catch (IllegalArgumentException | DateTimeException e) {
+      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static DateTimeFormatter format(String pattern) {
+    return strict(
+        new DateTimeFormatterBuilder()
+            .parseCaseInsensitive()
+            .appendPattern(pattern)
+            .parseDefaulting(ChronoField.ERA, 1));
+  }
+
+  private static DateTimeFormatter yearFirst(String date) {
+    return strict(
+        new DateTimeFormatterBuilder()
+            .parseCaseInsensitive()
+            .appendPattern(date + "[['T'][ ]")
+            .append(DateTimeFormatter.ISO_LOCAL_TIME)
+            .appendPattern("[ ][XXXXX][X][VV]]"));
+  }
+
+  private static DateTimeFormatter strict(DateTimeFormatterBuilder format) {
+    return format.toFormatter(Locale.US).withResolverStyle(ResolverStyle.STRICT);
+  }
+
+  /** The plain value of whichever type the text has; null if it is no date or time. */
+  Object tryParse(String text) {
+    for (DateTimeFormatter format : formats) {
+      ParsePosition position = new ParsePosition(0);
+      // Unlike the formatter itself, this throws no exception, which would be slow.
+      Object parsed = format.toFormat().parseObject(text, position);
+      if (parsed != null && position.getIndex() == text.length()) {
+        return plain((TemporalAccessor) parsed);
+      }
+    }
+    return null;
+  }
+
+  private static Object plain(TemporalAccessor parsed) {
+    if (parsed.isSupported(ChronoField.INSTANT_SECONDS)) {
+      return Instant.from(parsed);
+    }
+    LocalDate date = parsed.query(TemporalQueries.localDate());
+    LocalTime time = parsed.query(TemporalQueries.localTime());
+    if (time == null) {
+      // A pattern with hh but without AM or PM leaves the hour open.
+      return parsed.isSupported(ChronoField.HOUR_OF_AMPM) ? null : date;
+    }
+    return date == null ? time : date.atTime(time);
+  }
+
+  Object parse(String text, Column.Kind wanted) {
+    Object value = tryParse(text);
+    if (value == null) {
+      throw BadValue.of(
+          text,
+          wanted == Column.Kind.DATE
+              ? "is no date like 2026-12-31; -D "
+                  + DATE
+                  + "=d/M/yyyy, for example, names another form"
+              : "is no time like 2026-12-31 23:59:00; -D "
+                  + TIMESTAMP
+                  + "='d/M/yyyy H:mm', for example, names another form");
+    }
+    return value;
+  }
+
+  /** The zone in which this value changes between local time and an instant. */
+  ZoneId zoneFor(Object value) {
+    return zone.orElseThrow(
+        () ->
+            BadValue.of(
+                value,
+                "needs a time zone; name one, as in -D %s=UTC, or declare the column as %s"
+                    .formatted(ZONE, value.getClass().getSimpleName())));
+  }
+}

@@ -1,0 +1,139 @@
+package dev.troupe.mapreduce.task.table;
+
+import dev.troupe.mapreduce.api.InvalidJobException;
+import dev.troupe.mapreduce.task.table.Column.Kind;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Finds the narrowest type that holds all values of a column. In any doubt that is a string. */
+final class TypeInference {
+  static final Column NO_COLUMNS = Column.of("row", Kind.RECORD);
+
+  private static final int DIGITS_OF_LONG = 19;
+  private static final int MOST_FIELDS = 10_000;
+
+  /** Postal codes, phone numbers and article numbers such as 12E3 only look like numbers. */
+  private static final Pattern CODE = Pattern.compile("(\\+|-?0\\d|\\d+[eE]\\d).*");
+
+  private TypeInference() {}
+
+  static Column of(String name, Object value, Scalars source) {
+    if (value == null) {
+      return Column.of(name, Kind.UNKNOWN);
+    } else if (value instanceof String text) {
+      return ofText(name, text, source);
+    } else if (value instanceof BigDecimal number) {
+      return ofNumber(name, number);
+    } else if (value instanceof List<?> elements) {
+      Column element =
+          elements.stream()
+              .map(one -> of(name, one, source))
+              .reduce(Column.of(name, Kind.UNKNOWN), TypeInference::merge);
+      return Column.of(name, Kind.LIST, List.of(element));
+    } else if (value instanceof Map<?, ?> fields) {
+      return Column.of(
+          name,
+          Kind.RECORD,
+          fields.entrySet().stream()
+              .map(field -> of((String) field.getKey(), field.getValue(), source))
+              .toList());
+    }
+    return Column.of(name, Kind.ofScalar(value.getClass()).orElseThrow());
+  }
+
+  private static Column ofText(String name, String text, Scalars source) {
+    Object time = source.times.tryParse(text);
+    if (time != null) {
+      return of(name, time, source);
+    } else if (!source.syntax.isCsv()) {
+      return Column.of(name, Kind.STRING);
+    } else if (text.isEmpty()) {
+      return Column.of(name, Kind.UNKNOWN);
+    } else if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
+      return Column.of(name, Kind.BOOLEAN);
+    }
+    String number = source.numbers.normalized(Scalars.trimmed(text), false);
+    return number == null || CODE.matcher(number).matches()
+        ? Column.of(name, Kind.STRING)
+        : ofNumber(name, new BigDecimal(number));
+  }
+
+  private static Column ofNumber(String name, BigDecimal number) {
+    if (number.precision() > Column.MOST_DIGITS) {
+      return Column.of(name, Kind.STRING);
+    } else if (number.scale() < 0 || number.scale() > Column.MOST_DIGITS) {
+      return Column.of(name, Kind.DOUBLE);
+    } else if (number.scale() == 0 && number.unscaledValue().bitLength() < Long.SIZE) {
+      return Column.of(name, Kind.LONG);
+    }
+    return Column.decimal(name, Math.max(number.precision(), number.scale()), number.scale());
+  }
+
+  static Column merge(Column one, Column other) {
+    if (other.kind() == Kind.UNKNOWN || one.equals(other)) {
+      return one;
+    } else if (one.kind() == Kind.UNKNOWN) {
+      return other;
+    } else if (one.kind() == other.kind() && one.kind() != Kind.DECIMAL) {
+      return Column.of(
+          one.name(),
+          one.kind(),
+          one.kind() == Kind.RECORD
+              ? mergeFields(one, other)
+              : IntStream.range(0, one.children().size())
+                  .mapToObj(i -> merge(one.child(i), other.child(i)))
+                  .toList());
+    } else if (one.kind().isNumber() && other.kind().isNumber()) {
+      return mergeNumbers(one, other);
+    }
+    boolean dates =
+        EnumSet.of(one.kind(), other.kind()).equals(EnumSet.of(Kind.DATE, Kind.DATE_TIME));
+    return Column.of(one.name(), dates ? Kind.DATE_TIME : Kind.STRING);
+  }
+
+  private static List<Column> mergeFields(Column one, Column other) {
+    Map<String, Column> fields = new LinkedHashMap<>();
+    one.children().forEach(field -> fields.put(field.name(), field));
+    other.children().forEach(field -> fields.merge(field.name(), field, TypeInference::merge));
+    if (fields.size() > MOST_FIELDS) {
+      throw new InvalidJobException(
+          "%s has more than %s different fields; a job of your own can read it as a Map"
+              .formatted(one.name(), MOST_FIELDS));
+    }
+    return List.copyOf(fields.values());
+  }
+
+  private static Column mergeNumbers(Column one, Column other) {
+    Kind wider = Collections.max(List.of(one.kind(), other.kind()));
+    int scale = Math.max(one.scale(), other.scale());
+    int precision = Math.max(wholeDigits(one), wholeDigits(other)) + scale;
+    // So many digits after the point come from printing doubles.
+    if (wider != Kind.DECIMAL || (precision > Column.MOST_DIGITS && scale > DIGITS_OF_LONG)) {
+      return Column.of(one.name(), wider == Kind.LONG ? Kind.LONG : Kind.DOUBLE);
+    }
+    return Column.decimal(one.name(), Math.min(Column.MOST_DIGITS, precision), scale);
+  }
+
+  private static int wholeDigits(Column number) {
+    return number.kind() == Kind.DECIMAL ? number.precision() - number.scale() : DIGITS_OF_LONG;
+  }
+
+  /** Makes strings of the columns that never had a value, and of records that never had a field. */
+  static Column settled(Column column) {
+    if (column.children().isEmpty()) {
+      return column.kind() == Kind.UNKNOWN || column.kind() == Kind.RECORD
+          ? Column.of(column.name(), Kind.STRING)
+          : column;
+    }
+    return Column.of(
+        column.name(),
+        column.kind(),
+        column.children().stream().map(TypeInference::settled).toList());
+  }
+}
