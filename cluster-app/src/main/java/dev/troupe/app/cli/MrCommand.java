@@ -26,8 +26,9 @@ class MrCommand implements Runnable {
   @Command(
       name = "mr",
       subcommands = {
-        MrJobCommands.Run.class,
+        MrRunCommand.class,
         MrStreamingCommand.class,
+MrJobCommands.Converted.class,
         MrJobCommands.Words.class,
         MrJobCommands.Index.class,
         MrJobCommands.Find.class,

@@ -26,9 +26,10 @@ import dev.troupe.mapreduce.task.JobLoader;
 import dev.troupe.mapreduce.task.SideFiles;
 import dev.troupe.mapreduce.task.files.InputNotes;
 import dev.troupe.mapreduce.task.input.InputWarnings;
+import dev.troupe.mapreduce.task.table.Convert;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -87,7 +87,7 @@ final class MrJobCommands {
     }
 
     @Override
-    final int execute() throws IOException, InterruptedException {
+    int execute() throws IOException, InterruptedException {
       if (!local) {
         try (JobClient client = mr.throughNode().orElse(null)) {
           return client == null ? super.execute() : start(client);
@@ -317,55 +317,17 @@ final class MrJobCommands {
     }
   }
 
-  @Command(name = "run", description = "Runs a job of your own, from a jar.")
-  static final class Run extends Start {
+  @Command(name = "convert", description = "Writes a table of Parquet, Avro, CSV or JSON Lines in another format.")
+static final class Converted extends OfPaths {
+@Option(names = "--to", paramLabel = "FORMAT", description = "parquet, csv or json-lines (default: parquet).")
+private String format;
 
-    @Option(
-        names = "--jar",
-        required = true,
-        paramLabel = "FILE",
-        description = "The jar with the job's classes.")
-    private Path jar;
+@Override Class<?> job() { return Convert.class; }
 
-    @Option(
-        names = "--lib",
-        paramLabel = "FILE",
-        description = "A jar that the job's classes need, or a folder of such jars.")
-    private List<Path> libraries = new ArrayList<>();
-
-    @Option(
-        names = "--job",
-        required = true,
-        paramLabel = "CLASS",
-        description = "The class that implements Job or Chain of dev.troupe.mapreduce.api.")
-    private String name;
-
-    @Parameters(
-        paramLabel = "PATH",
-        arity = "1..*",
-        description = "Inputs in GFS; the last one is the output folder.")
-    private List<String> paths;
-
-    @Override
-    JobRequest request() {
-      List<Path> jars = new ArrayList<>(List.of(jar));
-      libraries.forEach(library -> jars.addAll(jarsAt(library)));
-      return new JobRequest(name, jars, paths);
-    }
-
-    private static List<Path> jarsAt(Path library) {
-      if (!Files.isDirectory(library)) {
-        return List.of(library);
-      }
-      try (Stream<Path> all = Files.list(library)) {
-        List<Path> jars = all.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
-        if (jars.isEmpty()) {
-          throw new InvalidJobException("--lib: the folder " + library + " has no jar");
-        }
-        return jars;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-  }
+@Override JobRequest request() {
+ if (format != null) { parameters.put(TableParameters.OUTPUT, format); }
+ parameters.putIfAbsent(TableParameters.OUTPUT, "parquet");
+ return super.request();
+}
+}
 }

@@ -1,0 +1,50 @@
+package dev.troupe.mapreduce.formats;
+
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.Column.Kind;
+import dev.troupe.mapreduce.task.table.Rows;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.apache.pekko.annotation.InternalApi;
+
+/** A scalar type, and how a stored number or stored bytes become its plain value. */
+@InternalApi
+public record StoredType(Column column, LongFunction<Object> ofNumber, Function<byte[], Object> ofBytes) {
+  public static final long MILLIS = 1_000;
+  public static final long MICROS = 1_000_000;
+  public static final long NANOS = 1_000_000_000;
+
+  public static final StoredType INT = fromNumber(Kind.INT, number -> (int) number);
+  public static final StoredType LONG = fromNumber(Kind.LONG, number -> number);
+  public static final StoredType DATE = fromNumber(Kind.DATE, LocalDate::ofEpochDay);
+  public static final StoredType STRING = fromBytes(Kind.STRING, Rows::text);
+  public static final StoredType BYTES = fromBytes(Kind.BYTES, bytes -> bytes);
+  public static final StoredType UUID_TEXT = fromBytes(Kind.STRING, bytes -> new UUID(ByteBuffer.wrap(bytes).getLong(), ByteBuffer.wrap(bytes).getLong(Long.BYTES)).toString());
+
+  public static StoredType fromNumber(Kind kind, LongFunction<Object> value) { return new StoredType(Column.of("", kind), value, null); }
+
+  public static StoredType fromBytes(Kind kind, Function<byte[], Object> value) { return new StoredType(Column.of("", kind), null, value); }
+
+  public static StoredType decimal(int precision, int scale) {
+    return new StoredType(Column.decimal("", precision, scale), unscaled -> BigDecimal.valueOf(unscaled, scale), unscaled -> new BigDecimal(new BigInteger(unscaled), scale));
+  }
+
+  public static StoredType time(long perSecond) { return fromNumber(Kind.TIME, ticks -> LocalTime.ofNanoOfDay(ticks * (NANOS / perSecond))); }
+
+  public static StoredType timestamp(long perSecond, boolean utc) {
+    long tick = NANOS / perSecond;
+    return fromNumber(utc ? Kind.INSTANT : Kind.DATE_TIME, ticks -> {
+      Instant instant = Instant.ofEpochSecond(ticks / perSecond, ticks % perSecond * tick);
+      return utc ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+    });
+  }
+}

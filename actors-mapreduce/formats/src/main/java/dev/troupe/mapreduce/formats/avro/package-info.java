@@ -1,0 +1,2 @@
+/** Reads Avro's container files. */
+package dev.troupe.mapreduce.formats.avro;

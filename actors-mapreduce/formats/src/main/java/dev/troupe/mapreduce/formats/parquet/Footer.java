@@ -1,0 +1,133 @@
+package dev.troupe.mapreduce.formats.parquet;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.RandomInput.Range;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.CompressionCodec;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.format.SchemaElement;
+import shaded.parquet.org.apache.thrift.TException;
+import shaded.parquet.org.apache.thrift.protocol.TCompactProtocol;
+import shaded.parquet.org.apache.thrift.protocol.TField;
+import shaded.parquet.org.apache.thrift.protocol.TProtocol;
+import shaded.parquet.org.apache.thrift.protocol.TProtocolUtil;
+import shaded.parquet.org.apache.thrift.protocol.TType;
+import shaded.parquet.org.apache.thrift.transport.TIOStreamTransport;
+
+/**
+ * A file's schema, and the row groups of one split. A node parses it too, so all sizes are bounded,
+ * and the other row groups are not kept.
+ */
+final class Footer {
+  static final String MARK = "PAR1";
+
+  private static final int TRAILER = 8;
+  private static final int LONGEST = 64 << 20;
+  private static final int LONGEST_STRING = 16 << 20;
+  private static final int LONGEST_LIST = 200_000;
+
+  /** Early writers left the dictionary's header out of a chunk's length. */
+  private static final int SLACK = 100;
+
+  /** The pages of one leaf in one row group. */
+  record Chunk(Range range, CompressionCodec codec, long values, long unpackedBytes) {}
+
+  record Group(long firstRow, long rows, List<Chunk> chunks) {}
+
+  private final Split split;
+  private final long dataEnd;
+  private final List<SchemaElement> elements = new ArrayList<>();
+  private final List<Group> groups = new ArrayList<>();
+  private long rows;
+  private long declaredRows;
+
+  Footer(RandomInput file, Split split) throws IOException {
+    this.split = split;
+    Range range = range(file);
+    dataEnd = range.start();
+    try { read(thrift(new BufferedInputStream(file.stream(range)))); } catch (TException e) {
+      throw new IOException("its footer is damaged", e);
+    }
+    if (elements.isEmpty() || (declaredRows != 0 && declaredRows != rows)) { throw new IOException("its footer is damaged"); }
+  }
+
+  static TProtocol thrift(InputStream in) throws TException { return new TCompactProtocol(new TIOStreamTransport(in), LONGEST_STRING, LONGEST_LIST); }
+
+  /** From the footer's beginning to the file's end. */
+  static Range range(RandomInput file) throws IOException {
+    byte[] trailer = file.bytes(new Range(file.length() - TRAILER, file.length()));
+    String mark = new String(trailer, Integer.BYTES, MARK.length(), UTF_8);
+    if (!mark.equals(MARK)) { throw new IOException(mark.equals("PARE") ? "it is encrypted" : "it has no footer, so it is cut short or damaged"); }
+    int length = ByteBuffer.wrap(trailer).order(ByteOrder.LITTLE_ENDIAN).getInt();
+    if (length < 0 || length > Math.min(LONGEST, file.length() - TRAILER)) { throw new IOException("its footer is damaged, or longer than 64 MiB"); }
+    return new Range(file.length() - TRAILER - length, file.length());
+  }
+
+  private void read(TProtocol in) throws TException, IOException {
+    declaredRows = -1;
+    in.readStructBegin();
+    for (TField field = in.readFieldBegin(); field.type != TType.STOP; field = in.readFieldBegin()) {
+      FileMetaData._Fields known = FileMetaData._Fields.findByThriftId(field.id);
+      if (known == FileMetaData._Fields.SCHEMA) {
+        for (int left = in.readListBegin().size; left > 0; left--) {
+          SchemaElement element = new SchemaElement();
+          element.read(in);
+          elements.add(element);
+        }
+      } else if (known == FileMetaData._Fields.ROW_GROUPS) {
+        for (int left = in.readListBegin().size; left > 0; left--) {
+          RowGroup group = new RowGroup();
+          group.read(in);
+          add(group);
+        }
+      } else if (known == FileMetaData._Fields.NUM_ROWS) { declaredRows = in.readI64();
+      } else { TProtocolUtil.skip(in, field.type, SchemaNode.DEEPEST); }
+    }
+  }
+
+  private void add(RowGroup group) throws IOException {
+    if (group.num_rows <= 0) { return; }
+    List<Chunk> chunks = new ArrayList<>();
+    long start = dataEnd;
+    long end = 0;
+    for (ColumnChunk column : group.columns) {
+      Chunk chunk = chunk(column);
+      chunks.add(chunk);
+      start = Math.min(start, chunk.range().start());
+      end = Math.max(end, chunk.range().end());
+    }
+    long middle = (start + end) / 2;
+    // A split of no bytes is a sample, and takes the group in which it lies.
+    if (split.length() == 0 ? groups.isEmpty() && split.start() < end : split.start() <= middle && middle < split.end()) {
+      groups.add(new Group(rows, group.num_rows, chunks));
+    }
+    rows += group.num_rows;
+  }
+
+  private Chunk chunk(ColumnChunk column) throws IOException {
+    if (column.isSetCrypto_metadata()) { throw new IOException("it is encrypted");
+    } else if (column.isSetFile_path() && !column.file_path.isEmpty()) { throw new IOException("it only describes other files, such as " + column.file_path); }
+    ColumnMetaData chunk = column.meta_data;
+    long start = chunk.dictionary_page_offset > 0 ? Math.min(chunk.dictionary_page_offset, chunk.data_page_offset) : chunk.data_page_offset;
+    if (start < MARK.length() || chunk.total_compressed_size < 0 || chunk.total_compressed_size > dataEnd - start) {
+      throw new IOException("it is damaged: the column " + chunk.path_in_schema + " lies outside it");
+    }
+    return new Chunk(new Range(start, Math.min(dataEnd, start + chunk.total_compressed_size + SLACK)), chunk.codec, chunk.num_values, chunk.total_uncompressed_size);
+  }
+
+  SchemaNode schema() { return SchemaNode.root(elements); }
+
+  List<Group> groups() { return groups; }
+}

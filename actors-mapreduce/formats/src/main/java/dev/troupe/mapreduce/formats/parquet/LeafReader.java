@@ -1,0 +1,132 @@
+package dev.troupe.mapreduce.formats.parquet;
+
+import dev.troupe.mapreduce.task.table.RandomInput;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.function.Supplier;
+import org.apache.parquet.format.DataPageHeader;
+import org.apache.parquet.format.DataPageHeaderV2;
+import org.apache.parquet.format.Encoding;
+import org.apache.parquet.format.PageHeader;
+import org.apache.parquet.format.PageType;
+
+/** A cursor over one leaf's values and their levels. It holds one page, and one decoded batch of it. */
+final class LeafReader implements Supplier<Object> {
+  static final int LARGEST_BATCH = 512;
+
+  private final SchemaNode leaf;
+  private final int heapShare;
+  private final Decoders decoders;
+  private final PageBuffer dataPage;
+  private final PageBuffer dictionaryPage;
+  private final int[] repetitions = new int[LARGEST_BATCH];
+  private final int[] definitions = new int[LARGEST_BATCH];
+  private final Object[] batch = new Object[LARGEST_BATCH];
+  private int at;
+  private int size;
+
+  private Pages pages;
+  private long leftInChunk;
+  private int batchSize;
+
+  private ByteBuffer page;
+  private Encoding encoding;
+  private int leftInPage;
+  private Decoders.Numbers repetitionLevels;
+  private Decoders.Numbers definitionLevels;
+
+  /** Null until the page's first value, since a page without any may lack its encoding's header. */
+  private Decoders.Values values;
+
+  LeafReader(SchemaNode leaf, int heapShare) {
+    this.leaf = leaf;
+    this.heapShare = heapShare;
+    decoders = new Decoders(leaf, heapShare);
+    dataPage = new PageBuffer(heapShare / 2);
+    dictionaryPage = new PageBuffer(heapShare / 2);
+  }
+
+  void begin(RandomInput file, Footer.Group group, PageBuffer packedPages) {
+    Footer.Chunk chunk = group.chunks().get(leaf.index());
+    pages = new Pages(file, chunk, packedPages);
+    leftInChunk = chunk.values();
+    long valueBytes = 1 + chunk.unpackedBytes() / Math.max(1, chunk.values());
+    batchSize = (int) Math.max(1, Math.min(LARGEST_BATCH, heapShare / 8 / valueBytes));
+  }
+
+  boolean isAtEnd() { return at == size && leftInChunk == 0; }
+
+  /** Of the next value; 0 at the end of the row group. */
+  int repetition() { return isAtEnd() ? 0 : repetitions[index()]; }
+
+  int definition() { return definitions[index()]; }
+
+  /** Takes the next value, which is null if it is missing at any level. */
+  @Override public Object get() {
+    Object value = batch[index()];
+    at++;
+    return value;
+  }
+
+  private int index() {
+    if (at == size) { nextBatch(); }
+    return at;
+  }
+
+  private void nextBatch() {
+    try {
+      while (leftInPage == 0) { nextPage(); }
+      at = 0;
+      size = Math.min(batchSize, leftInPage);
+      decode();
+      leftInPage -= size;
+      leftInChunk -= size;
+    } catch (IOException e) { throw new UncheckedIOException(e); }
+  }
+
+  private void decode() throws IOException {
+    int present = decodeLevels();
+    if (present > 0) {
+      if (values == null) { values = decoders.values(page, encoding, leftInPage); }
+      values.read(batch, present);
+    }
+    for (int i = size - 1; i >= present; i--) { batch[i] = definitions[i] == leaf.definition() ? batch[--present] : null; }
+  }
+
+  /** Returns how many values of the batch are present. */
+  private int decodeLevels() {
+    if (leaf.repetition() > 0) { repetitionLevels.read(repetitions, size); }
+    int full = leaf.definition();
+    if (full == 0) { return size; }
+    definitionLevels.read(definitions, size);
+    int present = 0;
+    for (int i = 0; i < size; i++) { present += definitions[i] == full ? 1 : 0; }
+    return present;
+  }
+
+  private void nextPage() throws IOException {
+    PageHeader header = pages.next();
+    values = null;
+    if (header.type == PageType.DICTIONARY_PAGE) {
+      decoders.setDictionary(pages.content(dictionaryPage), header.dictionary_page_header.num_values);
+    } else if (header.type == PageType.DATA_PAGE) {
+      DataPageHeader data = header.data_page_header;
+      beginPage(data.num_values, data.encoding);
+      repetitionLevels = decoders.levels(page, data.repetition_level_encoding, true, leftInPage);
+      definitionLevels = decoders.levels(page, data.definition_level_encoding, false, leftInPage);
+    } else if (header.type == PageType.DATA_PAGE_V2) {
+      DataPageHeaderV2 data = header.data_page_header_v2;
+      beginPage(data.num_values, data.encoding);
+      repetitionLevels = RunDecoder.take(page, data.repetition_levels_byte_length, Decoders.width(leaf.repetition()));
+      definitionLevels = RunDecoder.take(page, data.definition_levels_byte_length, Decoders.width(leaf.definition()));
+    }
+  }
+
+  private void beginPage(int count, Encoding ofValues) throws IOException {
+    if (count < 0 || count > leftInChunk) { throw new IOException("it is damaged: the column " + leaf.name() + " has a wrong number of values"); }
+    leftInPage = count;
+    encoding = ofValues;
+    page = pages.content(dataPage);
+  }
+}

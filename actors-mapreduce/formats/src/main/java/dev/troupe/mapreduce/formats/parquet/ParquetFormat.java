@@ -1,0 +1,54 @@
+package dev.troupe.mapreduce.formats.parquet;
+
+import dev.troupe.mapreduce.api.JobSpec;
+import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.Split;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
+import dev.troupe.mapreduce.task.table.BinaryFormat;
+import dev.troupe.mapreduce.task.table.Column;
+import dev.troupe.mapreduce.task.table.RandomInput;
+import dev.troupe.mapreduce.task.table.RandomInput.Range;
+import dev.troupe.mapreduce.task.table.RowWriter;
+import dev.troupe.mapreduce.task.table.Rows;
+import dev.troupe.mapreduce.task.table.TableParameters;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
+
+/** Parquet. A split needs the footer, and the wanted columns of the row groups whose middle it has. */
+@InternalApi
+public final class ParquetFormat implements BinaryFormat {
+  /** Most footers are shorter, so one request finds them. */
+  private static final int TAIL = 64 << 10;
+
+  /** How much of each column a sample of keys gets. */
+  private static final int SAMPLED = 3 << 20;
+
+  @Override public String name() { return PARQUET; }
+
+  @Override public Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+    Range tail = new Range(Math.max(0, file.length() - TAIL), file.length());
+    Range end = file.has(tail) ? Footer.range(file) : tail;
+    if (!file.has(end)) { return Needs.toSee(end); }
+    Footer footer = new Footer(file, split);
+    List<SchemaNode> leaves = footer.schema().leaves(columns);
+    List<Range> ranges = new ArrayList<>(List.of(end));
+    for (Footer.Group group : footer.groups()) {
+      for (SchemaNode leaf : leaves) {
+        Range all = group.chunks().get(leaf.index()).range();
+        ranges.add(split.length() > 0 ? all : new Range(all.start(), Math.min(all.end(), all.start() + SAMPLED)));
+      }
+    }
+    return new Needs(ranges, true);
+  }
+
+  @Override public Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException { return new ParquetRows(file, split, columns); }
+
+  @Override public RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
+    LibraryLog.quiet();
+    return new ParquetWriter(columns, Compression.named(OutputPacking.nameIn(job)), TableParameters.writesNanos(new Parameters(job.parameters())), out);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.troupe.mapreduce.formats.parquet;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.troupe.mapreduce.formats.StoredType;
+import dev.troupe.mapreduce.task.table.BadValue;
+import dev.troupe.mapreduce.task.table.Column;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.apache.parquet.column.ColumnWriter;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.io.api.Binary;
+
+/** Takes a column's plain values apart into its leaves' values and levels. It rounds nothing. */
+final class Shredder {
+  private final Column column;
+  private final SchemaNode node;
+  private final boolean nanos;
+  private final List<Shredder> children = new ArrayList<>();
+
+  /** Null unless it is a leaf. */
+  private final ColumnWriter out;
+
+  Shredder(Column column, SchemaNode node, List<ColumnWriter> leaves, boolean nanos) {
+    this.column = column;
+    this.node = node;
+    this.nanos = nanos;
+    out = node.isLeaf() ? leaves.get(node.index()) : null;
+    for (SchemaNode child : (node.isList() || node.isMap() ? node.children().get(0) : node).children()) {
+      children.add(new Shredder(column.child(children.size()), child, leaves, nanos));
+    }
+  }
+
+  void writeField(Object value, int repetition) {
+    try { write(value, repetition); } catch (BadValue e) { throw e.in(column.name());
+    } catch (ArithmeticException e) { throw BadValue.of(value, "is out of Parquet's range").in(column.name()); }
+  }
+
+  private void write(Object value, int repetition) {
+    if (value == null) {
+      if (node.element().repetition_type == FieldRepetitionType.REQUIRED) { throw new BadValue("a map's key is missing"); }
+      writeAbsent(repetition, node.definition() - 1);
+    } else if (out != null) { writeScalar(value, repetition, node.definition());
+    } else if (value instanceof List<?> elements) { children.get(0).writeAll(elements, repetition, node);
+    } else if (column.kind() == Column.Kind.MAP) {
+      children.get(0).writeAll(((Map<?, ?>) value).keySet(), repetition, node);
+      children.get(1).writeAll(((Map<?, ?>) value).values(), repetition, node);
+    } else { children.forEach(field -> field.writeField(((Map<?, ?>) value).get(field.column.name()), repetition)); }
+  }
+
+  private void writeAll(Collection<?> values, int first, SchemaNode list) {
+    if (values.isEmpty()) { writeAbsent(first, list.definition()); }
+    int repetition = first;
+    for (Object value : values) {
+      write(value, repetition);
+      repetition = list.repetition() + 1;
+    }
+  }
+
+  private void writeAbsent(int repetition, int definition) {
+    if (out != null) { out.writeNull(repetition, definition); } else { children.forEach(child -> child.writeAbsent(repetition, definition)); }
+  }
+
+  private void writeScalar(Object value, int repetition, int definition) {
+    switch (node.element().type) {
+      case BOOLEAN -> out.write((boolean) value, repetition, definition);
+      case INT32 -> out.write(value instanceof LocalDate date ? Math.toIntExact(date.toEpochDay()) : (int) value, repetition, definition);
+      case INT64 -> out.write(number(value), repetition, definition);
+      case FLOAT -> out.write((float) value, repetition, definition);
+      case DOUBLE -> out.write((double) value, repetition, definition);
+      default -> out.write(Binary.fromConstantByteArray(bytes(value)), repetition, definition);
+    }
+  }
+
+  private long number(Object value) {
+    if (value instanceof Long number) { return number; } else if (value instanceof BigDecimal decimal) { return unscaled(decimal).longValue(); }
+    Instant time = value instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC)
+        : value instanceof LocalTime ofDay ? Instant.EPOCH.plusNanos(ofDay.toNanoOfDay()) : (Instant) value;
+    long perSecond = nanos ? StoredType.NANOS : StoredType.MICROS;
+    long tick = StoredType.NANOS / perSecond;
+    if (time.getNano() % tick != 0) { throw BadValue.of(value, "has nanoseconds; -D output.timestamps=nanos keeps them, but Spark does not read that"); }
+    return Math.addExact(Math.multiplyExact(time.getEpochSecond(), perSecond), time.getNano() / tick);
+  }
+
+  private byte[] bytes(Object value) {
+    if (value instanceof String text) {
+      byte[] bytes = text.getBytes(UTF_8);
+      for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+        if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i))) { throw BadValue.of(text, "has half a character"); }
+      }
+      return bytes;
+    } else if (value instanceof BigDecimal decimal) {
+      byte[] shortest = unscaled(decimal).unscaledValue().toByteArray();
+      byte[] fixed = new byte[node.element().type_length];
+      Arrays.fill(fixed, (byte) (shortest[0] >> 7));
+      System.arraycopy(shortest, 0, fixed, fixed.length - shortest.length, shortest.length);
+      return fixed;
+    }
+    return ((byte[]) value).clone(); // the job may use its array again
+  }
+
+  private BigDecimal unscaled(BigDecimal value) {
+    int scale = column.scale();
+    if ((value.signum() != 0 && (long) value.precision() - value.scale() > column.precision() - scale)
+        || (value.scale() > scale && value.stripTrailingZeros().scale() > scale)) {
+      throw BadValue.of(value, "does not fit decimal(%s, %s); round it, or give the record's component another @Decimal".formatted(column.precision(), scale));
+    }
+    return value.setScale(scale).scaleByPowerOfTen(scale);
+  }
+}
