@@ -38,6 +38,7 @@
     <module>actors-mapreduce</module>
     <module>actors-mapreduce/sim</module>
     <module>actors-mapreduce/cluster</module>
+    <module>actors-mapreduce/formats</module>
     <module>actors-2pc</module>
     <module>actors-shards</module>
     <module>actors-2pc/sim</module>
@@ -82,6 +83,9 @@
     <typesafe-config.version>1.4.10</typesafe-config.version> <!-- settings; pinned likewise -->
     <jackson.version>2.22.4</jackson.version>        <!-- JSON of status and tools; JSON Lines as a job's input -->
     <fastcsv.version>4.4.0</fastcsv.version>         <!-- CSV as a job's input -->
+    <parquet.version>1.18.2</parquet.version>        <!-- Parquet's metadata and encodings, without Hadoop -->
+    <avro.version>1.12.2</avro.version>              <!-- Avro as a job's input -->
+    <aircompressor.version>2.0.3</aircompressor.version> <!-- Snappy and LZ4 in both; the last line for Java 17 -->
     <commons-compress.version>1.28.0</commons-compress.version> <!-- gzip, bzip2 and dependent lz4 blocks in a job's files -->
     <commons-io.version>2.22.0</commons-io.version>  <!-- needed by it; in tests a real user of java.nio.file -->
     <commons-lang3.version>3.21.0</commons-lang3.version> <!-- needed by it; pinned so that one is on the path -->
@@ -365,6 +369,11 @@
       </dependency>
       <dependency>
         <groupId>dev.troupe</groupId>
+        <artifactId>actors-mapreduce-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
         <artifactId>cluster-app</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -452,6 +461,32 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-column</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-format-structures</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.jnr</groupId>

@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>actors-mapreduce-formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>actors-frangipani-cluster</artifactId>
     </dependency>
     <dependency>

@@ -20,13 +20,13 @@ public final class HadoopJobs {
   public static void main(String[] args) throws Exception {
     Configuration settings = settings(args[0]);
     Requests.serve(
-        (sort, input, output) -> {
+        (kind, input, output) -> {
           Job job = Job.getInstance(settings);
           job.setNumReduceTasks(Integer.parseInt(args[1]));
           job.setOutputKeyClass(Text.class);
           FileInputFormat.addInputPath(job, new Path(input));
           FileOutputFormat.setOutputPath(job, new Path(output));
-          if (sort) {
+          if (kind.equals("SORT")) {
             sort(job, new Path(args[0], "bounds"));
           } else {
             count(job);

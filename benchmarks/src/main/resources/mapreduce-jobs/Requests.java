@@ -1,13 +1,22 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /** A peer's side of the lines that {@code dev.troupe.bench.mapreduce.JvmRunner} describes. */
 public final class Requests {
+  /** The works on tables, for the peers that take SQL. */
+  static final Map<String, String> QUERIES =
+      Map.of(
+          "TABLE_SUM",
+          "SELECT shop, sum(total) total FROM orders WHERE day >= DATE '2025-07-01' GROUP BY shop",
+          "TABLE_JOIN",
+          "SELECT o.id, name, total, day FROM orders o JOIN customers c ON customer = c.id");
+
   private Requests() {}
 
   public interface Jobs {
-    void run(boolean sort, String input, String output) throws Exception;
+    void run(String kind, String input, String output) throws Exception;
   }
 
   /** Runs the requested jobs until standard input ends. */
@@ -16,7 +25,7 @@ public final class Requests {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     System.out.println("ready");
     for (String kind = in.readLine(); kind != null; kind = in.readLine()) {
-      jobs.run(kind.equals("SORT"), in.readLine(), in.readLine());
+      jobs.run(kind, in.readLine(), in.readLine());
       System.out.println("ready");
     }
   }

@@ -9,7 +9,7 @@ import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.SparkSession;
 import scala.Tuple2;
 
-/** Both works on Spark. The arguments are a folder, the number of reducers, and the API. */
+/** The works on Spark. The arguments are a folder, the number of reducers, and the API. */
 public final class SparkJobs {
   private SparkJobs() {}
 
@@ -24,13 +24,17 @@ public final class SparkJobs {
             .config("spark.local.dir", args[0] + "/local")
             .config("spark.serializer", "org.apache.spark.serializer.KryoSerializer")
             .config("spark.sql.shuffle.partitions", reducers)
+            .config("spark.sql.datetime.java8API.enabled", true)
             // The size of a block in HDFS; that of a local file would make many more splits.
             .config("spark.hadoop.fs.local.block.size", 128 << 20)
             .getOrCreate()) {
       JavaSparkContext context = JavaSparkContext.fromSparkContext(spark.sparkContext());
       Requests.serve(
-          (sort, input, output) -> {
-            if (args[2].equals("rdd")) {
+          (kind, input, output) -> {
+            boolean sort = kind.equals("SORT");
+            if (kind.startsWith("TABLE")) {
+              SparkTables.result(spark, args[2].equals("sql"), kind, input).write().parquet(output);
+            } else if (args[2].equals("rdd")) {
               withRdds(sort, context.textFile(input), reducers).saveAsTextFile(output);
             } else {
               withDatasets(sort, spark.read().textFile(input)).write().text(output);

@@ -63,6 +63,9 @@ class WriteAJobTest {
     for (var found : WHOLE_CLASS.matcher(page).results().toList()) {
       javac.add(file(found.group(2) + ".java", found.group(1)));
     }
+    Path spending =
+        ProjectFiles.ROOT.resolve("src/test/java/dev/troupe/company/example/Spending.java");
+    javac.add(file("Spending.java", Files.readString(spending).replaceFirst("package .*", "")));
     String optional = "try { new ObjectMapper(); } catch (NoClassDefFoundError e) { }";
     javac.add(usesJackson("InMain", "", ""));
     javac.add(usesJackson("InDefine", "use();", ""));
@@ -135,7 +138,32 @@ class WriteAJobTest {
   }
 
   @Test
-  void theJoinRunsWithoutACluster() throws IOException {
+  void theJoinRunsFromItsSourceFile() throws IOException {
+    String orders = file("orders.csv", "customer,total\n1,0.10\n9,5\n1,0.2\n");
+    String customers = file("customers.jsonl", "{\"id\": 1, \"name\": \"Lee, Ann\"}");
+    Cli.execute(
+            "mr",
+            "run",
+            "--local",
+            "-Djob.reducers=1",
+            at("Revenue.java"),
+            orders,
+            customers,
+            at("revenue"))
+        .expect(0);
+    Cli.execute("mr", "convert", "--local", "--to", "csv", at("revenue"), at("report")).expect(0);
+
+    assertThat(lines("report")).containsExactly("name,total", "\"Lee, Ann\",0.30");
+    assertThat(Files.readAllLines(folder.resolve("Revenue.java"))).hasSizeLessThanOrEqualTo(25);
+    assertThat(
+            Cli.execute("mr", "run", "--local", file("Bad.java", "class Bad {"), orders, at("no"))
+                .expect(1)
+                .err())
+        .contains("does not compile", "Bad.java:1");
+  }
+
+  @Test
+  void aJobWithALibraryRunsWithoutACluster() throws IOException {
     Cli.Outcome ended =
         locally("Spending", "--lib", libs.toString(), at("customers"), at("orders"), at("spent"));
 
@@ -204,6 +232,8 @@ class WriteAJobTest {
 
       String library = "--lib=" + libs;
       node.execute(run("Spending", library, "/in/customers", "/in/ord*", "/out/spent")).expect(0);
+      assertThat(node.execute("gfs", "head", "-n", "1", "/in/ord*").expect(0).out().lines())
+          .containsExactly("customer  cents", "Long      Long", "2         250");
       String dictionary = "--file=" + at("english#dictionary");
       node.execute(run("RareWords", dictionary, "/in/text", "/out/rare")).expect(0);
       assertThat(node.execute(run("RareWords", "/in/text", "/out/failed")).expect(1).err())

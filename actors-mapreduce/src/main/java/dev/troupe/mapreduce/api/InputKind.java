@@ -30,8 +30,9 @@ public enum InputKind implements KryoMessage {
 
   /**
    * Rows of Parquet, Avro, CSV or JSON Lines, as each file's content tells. The value is the
-   * mapper's own record, a {@link JsonValue}, or a string of JSON. The key grows from row to row of
-   * a file. A mapper that takes a record gets this kind without asking.
+   * mapper's own record, a {@link JsonValue}, or a string of JSON. The key is the row's number in
+   * Parquet, and else its or its block's offset. A mapper that takes a record gets this kind
+   * without asking.
    */
   TABLE
 }

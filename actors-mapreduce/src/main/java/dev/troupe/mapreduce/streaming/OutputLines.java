@@ -35,13 +35,14 @@ final class OutputLines {
 
   private void writeRow(byte[] line) {
     try {
-      JsonValue.parse(UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString()).asMap();
+      String row = UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString().strip();
+      JsonValue.parse(row).asMap();
+      context.emit(row.getBytes(UTF_8), Nothing.NOTHING);
     } catch (IllegalArgumentException | IOException e) {
       throw BadValue.of(
           new String(line, UTF_8),
           "was printed, but a row is an object of JSON in UTF-8: " + e.getMessage());
     }
-    context.emit(line, Nothing.NOTHING);
   }
 
   /** Takes the lines of a program that prints pairs in this format. */

@@ -29,14 +29,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = MapReduceCommand.NAME,
     description = {
-      "Measures word count and sort beside Spark, Hadoop and one thread.",
-      "Maven fetches Spark and Hadoop when they are first needed."
+      "Measures jobs on text and tables beside Spark, Hadoop, DuckDB and one thread.",
+      "Maven fetches the peers when they are first needed."
     })
 final class MapReduceCommand implements Callable<Integer> {
 
   static final String NAME = "mapreduce";
 
-  private static final String SYSTEMS = "troupe,spark,spark-rdd,hadoop,plain";
+  private static final String SYSTEMS = "troupe,spark,spark-rdd,spark-sql,duckdb,hadoop,plain";
   private static final int MEGABYTE = 1_000_000;
   private static final int MOST_MEGABYTES = 10_000;
   private static final int MOST_NODES = 9;
@@ -50,8 +50,15 @@ final class MapReduceCommand implements Callable<Integer> {
       names = "--megabytes",
       paramLabel = "N",
       defaultValue = "256",
-      description = "Size of each work's generated input (default: ${DEFAULT-VALUE}).")
+      description = "Size of each generated text (default: ${DEFAULT-VALUE}).")
   private int megabytes;
+
+  @Option(
+      names = "--rows",
+      paramLabel = "N",
+      defaultValue = "20000000",
+      description = "Rows of the larger generated table (default: ${DEFAULT-VALUE}).")
+  private int rows;
 
   @Option(
       names = "--runs",
@@ -65,7 +72,7 @@ final class MapReduceCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       defaultValue = "word-count,sort",
-      description = "The jobs (default: ${DEFAULT-VALUE}).")
+      description = "The jobs, also table-sum and table-join (default: ${DEFAULT-VALUE}).")
   private Set<JobKind> works;
 
   @Option(
@@ -94,7 +101,12 @@ final class MapReduceCommand implements Callable<Integer> {
     check();
     MapReducePlan plan =
         new MapReducePlan(
-            List.copyOf(works), (long) megabytes * MEGABYTE, !cold, runs, reporting.data(NAME));
+            List.copyOf(works),
+            (long) megabytes * MEGABYTE,
+            rows,
+            !cold,
+            runs,
+            reporting.data(NAME));
     List<JobSystem> measured = prepare(plan);
     Profiler profiler = profiling.profiler(NAME, reporting);
     reporting.begin();
@@ -113,6 +125,7 @@ final class MapReduceCommand implements Callable<Integer> {
 
   private void check() {
     reporting.within("--megabytes", megabytes, 1, MOST_MEGABYTES);
+    reporting.within("--rows", rows, 1_000, 2_000_000_000);
     reporting.within("--runs", runs, 1, Bounds.MAX_RUNS);
     nodes.forEach(count -> reporting.within("--nodes", count, 1, MOST_NODES));
     Set<String> unknown = new LinkedHashSet<>(systems);
@@ -132,11 +145,11 @@ final class MapReduceCommand implements Callable<Integer> {
       }
     }
     for (PeerJobs.Kind peer : PeerJobs.Kind.values()) {
-      if (systems.contains(peer.toString())) {
+      if (systems.contains(peer.toString()) && works.stream().anyMatch(peer::does)) {
         measured.add(PeerJobs.prepare(peer, programs, reporting::progress));
       }
     }
-    if (systems.contains(OneThread.NAME)) {
+    if (systems.contains(OneThread.NAME) && !works.stream().allMatch(JobKind::readsTables)) {
       measured.add(new OneThread(plan.bytes()));
     }
     return measured;

@@ -38,13 +38,34 @@ final class ClusterRunner implements JobRunner {
 
   @Override
   public void put(Path input) throws IOException, InterruptedException {
-    nodes.troupe(LIMIT, "gfs", "put", input.toString(), INPUT);
+    nodes.troupe(LIMIT, "gfs", "put", "-r", input.toString(), INPUT);
   }
 
   @Override
   public void run(JobKind kind) throws IOException, InterruptedException {
     if (kind == JobKind.SORT) {
       nodes.troupe(LIMIT, "mr", "sort", REDUCERS, INPUT, OUTPUT);
+    } else if (kind == JobKind.TABLE_SUM) {
+      nodes.troupe(
+          LIMIT,
+          "mr",
+          "run",
+          "--jar=" + jar,
+          "--job=UserTableSum",
+          REDUCERS,
+          INPUT + "/orders",
+          OUTPUT);
+    } else if (kind == JobKind.TABLE_JOIN) {
+      nodes.troupe(
+          LIMIT,
+          "mr",
+          "run",
+          "--jar=" + jar,
+          "--job=UserTableJoin",
+          REDUCERS,
+          INPUT + "/orders",
+          INPUT + "/customers",
+          OUTPUT);
     } else {
       String job = "--job=" + JobSources.WORD_COUNT;
       nodes.troupe(LIMIT, "mr", "run", "--jar=" + jar, job, REDUCERS, INPUT, OUTPUT);

@@ -9,12 +9,21 @@ public enum JobKind {
   /** How often each word is in a text. */
   WORD_COUNT("word count"),
   /** Lines of 100 bytes, sorted. */
-  SORT("sort");
+  SORT("sort"),
+  /** A filtered sum by group over Parquet. */
+  TABLE_SUM("table sum"),
+  /** A join of two large tables that writes Parquet. */
+  TABLE_JOIN("table join");
 
   private final String label;
 
   JobKind(String label) {
     this.label = label;
+  }
+
+  /** Whether its input is a folder of {@link Tables}. */
+  public boolean readsTables() {
+    return this == TABLE_SUM || this == TABLE_JOIN;
   }
 
   /** As tables speak of it. */

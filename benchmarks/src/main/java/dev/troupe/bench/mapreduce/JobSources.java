@@ -15,9 +15,16 @@ final class JobSources {
 
   private JobSources() {}
 
-  /** Makes the jar with {@link #WORD_COUNT} in a folder. */
+  /** Makes the jar with {@link #WORD_COUNT} and the jobs on tables in a folder. */
   static Path wordCountJar(Path folder) throws IOException {
-    Path classes = ALL.compile(folder, System.getProperty("java.class.path"), WORD_COUNT, "Tokens");
+    Path classes =
+        ALL.compile(
+            folder,
+            System.getProperty("java.class.path"),
+            WORD_COUNT,
+            "Tokens",
+            "UserTableSum",
+            "UserTableJoin");
     Path jar = folder.resolve("word-count.jar");
     Sources.run("jar", List.of("cf", jar.toString(), "-C", classes.toString(), "."));
     return jar;

@@ -10,6 +10,11 @@ public interface JobSystem extends Measured {
   /** Begins a turn; all that it writes is in this folder. */
   JobRunner start(Path folder) throws IOException, InterruptedException;
 
+  /** Whether it has a program for this work. */
+  default boolean does(JobKind kind) {
+    return ours() || !kind.readsTables();
+  }
+
   /** Jobs have no leader. */
   @Override
   default boolean linearizableReads() {

@@ -6,6 +6,7 @@ import dev.troupe.bench.work.Stint;
 import dev.troupe.bench.work.Stints;
 import dev.troupe.bench.work.Work;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Map;
 public final class JobTimes {
   private final List<JobSystem> systems;
   private final List<JobSystem> ours;
+  private final Map<Work, JobKind> kinds = new HashMap<>();
   private final Stints stints = new Stints(TroupeJobs.NAME, OneThread.NAME);
 
   JobTimes(List<JobSystem> systems) {
@@ -22,6 +24,7 @@ public final class JobTimes {
   }
 
   void add(JobKind kind, JobSystem system, Stint stint) {
+    kinds.put(kind.work(), kind);
     stints.add(kind.work(), system.name(), stint);
   }
 
@@ -32,7 +35,7 @@ public final class JobTimes {
     ours.forEach(system -> heads.add("ratio of " + system.name()));
     TextTable table = new TextTable(heads.toArray(String[]::new));
     for (Work work : stints.works()) {
-      systems.forEach(system -> table.row(row(work, system).toArray(String[]::new)));
+      measuredFor(work).forEach(system -> table.row(row(work, system).toArray(String[]::new)));
     }
     return table.toString();
   }
@@ -56,6 +59,10 @@ public final class JobTimes {
     return cells;
   }
 
+  private List<JobSystem> measuredFor(Work work) {
+    return systems.stream().filter(system -> system.does(kinds.get(work))).toList();
+  }
+
   private Spread seconds(Work work, JobSystem system) {
     return stints.spread(work, system.name(), Stint::seconds);
   }
@@ -65,11 +72,12 @@ public final class JobTimes {
    * one thread if both were measured.
    */
   public Map<String, Object> summary() {
-    List<String> names = systems.stream().map(JobSystem::name).toList();
+
     Map<String, Object> summary = new LinkedHashMap<>();
     for (Work work : stints.works()) {
+      List<String> names = measuredFor(work).stream().map(JobSystem::name).toList();
       Map<String, Object> seconds = new LinkedHashMap<>();
-      systems.forEach(system -> seconds.put(system.name(), seconds(work, system)));
+      measuredFor(work).forEach(system -> seconds.put(system.name(), seconds(work, system)));
       Map<String, Object> figures = new LinkedHashMap<>(Map.of("seconds", seconds));
       if (names.contains(TroupeJobs.NAME) && names.contains(OneThread.NAME)) {
         figures.put("ratio", stints.ratio(work));

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Carries out a plan. */
 public final class MapReduceBench {
@@ -30,8 +31,8 @@ public final class MapReduceBench {
   private final Consumer<String> progress;
   private final JobTimes times;
 
-  /** The result for each input, as the first system to read it had it. */
-  private final Map<Path, String> results = new HashMap<>();
+  /** The result for each work and input, as the first system to read it had it. */
+  private final Map<String, String> results = new HashMap<>();
 
   /**
    * @param progress is told what has been done, line by line
@@ -55,8 +56,13 @@ public final class MapReduceBench {
     Folders.empty(plan.folder());
     for (JobKind kind : plan.works()) {
       progress.accept("generating the input of the " + kind.work().name());
-      kind.writeInput(input(kind), plan.bytes());
-      kind.writeInput(smallInput(kind), plan.warmUpBytes());
+      if (!kind.readsTables()) {
+        kind.writeInput(input(kind), plan.bytes());
+        kind.writeInput(smallInput(kind), plan.warmUpBytes());
+      } else if (!Files.exists(input(kind))) {
+        Tables.write(input(kind), plan.rows());
+        Tables.write(smallInput(kind), plan.warmUpRows());
+      }
     }
     Turns.take(plan.runs(), systems, plan.folder(), progress, this::measure);
     Folders.delete(plan.folder());
@@ -64,17 +70,17 @@ public final class MapReduceBench {
   }
 
   private Path input(JobKind kind) {
-    return plan.folder().resolve(kind + ".txt");
+    return plan.folder().resolve(kind.readsTables() ? "tables" : kind + ".txt");
   }
 
   private Path smallInput(JobKind kind) {
-    return plan.folder().resolve(kind + "-warm-up.txt");
+    return plan.folder().resolve(kind.readsTables() ? "tables-warm-up" : kind + "-warm-up.txt");
   }
 
   private void measure(int run, JobSystem system, Path folder)
       throws IOException, InterruptedException {
     try (JobRunner runner = system.start(folder)) {
-      for (JobKind kind : plan.works()) {
+      for (JobKind kind : plan.works().stream().filter(system::does).toList()) {
         if (plan.warmUp()) {
           checked(kind, system, runner, smallInput(kind), Profiler.NONE);
         }
@@ -92,19 +98,25 @@ public final class MapReduceBench {
     runner.put(input);
     settleDisk();
     awaitRest(processorTime(runner));
-    double megabytes = Files.size(input) / MEGABYTE;
+    double megabytes = size(kind == JobKind.TABLE_SUM ? input.resolve("orders") : input) / MEGABYTE;
     Stint stint =
         watching.during(
             kind.work(), system.name(), runner.servers(), () -> timed(kind, runner, megabytes));
     Path output = runner.output();
-    String result = Result.digest(kind, output);
-    String first = results.putIfAbsent(input, result);
+    String result = kind.readsTables() ? Tables.digest(output) : Result.digest(kind, output);
+    String first = results.putIfAbsent(kind + " " + input, result);
     if (first != null && !first.equals(result)) {
       throw new IllegalStateException(
           kind.work().name() + " by " + system.name() + " has another result than before");
     }
     Folders.delete(output);
     return stint;
+  }
+
+  private static long size(Path input) throws IOException {
+    try (Stream<Path> all = Files.walk(input)) {
+      return all.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+    }
   }
 
   /** Else a job that syncs would wait for what the generator or another system left unwritten. */

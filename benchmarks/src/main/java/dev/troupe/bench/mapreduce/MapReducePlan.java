@@ -8,13 +8,14 @@ import java.util.Map;
 /**
  * What is measured.
  *
- * @param bytes of each work's input
+ * @param bytes of each input of text
+ * @param rows of the larger table
  * @param warmUp whether a system does each work on a smaller input first
  * @param runs how often each system is started and measured
  * @param folder where the inputs are, and servers write; deleted at the end if all went well
  */
 public record MapReducePlan(
-    List<JobKind> works, long bytes, boolean warmUp, int runs, Path folder) {
+    List<JobKind> works, long bytes, long rows, boolean warmUp, int runs, Path folder) {
 
   /** Reduce tasks, in all systems. */
   static final int REDUCERS = 4;
@@ -25,11 +26,16 @@ public record MapReducePlan(
     return warmUp ? bytes / SMALLER : 0;
   }
 
+  long warmUpRows() {
+    return warmUp ? rows / SMALLER : 0;
+  }
+
   /** What reports tell of it. */
   public Map<String, Object> figures() {
     Map<String, Object> figures = new LinkedHashMap<>();
     figures.put("bytes", bytes);
     figures.put("warmUpBytes", warmUpBytes());
+    figures.put("rows", rows);
     figures.put("runs", runs);
     figures.put("reducers", REDUCERS);
     return figures;

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Spark or Hadoop, in a JVM whose class path has only that peer and the user's program. */
+/** Spark, DuckDB or Hadoop, in a JVM whose class path has only that peer and the user's program. */
 public final class PeerJobs implements JobSystem {
 
   /** The peers, each with the name of its POM and its main class among the resources. */
   public enum Kind {
     SPARK("spark", "spark", "SparkJobs", "datasets", "Spark in local mode, with Datasets"),
     SPARK_RDD("spark-rdd", "spark", "SparkJobs", "rdd", "Spark in local mode, with RDDs"),
+    SPARK_SQL("spark-sql", "spark", "SparkJobs", "sql", "Spark in local mode, with SQL"),
+    DUCKDB("duckdb", "duckdb", "DuckDbJobs", "sql", "DuckDB in one process"),
     HADOOP("hadoop", "hadoop", "HadoopJobs", "mapreduce", "Hadoop's local runner");
 
     private final String label;
@@ -30,6 +32,11 @@ public final class PeerJobs implements JobSystem {
       this.main = main;
       this.api = api;
       this.setup = setup;
+    }
+
+    /** Whether it has a program for this work. */
+    public boolean does(JobKind work) {
+      return this == SPARK || api.equals("sql") == work.readsTables();
     }
 
     /** As on the command line. */
@@ -76,13 +83,22 @@ public final class PeerJobs implements JobSystem {
     String pom = JobSources.ALL.text(kind.libraries + ".pom");
     Path folder = programs.resolve(kind.libraries);
     String libraries = PeerLibraries.classPath(pom, folder, progress);
-    Path classes = JobSources.ALL.compile(folder, libraries, kind.main, "Requests", "Tokens");
+    List<String> sources = new ArrayList<>(List.of(kind.main, "Requests", "Tokens"));
+    if (kind.libraries.equals("spark")) {
+      sources.add("SparkTables");
+    }
+    Path classes = JobSources.ALL.compile(folder, libraries, sources.toArray(String[]::new));
     return new PeerJobs(kind, PeerLibraries.version(pom), classes + File.pathSeparator + libraries);
   }
 
   @Override
   public String name() {
     return kind.label;
+  }
+
+  @Override
+  public boolean does(JobKind work) {
+    return kind.does(work);
   }
 
   @Override

@@ -31,7 +31,13 @@ class MapReduceBenchTest {
 
   private JobTimes measure(int runs, String stray) throws Exception {
     MapReducePlan plan =
-        new MapReducePlan(List.of(JobKind.values()), BYTES, true, runs, folder.resolve("data"));
+        new MapReducePlan(
+            List.of(JobKind.WORD_COUNT, JobKind.SORT),
+            BYTES,
+            0,
+            true,
+            runs,
+            folder.resolve("data"));
     JobSystem ours = new InThisThread(JobSources.wordCountJar(folder.resolve("jar")), stray);
     return new MapReduceBench(plan, List.of(ours, new OneThread(BYTES)), Profiler.NONE, line -> {})
         .run();

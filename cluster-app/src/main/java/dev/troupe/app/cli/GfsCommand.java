@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
       CopyCommands.Put.class,
       CopyCommands.Get.class,
       CopyCommands.Cat.class,
-GfsHeadCommand.class,
+      GfsHeadCommand.class,
       GfsChunkCommands.Append.class,
       NameCommands.Ls.class,
       NameCommands.Mkdir.class,

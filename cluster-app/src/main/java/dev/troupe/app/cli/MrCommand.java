@@ -28,7 +28,7 @@ class MrCommand implements Runnable {
       subcommands = {
         MrRunCommand.class,
         MrStreamingCommand.class,
-MrJobCommands.Converted.class,
+        MrJobCommands.Converted.class,
         MrJobCommands.Words.class,
         MrJobCommands.Index.class,
         MrJobCommands.Find.class,

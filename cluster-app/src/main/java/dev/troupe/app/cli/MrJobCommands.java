@@ -317,17 +317,28 @@ final class MrJobCommands {
     }
   }
 
-  @Command(name = "convert", description = "Writes a table of Parquet, Avro, CSV or JSON Lines in another format.")
-static final class Converted extends OfPaths {
-@Option(names = "--to", paramLabel = "FORMAT", description = "parquet, csv or json-lines (default: parquet).")
-private String format;
+  @Command(
+      name = "convert",
+      description = "Writes a table of Parquet, Avro, CSV or JSON Lines in another format.")
+  static final class Converted extends OfPaths {
+    @Option(
+        names = "--to",
+        paramLabel = "FORMAT",
+        description = "parquet, csv or json-lines (default: parquet).")
+    private String format;
 
-@Override Class<?> job() { return Convert.class; }
+    @Override
+    Class<?> job() {
+      return Convert.class;
+    }
 
-@Override JobRequest request() {
- if (format != null) { parameters.put(TableParameters.OUTPUT, format); }
- parameters.putIfAbsent(TableParameters.OUTPUT, "parquet");
- return super.request();
-}
-}
+    @Override
+    JobRequest request() {
+      if (format != null) {
+        parameters.put(TableParameters.OUTPUT, format);
+      }
+      parameters.putIfAbsent(TableParameters.OUTPUT, "parquet");
+      return super.request();
+    }
+  }
 }

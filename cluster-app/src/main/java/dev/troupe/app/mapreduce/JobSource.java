@@ -39,27 +39,51 @@ public record JobSource(Path jar, Optional<String> className) {
    *
    * @throws InvalidJobException with the compiler's messages
    */
-  public static JobSource compile(Path source, List<Path> libraries, Path folder) throws IOException {
-    if (!Files.isRegularFile(source)) { throw new InvalidJobException("there is no source file " + source); }
-    ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow(() -> new InvalidJobException("this Java has no compiler: install a JDK, or pass a compiled job with --jar and --job"));
+  public static JobSource compile(Path source, List<Path> libraries, Path folder)
+      throws IOException {
+    if (!Files.isRegularFile(source)) {
+      throw new InvalidJobException("there is no source file " + source);
+    }
+    ToolProvider javac =
+        ToolProvider.findFirst("javac")
+            .orElseThrow(
+                () ->
+                    new InvalidJobException(
+                        "this Java has no compiler: install a JDK, or pass a compiled job with --jar and --job"));
     Path classes = Files.createDirectory(folder.resolve("classes"));
     StringWriter messages = new StringWriter();
     PrintWriter out = new PrintWriter(messages);
     if (javac.run(out, out, arguments(source, libraries, classes)) != 0) {
-      throw new InvalidJobException(source + " does not compile:\n" + messages.toString().stripTrailing());
+      throw new InvalidJobException(
+          source + " does not compile:\n" + messages.toString().stripTrailing());
     }
     Path jar = folder.resolve("job.jar");
     String wanted = "/" + source.getFileName().toString().replaceFirst("java$", "class");
-    return new JobSource(jar, pack(classes, jar).stream().filter(entry -> ("/" + entry).endsWith(wanted)).findFirst().map(entry -> entry.replaceFirst("\\.class$", "").replace('/', '.')));
+    return new JobSource(
+        jar,
+        pack(classes, jar).stream()
+            .filter(entry -> ("/" + entry).endsWith(wanted))
+            .findFirst()
+            .map(entry -> entry.replaceFirst("\\.class$", "").replace('/', '.')));
   }
 
   /** The class path is what a task sees. */
-  private static String[] arguments(Path source, List<Path> libraries, Path classes) throws IOException {
-    String classPath = Stream.concat(Stream.of(Job.class, KryoMessage.class).flatMap(type -> ClassPath.placeOf(type).stream()), libraries.stream()).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-    List<String> arguments = new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
+  private static String[] arguments(Path source, List<Path> libraries, Path classes)
+      throws IOException {
+    String classPath =
+        Stream.concat(
+                Stream.of(Job.class, KryoMessage.class)
+                    .flatMap(type -> ClassPath.placeOf(type).stream()),
+                libraries.stream())
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
+    List<String> arguments =
+        new ArrayList<>(List.of("-g", "-proc:none", "-nowarn", "-encoding", "UTF-8"));
     arguments.addAll(List.of("-cp", classPath, "-d", classes.toString()));
     arguments.addAll(List.of("-sourcepath", sourceRoot(source).toString()));
-    if (Runtime.version().feature() > OLDEST_JAVA) { arguments.add("--release=" + OLDEST_JAVA); }
+    if (Runtime.version().feature() > OLDEST_JAVA) {
+      arguments.add("--release=" + OLDEST_JAVA);
+    }
     arguments.add(source.toAbsolutePath().toString());
     return arguments.toArray(String[]::new);
   }
@@ -67,15 +91,25 @@ public record JobSource(Path jar, Optional<String> className) {
   /** The file's folder, or the top of its package's folders. */
   private static Path sourceRoot(Path source) throws IOException {
     Path folder = source.toAbsolutePath().normalize().getParent();
-    Matcher declared = Pattern.compile("(?m)^package\\s+([\\w.]+)").matcher(new String(Files.readAllBytes(source), UTF_8));
+    Matcher declared =
+        Pattern.compile("(?m)^package\\s+([\\w.]+)")
+            .matcher(new String(Files.readAllBytes(source), UTF_8));
     String folders = declared.find() ? declared.group(1).replace('.', '/') : "";
-    return folder.endsWith(folders) ? folder.resolve(folders.replaceAll("\\w+", "..")).normalize() : folder;
+    return folder.endsWith(folders)
+        ? folder.resolve(folders.replaceAll("\\w+", "..")).normalize()
+        : folder;
   }
 
   /** Returns the names of the jar's entries. */
   private static List<String> pack(Path classes, Path jar) throws IOException {
-    try (Stream<Path> files = Files.walk(classes); JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-      List<String> names = files.filter(Files::isRegularFile).map(file -> classes.relativize(file).toString().replace(File.separatorChar, '/')).sorted().toList();
+    try (Stream<Path> files = Files.walk(classes);
+        JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      List<String> names =
+          files
+              .filter(Files::isRegularFile)
+              .map(file -> classes.relativize(file).toString().replace(File.separatorChar, '/'))
+              .sorted()
+              .toList();
       for (String name : names) {
         out.putNextEntry(new JarEntry(name));
         Files.copy(classes.resolve(name), out);

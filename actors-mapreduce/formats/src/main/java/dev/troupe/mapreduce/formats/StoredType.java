@@ -18,7 +18,8 @@ import org.apache.pekko.annotation.InternalApi;
 
 /** A scalar type, and how a stored number or stored bytes become its plain value. */
 @InternalApi
-public record StoredType(Column column, LongFunction<Object> ofNumber, Function<byte[], Object> ofBytes) {
+public record StoredType(
+    Column column, LongFunction<Object> ofNumber, Function<byte[], Object> ofBytes) {
   public static final long MILLIS = 1_000;
   public static final long MICROS = 1_000_000;
   public static final long NANOS = 1_000_000_000;
@@ -28,23 +29,39 @@ public record StoredType(Column column, LongFunction<Object> ofNumber, Function<
   public static final StoredType DATE = fromNumber(Kind.DATE, LocalDate::ofEpochDay);
   public static final StoredType STRING = fromBytes(Kind.STRING, Rows::text);
   public static final StoredType BYTES = fromBytes(Kind.BYTES, bytes -> bytes);
-  public static final StoredType UUID_TEXT = fromBytes(Kind.STRING, bytes -> new UUID(ByteBuffer.wrap(bytes).getLong(), ByteBuffer.wrap(bytes).getLong(Long.BYTES)).toString());
+  public static final StoredType UUID_TEXT =
+      fromBytes(
+          Kind.STRING,
+          bytes ->
+              new UUID(ByteBuffer.wrap(bytes).getLong(), ByteBuffer.wrap(bytes).getLong(Long.BYTES))
+                  .toString());
 
-  public static StoredType fromNumber(Kind kind, LongFunction<Object> value) { return new StoredType(Column.of("", kind), value, null); }
-
-  public static StoredType fromBytes(Kind kind, Function<byte[], Object> value) { return new StoredType(Column.of("", kind), null, value); }
-
-  public static StoredType decimal(int precision, int scale) {
-    return new StoredType(Column.decimal("", precision, scale), unscaled -> BigDecimal.valueOf(unscaled, scale), unscaled -> new BigDecimal(new BigInteger(unscaled), scale));
+  public static StoredType fromNumber(Kind kind, LongFunction<Object> value) {
+    return new StoredType(Column.of("", kind), value, null);
   }
 
-  public static StoredType time(long perSecond) { return fromNumber(Kind.TIME, ticks -> LocalTime.ofNanoOfDay(ticks * (NANOS / perSecond))); }
+  public static StoredType fromBytes(Kind kind, Function<byte[], Object> value) {
+    return new StoredType(Column.of("", kind), null, value);
+  }
+
+  public static StoredType decimal(int precision, int scale) {
+    return new StoredType(
+        Column.decimal("", precision, scale),
+        unscaled -> BigDecimal.valueOf(unscaled, scale),
+        unscaled -> new BigDecimal(new BigInteger(unscaled), scale));
+  }
+
+  public static StoredType time(long perSecond) {
+    return fromNumber(Kind.TIME, ticks -> LocalTime.ofNanoOfDay(ticks * (NANOS / perSecond)));
+  }
 
   public static StoredType timestamp(long perSecond, boolean utc) {
     long tick = NANOS / perSecond;
-    return fromNumber(utc ? Kind.INSTANT : Kind.DATE_TIME, ticks -> {
-      Instant instant = Instant.ofEpochSecond(ticks / perSecond, ticks % perSecond * tick);
-      return utc ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
-    });
+    return fromNumber(
+        utc ? Kind.INSTANT : Kind.DATE_TIME,
+        ticks -> {
+          Instant instant = Instant.ofEpochSecond(ticks / perSecond, ticks % perSecond * tick);
+          return utc ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+        });
   }
 }

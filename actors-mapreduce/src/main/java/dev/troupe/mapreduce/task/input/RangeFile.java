@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A local file of Parquet or Avro: either all of it, or the ranges that a {@link RangeCut} chose.
  */
-final class RangeFile implements RandomInput, Closeable {
+@InternalApi
+public final class RangeFile implements RandomInput, Closeable {
   static final int HEADER = 2 * Long.BYTES;
 
   /** A range's end in the original, and how much further on its bytes lie in the local file. */
@@ -26,7 +28,7 @@ final class RangeFile implements RandomInput, Closeable {
   private final long length;
   private final NavigableMap<Long, Stored> ranges = new TreeMap<>();
 
-  RangeFile(Path path, long length) throws IOException {
+  public RangeFile(Path path, long length) throws IOException {
     this.length = length;
     file = new RandomAccessFile(path.toFile(), "r");
     try {

@@ -43,7 +43,7 @@ record Conversion(Scalars scalars, boolean toRecords) {
   private boolean isMissing(Object value, Column column) {
     Kind kind = column.kind();
     if (value instanceof String text && scalars.syntax.isCsv()) {
-      return kind == Kind.STRING || kind == Kind.BYTES
+      return (kind == Kind.STRING || kind == Kind.BYTES)
           ? text.isEmpty() && column.optional()
           : text.isBlank();
     }

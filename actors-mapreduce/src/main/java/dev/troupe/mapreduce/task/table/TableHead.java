@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -20,6 +21,16 @@ import org.apache.pekko.annotation.InternalApi;
  */
 @InternalApi
 public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
+
+  /** With the columns and rows of the table's next file. */
+  public TableHead followedBy(TableHead next) {
+    Column both =
+        TypeInference.merge(
+            Column.of("row", Column.Kind.RECORD, columns),
+            Column.of("row", Column.Kind.RECORD, next.columns));
+    return new TableHead(
+        both.children(), Stream.concat(rows.stream(), next.rows.stream()).toList());
+  }
 
   /**
    * Throws a {@code FaultException} if the file is no table, and an {@link InvalidJobException} for

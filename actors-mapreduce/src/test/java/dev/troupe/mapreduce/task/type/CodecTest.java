@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.mapreduce.api.Nothing;
 import java.lang.Thread.State;
 import java.lang.reflect.Type;
-import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ class CodecTest {
   record Pair<A, B>(A first, B second) {}
 
   /** A type that nobody can write. */
-  record Price(BigDecimal amount) {}
+  record Price(BigInteger amount) {}
 
   /** Gives types with their arguments. */
   @SuppressWarnings("unused") // Only their types are asked for.
@@ -145,7 +145,7 @@ class CodecTest {
   void typesThatCannotBeWrittenAreNamed() {
     assertThatThrownBy(() -> Codecs.of(Price.class))
         .isInstanceOf(UnknownTypeException.class)
-        .hasMessageContaining("java.math.BigDecimal")
+        .hasMessageContaining("java.math.BigInteger")
         .hasMessageContaining("String, Long");
     assertThatThrownBy(() -> Codecs.of(Comparator.class)).isInstanceOf(UnknownTypeException.class);
     assertThatThrownBy(() -> Codecs.of(SortedMap.class)).isInstanceOf(UnknownTypeException.class);

@@ -16,24 +16,45 @@ import org.apache.pekko.annotation.InternalApi;
 public final class AvroFormat implements BinaryFormat {
   private static final int FIRST_LOOK = 128 << 10;
 
-  @Override public String name() { return AVRO; }
+  @Override
+  public String name() {
+    return AVRO;
+  }
 
-  @Override public Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+  @Override
+  public Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException {
     Container container;
-    try { container = new Container(file); } catch (EOFException e) {
-      if (file.availableTo(0) == file.length()) { throw e; }
+    try {
+      container = new Container(file);
+    } catch (EOFException e) {
+      if (file.availableTo(0) == file.length()) {
+        throw e;
+      }
       return more(file, 0);
     }
     long end = container.blockAfter(split.end(), file.length());
-    if (end < 0 && Math.max(split.end(), file.availableTo(split.end())) < file.length()) { return more(file, split.end()); }
-    return new Needs(List.of(container.header(), new Range(split.start(), end < 0 ? file.length() : end)), true);
+    if (end < 0 && Math.max(split.end(), file.availableTo(split.end())) < file.length()) {
+      return more(file, split.end());
+    }
+    return new Needs(
+        List.of(container.header(), new Range(split.start(), end < 0 ? file.length() : end)), true);
   }
 
   private static Needs more(RandomInput file, long from) throws IOException {
     long seen = file.availableTo(from) - from;
-    if (seen >= Container.LARGEST_BLOCK) { throw Container.tooLarge(from); }
-    return Needs.toSee(new Range(from, Math.min(file.length(), from + Math.max(FIRST_LOOK, Math.min(Container.LARGEST_BLOCK, 4 * seen)))));
+    if (seen >= Container.LARGEST_BLOCK) {
+      throw Container.tooLarge(from);
+    }
+    return Needs.toSee(
+        new Range(
+            from,
+            Math.min(
+                file.length(),
+                from + Math.max(FIRST_LOOK, Math.min(Container.LARGEST_BLOCK, 4 * seen)))));
   }
 
-  @Override public Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException { return new AvroRows(new Container(file), split, columns); }
+  @Override
+  public Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+    return new AvroRows(new Container(file), split, columns);
+  }
 }

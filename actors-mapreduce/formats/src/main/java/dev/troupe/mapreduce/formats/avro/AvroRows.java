@@ -31,49 +31,87 @@ final class AvroRows implements Rows {
     this.split = split;
     Schema schema = container.schema();
     AvroTypes types = new AvroTypes();
-    for (Schema.Field field : schema.getType() == Schema.Type.RECORD ? schema.getFields() : List.of(new Schema.Field("value", schema))) {
+    for (Schema.Field field :
+        schema.getType() == Schema.Type.RECORD
+            ? schema.getFields()
+            : List.of(new Schema.Field("value", schema))) {
       AvroTypes.Field read = types.named(field.name(), field.schema());
       columns.add(read.column());
-      readers.add(wanted.test(field.name()) ? read.reader() : decoder -> {
-        GenericDatumReader.skip(field.schema(), decoder);
-        return null;
-      });
+      readers.add(
+          wanted.test(field.name())
+              ? read.reader()
+              : decoder -> {
+                GenericDatumReader.skip(field.schema(), decoder);
+                return null;
+              });
     }
     values = new Object[columns.size()];
     long first = container.blockAfter(split.start(), split.end());
     block = new Container.Block(0, new byte[0], first < 0 ? split.fileLength() : first);
   }
 
-  @Override public boolean next() {
+  @Override
+  public boolean next() {
     try {
-      while (rowInBlock == block.rows()) { if (!nextBlock()) { return false; } }
-      for (int i = 0; i < values.length; i++) { values[i] = readers.get(i).read(in); }
-    } catch (IOException e) { throw new UncheckedIOException(e); }
+      while (rowInBlock == block.rows()) {
+        if (!nextBlock()) {
+          return false;
+        }
+      }
+      for (int i = 0; i < values.length; i++) {
+        values[i] = readers.get(i).read(in);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     rowInBlock++;
     count++;
     return true;
   }
 
   private boolean nextBlock() throws IOException {
-    if (in != null && !in.isEnd()) { throw new IOException("it is damaged: the block at byte " + blockStart + " is longer than its rows"); }
+    if (in != null && !in.isEnd()) {
+      throw new IOException(
+          "it is damaged: the block at byte " + blockStart + " is longer than its rows");
+    }
     blockStart = block.end();
-    if (blockStart == split.fileLength() || blockStart - Container.SYNC >= split.end()) { return false; }
+    if (blockStart == split.fileLength() || blockStart - Container.SYNC >= split.end()) {
+      return false;
+    }
     block = container.block(blockStart);
     in = DecoderFactory.get().binaryDecoder(block.content(), in);
     rowInBlock = 0;
     return true;
   }
 
-  @Override public List<Column> columns() { return columns; }
+  @Override
+  public List<Column> columns() {
+    return columns;
+  }
 
-  @Override public Long key() { return blockStart; }
+  @Override
+  public Long key() {
+    return blockStart;
+  }
 
-  @Override public Object[] value() { return values; }
+  @Override
+  public Object[] value() {
+    return values;
+  }
 
-  @Override public String where() { return split.start() == 0 ? "row " + count : "row " + rowInBlock + " of the block at byte " + blockStart; }
+  @Override
+  public String where() {
+    return split.start() == 0
+        ? "row " + count
+        : "row " + rowInBlock + " of the block at byte " + blockStart;
+  }
 
-  @Override public long bytesRead() { return Math.max(0, Math.min(blockStart, split.end()) - split.start()); }
+  @Override
+  public long bytesRead() {
+    return Math.max(0, Math.min(blockStart, split.end()) - split.start());
+  }
 
   /** The file belongs to the caller. */
-  @Override public void close() {}
+  @Override
+  public void close() {}
 }

@@ -14,13 +14,20 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 
-/** Makes a column and a reader of plain values for each schema. It never loads a class that a schema names. */
+/**
+ * Makes a column and a reader of plain values for each schema. It never loads a class that a schema
+ * names.
+ */
 final class AvroTypes {
 
-  interface Reader { Object read(BinaryDecoder in) throws IOException; }
+  interface Reader {
+    Object read(BinaryDecoder in) throws IOException;
+  }
 
   record Field(Column column, Reader reader) {
-    Field(Kind kind, Reader reader) { this(Column.of("", kind), reader); }
+    Field(Kind kind, Reader reader) {
+      this(Column.of("", kind), reader);
+    }
   }
 
   /** By their full names; a record's entry is provisional while its fields are made. */
@@ -50,9 +57,14 @@ final class AvroTypes {
   }
 
   private static StoredType logical(Schema schema, StoredType otherwise) {
-    if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) { return StoredType.decimal(decimal.getPrecision(), decimal.getScale()); }
+    if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
+      return StoredType.decimal(decimal.getPrecision(), decimal.getScale());
+    }
     String name = schema.getLogicalType() == null ? "" : schema.getLogicalType().getName();
-    long perSecond = name.endsWith("millis") ? StoredType.MILLIS : name.endsWith("micros") ? StoredType.MICROS : StoredType.NANOS;
+    long perSecond =
+        name.endsWith("millis")
+            ? StoredType.MILLIS
+            : name.endsWith("micros") ? StoredType.MICROS : StoredType.NANOS;
     return switch (name.replaceFirst("-(millis|micros|nanos)$", "")) {
       case "date" -> StoredType.DATE;
       case "uuid" -> StoredType.UUID_TEXT;
@@ -63,37 +75,54 @@ final class AvroTypes {
     };
   }
 
-  private static Field number(StoredType type) { return new Field(type.column(), in -> type.ofNumber().apply(in.readLong())); }
+  private static Field number(StoredType type) {
+    return new Field(type.column(), in -> type.ofNumber().apply(in.readLong()));
+  }
 
   private static Field bytes(Schema schema, StoredType type) {
-    return new Field(type.column(), in -> {
-      int length = schema.getType() == Schema.Type.FIXED ? schema.getFixedSize() : in.readInt();
-      byte[] bytes = new byte[Objects.checkIndex(length, Container.LARGEST_BLOCK)];
-      in.readFixed(bytes);
-      return type.ofBytes().apply(bytes);
-    });
+    return new Field(
+        type.column(),
+        in -> {
+          int length = schema.getType() == Schema.Type.FIXED ? schema.getFixedSize() : in.readInt();
+          byte[] bytes = new byte[Objects.checkIndex(length, Container.LARGEST_BLOCK)];
+          in.readFixed(bytes);
+          return type.ofBytes().apply(bytes);
+        });
   }
 
   private static Field list(Field element) {
-    return new Field(Column.of("", Kind.LIST, List.of(element.column())), in -> {
-      List<Object> list = new ArrayList<>();
-      for (long left = in.readArrayStart(); left > 0; left = left > 1 ? left - 1 : in.arrayNext()) { list.add(element.reader().read(in)); }
-      return list;
-    });
+    return new Field(
+        Column.of("", Kind.LIST, List.of(element.column())),
+        in -> {
+          List<Object> list = new ArrayList<>();
+          for (long left = in.readArrayStart();
+              left > 0;
+              left = left > 1 ? left - 1 : in.arrayNext()) {
+            list.add(element.reader().read(in));
+          }
+          return list;
+        });
   }
 
   private static Field map(Field key, Field value) {
-    return new Field(Column.of("", Kind.MAP, List.of(key.column(), value.column())), in -> {
-      Map<Object, Object> map = new LinkedHashMap<>();
-      for (long left = in.readMapStart(); left > 0; left = left > 1 ? left - 1 : in.mapNext()) { map.put(key.reader().read(in), value.reader().read(in)); }
-      return map;
-    });
+    return new Field(
+        Column.of("", Kind.MAP, List.of(key.column(), value.column())),
+        in -> {
+          Map<Object, Object> map = new LinkedHashMap<>();
+          for (long left = in.readMapStart(); left > 0; left = left > 1 ? left - 1 : in.mapNext()) {
+            map.put(key.reader().read(in), value.reader().read(in));
+          }
+          return map;
+        });
   }
 
   /** Only a string can hold the values of several types. */
   private static Field union(List<Field> branches) {
-    List<Column> types = branches.stream().map(Field::column).filter(type -> type.kind() != Kind.UNKNOWN).toList();
-    return new Field(types.size() == 1 ? types.get(0) : Column.of("", Kind.STRING), in -> branches.get(in.readIndex()).reader().read(in));
+    List<Column> types =
+        branches.stream().map(Field::column).filter(type -> type.kind() != Kind.UNKNOWN).toList();
+    return new Field(
+        types.size() == 1 ? types.get(0) : Column.of("", Kind.STRING),
+        in -> branches.get(in.readIndex()).reader().read(in));
   }
 
   /** Likewise for a record within itself. */
@@ -101,15 +130,22 @@ final class AvroTypes {
     String name = schema.getFullName();
     if (!records.containsKey(name)) {
       records.put(name, new Field(Kind.STRING, in -> records.get(name).reader().read(in)));
-      List<Field> fields = schema.getFields().stream().map(field -> named(field.name(), field.schema())).toList();
-      records.put(name, new Field(Column.of("", Kind.RECORD, fields.stream().map(Field::column).toList()), in -> read(fields, in)));
+      List<Field> fields =
+          schema.getFields().stream().map(field -> named(field.name(), field.schema())).toList();
+      records.put(
+          name,
+          new Field(
+              Column.of("", Kind.RECORD, fields.stream().map(Field::column).toList()),
+              in -> read(fields, in)));
     }
     return records.get(name);
   }
 
   private static Object read(List<Field> fields, BinaryDecoder in) throws IOException {
     Map<String, Object> record = new LinkedHashMap<>();
-    for (Field field : fields) { record.put(field.column().name(), field.reader().read(in)); }
+    for (Field field : fields) {
+      record.put(field.column().name(), field.reader().read(in));
+    }
     return record;
   }
 }

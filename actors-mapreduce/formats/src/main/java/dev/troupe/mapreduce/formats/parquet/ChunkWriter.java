@@ -25,12 +25,16 @@ import org.apache.parquet.format.PageType;
 import org.apache.parquet.format.Type;
 import org.apache.parquet.format.Util;
 
-/** Compresses the pages that the library has encoded for one leaf, and keeps them until their row group ends. */
+/**
+ * Compresses the pages that the library has encoded for one leaf, and keeps them until their row
+ * group ends.
+ */
 final class ChunkWriter implements PageWriter {
   private static final int LONGEST_STATISTICS = 256;
 
   /** Floats may be NaN, and the library would order our wide decimals as unsigned bytes. */
-  private static final Set<Type> WITH_BOUNDS = EnumSet.of(Type.BOOLEAN, Type.INT32, Type.INT64, Type.BYTE_ARRAY);
+  private static final Set<Type> WITH_BOUNDS =
+      EnumSet.of(Type.BOOLEAN, Type.INT32, Type.INT64, Type.BYTE_ARRAY);
 
   private final ColumnMetaData chunk;
   private final Statistics<?> statistics;
@@ -38,40 +42,90 @@ final class ChunkWriter implements PageWriter {
   private long dictionaryBytes;
 
   ChunkWriter(ColumnDescriptor column, Type type, CompressionCodec codec) {
-    chunk = new ColumnMetaData(type, new ArrayList<>(), List.of(column.getPath()), codec, 0, 0, 0, 0);
+    chunk =
+        new ColumnMetaData(type, new ArrayList<>(), List.of(column.getPath()), codec, 0, 0, 0, 0);
     statistics = Statistics.createStats(column.getPrimitiveType());
   }
 
-  @Override public void writePage(BytesInput page, int values, int rows, Statistics<?> ofPage, SizeStatistics sizes, GeospatialStatistics places, Encoding repetitions, Encoding definitions, Encoding encoding) throws IOException {
+  @Override
+  public void writePage(
+      BytesInput page,
+      int values,
+      int rows,
+      Statistics<?> ofPage,
+      SizeStatistics sizes,
+      GeospatialStatistics places,
+      Encoding repetitions,
+      Encoding definitions,
+      Encoding encoding)
+      throws IOException {
     writePage(page, values, rows, ofPage, repetitions, definitions, encoding);
   }
 
-  @Override @Deprecated @SuppressWarnings("InlineMeSuggester") // The interface demands it.
-  public void writePage(BytesInput page, int values, Statistics<?> ofPage, Encoding repetitions, Encoding definitions, Encoding encoding) throws IOException {
+  @Override
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The interface demands it.
+  public void writePage(
+      BytesInput page,
+      int values,
+      Statistics<?> ofPage,
+      Encoding repetitions,
+      Encoding definitions,
+      Encoding encoding)
+      throws IOException {
     writePage(page, values, -1, ofPage, repetitions, definitions, encoding);
   }
 
-  @Override public void writePage(BytesInput page, int values, int rows, Statistics<?> ofPage, Encoding repetitions, Encoding definitions, Encoding encoding) throws IOException {
-    DataPageHeader header = new DataPageHeader(values, used(encoding), used(definitions), used(repetitions));
-    pieces.addAll(packed(new PageHeader().setType(PageType.DATA_PAGE).setData_page_header(header), page));
+  @Override
+  public void writePage(
+      BytesInput page,
+      int values,
+      int rows,
+      Statistics<?> ofPage,
+      Encoding repetitions,
+      Encoding definitions,
+      Encoding encoding)
+      throws IOException {
+    DataPageHeader header =
+        new DataPageHeader(values, used(encoding), used(definitions), used(repetitions));
+    pieces.addAll(
+        packed(new PageHeader().setType(PageType.DATA_PAGE).setData_page_header(header), page));
     chunk.num_values += values;
     statistics.mergeStatistics(ofPage);
   }
 
-  @Override public void writePageV2(int rows, int nulls, int values, BytesInput repetitions, BytesInput definitions, Encoding encoding, BytesInput page, Statistics<?> ofPage) {
-    throw new UnsupportedOperationException("the files have pages of version 1, which every reader knows");
+  @Override
+  public void writePageV2(
+      int rows,
+      int nulls,
+      int values,
+      BytesInput repetitions,
+      BytesInput definitions,
+      Encoding encoding,
+      BytesInput page,
+      Statistics<?> ofPage) {
+    throw new UnsupportedOperationException(
+        "the files have pages of version 1, which every reader knows");
   }
 
-  @Override public void writeDictionaryPage(DictionaryPage page) throws IOException {
-    DictionaryPageHeader header = new DictionaryPageHeader(page.getDictionarySize(), used(page.getEncoding()));
+  @Override
+  public void writeDictionaryPage(DictionaryPage page) throws IOException {
+    DictionaryPageHeader header =
+        new DictionaryPageHeader(page.getDictionarySize(), used(page.getEncoding()));
     long before = chunk.total_compressed_size;
-    pieces.addAll(0, packed(new PageHeader().setType(PageType.DICTIONARY_PAGE).setDictionary_page_header(header), page.getBytes()));
+    pieces.addAll(
+        0,
+        packed(
+            new PageHeader().setType(PageType.DICTIONARY_PAGE).setDictionary_page_header(header),
+            page.getBytes()));
     dictionaryBytes = chunk.total_compressed_size - before;
   }
 
   private org.apache.parquet.format.Encoding used(Encoding encoding) {
     var stored = org.apache.parquet.format.Encoding.valueOf(encoding.name());
-    if (!chunk.encodings.contains(stored)) { chunk.encodings.add(stored); }
+    if (!chunk.encodings.contains(stored)) {
+      chunk.encodings.add(stored);
+    }
     return stored;
   }
 
@@ -83,7 +137,12 @@ final class ChunkWriter implements PageWriter {
     CRC32 sum = new CRC32();
     sum.update(packed);
     bytes.reset();
-    Util.writePageHeader(header.setUncompressed_page_size(size).setCompressed_page_size(packed.length).setCrc((int) sum.getValue()), bytes);
+    Util.writePageHeader(
+        header
+            .setUncompressed_page_size(size)
+            .setCompressed_page_size(packed.length)
+            .setCrc((int) sum.getValue()),
+        bytes);
     chunk.total_uncompressed_size += bytes.size() + size;
     chunk.total_compressed_size += bytes.size() + packed.length;
     return List.of(bytes.toByteArray(), packed);
@@ -91,18 +150,33 @@ final class ChunkWriter implements PageWriter {
 
   /** Writes the pages at this offset of the file, and describes them. */
   ColumnMetaData writeTo(OutputStream out, long offset) throws IOException {
-    for (byte[] piece : pieces) { out.write(piece); }
-    if (dictionaryBytes > 0) { chunk.setDictionary_page_offset(offset); }
+    for (byte[] piece : pieces) {
+      out.write(piece);
+    }
+    if (dictionaryBytes > 0) {
+      chunk.setDictionary_page_offset(offset);
+    }
     var stored = new org.apache.parquet.format.Statistics().setNull_count(statistics.getNumNulls());
-    if (WITH_BOUNDS.contains(chunk.type) && statistics.hasNonNullValue() && statistics.isSmallerThan(LONGEST_STATISTICS)) {
+    if (WITH_BOUNDS.contains(chunk.type)
+        && statistics.hasNonNullValue()
+        && statistics.isSmallerThan(LONGEST_STATISTICS)) {
       stored.setMin_value(statistics.getMinBytes()).setMax_value(statistics.getMaxBytes());
     }
     return chunk.setData_page_offset(offset + dictionaryBytes).setStatistics(stored);
   }
 
-  @Override public long getMemSize() { return chunk.total_compressed_size; }
+  @Override
+  public long getMemSize() {
+    return chunk.total_compressed_size;
+  }
 
-  @Override public long allocatedSize() { return getMemSize(); }
+  @Override
+  public long allocatedSize() {
+    return getMemSize();
+  }
 
-  @Override public String memUsageString(String prefix) { return prefix + " " + getMemSize() + " bytes"; }
+  @Override
+  public String memUsageString(String prefix) {
+    return prefix + " " + getMemSize() + " bytes";
+  }
 }

@@ -47,18 +47,24 @@ final class Compression {
 
   private static byte[] pack(Compressor compressor, byte[] page) {
     byte[] packed = new byte[compressor.maxCompressedLength(page.length)];
-    return Arrays.copyOf(packed, compressor.compress(page, 0, page.length, packed, 0, packed.length));
+    return Arrays.copyOf(
+        packed, compressor.compress(page, 0, page.length, packed, 0, packed.length));
   }
 
   private static byte[] gzip(byte[] page) throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (OutputStream out = OutputPacking.GZIP.around(packed)) { out.write(page); }
+    try (OutputStream out = OutputPacking.GZIP.around(packed)) {
+      out.write(page);
+    }
     return packed.toByteArray();
   }
 
   /** Fills what remains of the page. */
-  static void unpack(CompressionCodec codec, ByteBuffer packed, ByteBuffer page) throws IOException {
-    if (!page.hasRemaining()) { return; }
+  static void unpack(CompressionCodec codec, ByteBuffer packed, ByteBuffer page)
+      throws IOException {
+    if (!page.hasRemaining()) {
+      return;
+    }
     switch (codec) {
       case UNCOMPRESSED -> page.put(packed);
       case SNAPPY -> new SnappyDecompressor().decompress(packed, page);
@@ -66,15 +72,21 @@ final class Compression {
       case LZ4 -> unpackOldLz4(packed, page);
       case GZIP -> drain(new GZIPInputStream(ByteBufferInputStream.wrap(packed), 8 << 10), page);
       case ZSTD -> drain(new ZstdInputStreamNoFinalizer(ByteBufferInputStream.wrap(packed)), page);
-      default -> throw new IOException("it is compressed with " + codec + "; jobs read Snappy, zstd, gzip and LZ4");
+      default ->
+          throw new IOException(
+              "it is compressed with " + codec + "; jobs read Snappy, zstd, gzip and LZ4");
     }
-    if (page.hasRemaining()) { throw new EOFException("a page ends too early"); }
+    if (page.hasRemaining()) {
+      throw new EOFException("a page ends too early");
+    }
   }
 
   private static void drain(InputStream in, ByteBuffer page) throws IOException {
     try (in) {
       PageBuffer.fill(page, in);
-      if (in.read() >= 0) { throw new IOException("it is damaged: a page is too long"); }
+      if (in.read() >= 0) {
+        throw new IOException("it is damaged: a page is too long");
+      }
     }
   }
 
@@ -86,11 +98,14 @@ final class Compression {
     while (framed.remaining() >= 2 * Integer.BYTES) {
       unpacked += framed.getInt();
       int length = framed.getInt();
-      if (length < 0 || length > framed.remaining()) { break; }
+      if (length < 0 || length > framed.remaining()) {
+        break;
+      }
       blocks.add(framed.slice(framed.position(), length));
       framed.position(framed.position() + length);
     }
-    for (ByteBuffer block : unpacked == page.remaining() && !framed.hasRemaining() ? blocks : List.of(packed)) {
+    for (ByteBuffer block :
+        unpacked == page.remaining() && !framed.hasRemaining() ? blocks : List.of(packed)) {
       new Lz4Decompressor().decompress(block, page);
     }
   }

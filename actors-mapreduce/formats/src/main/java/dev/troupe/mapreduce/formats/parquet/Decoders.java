@@ -23,10 +23,14 @@ final class Decoders {
   private static final int OBJECT_BYTES = 48;
 
   /** Levels, or indexes into a dictionary. */
-  interface Numbers { void read(int[] into, int count); }
+  interface Numbers {
+    void read(int[] into, int count);
+  }
 
   /** Plain values, none of which is missing. */
-  interface Values { void read(Object[] into, int count); }
+  interface Values {
+    void read(Object[] into, int count);
+  }
 
   private final SchemaNode leaf;
   private final Type physical;
@@ -46,23 +50,43 @@ final class Decoders {
     type = LeafType.of(leaf.element());
   }
 
-  static int width(int highestLevel) { return Integer.SIZE - Integer.numberOfLeadingZeros(highestLevel); }
+  static int width(int highestLevel) {
+    return Integer.SIZE - Integer.numberOfLeadingZeros(highestLevel);
+  }
 
   /** Takes the levels from a page of version 1; null if it has none. */
-  Numbers levels(ByteBuffer page, Encoding encoding, boolean repetition, int total) throws IOException {
+  Numbers levels(ByteBuffer page, Encoding encoding, boolean repetition, int total)
+      throws IOException {
     int highest = repetition ? leaf.repetition() : leaf.definition();
-    if (highest == 0) { return null; } else if (encoding == Encoding.RLE) { return RunDecoder.take(page, page.getInt(), width(highest)); }
-    ValuesReader reader = ofLibrary(page, encoding, repetition ? ValuesType.REPETITION_LEVEL : ValuesType.DEFINITION_LEVEL, total);
-    return (into, count) -> { for (int i = 0; i < count; i++) { into[i] = reader.readInteger(); } };
+    if (highest == 0) {
+      return null;
+    } else if (encoding == Encoding.RLE) {
+      return RunDecoder.take(page, page.getInt(), width(highest));
+    }
+    ValuesReader reader =
+        ofLibrary(
+            page,
+            encoding,
+            repetition ? ValuesType.REPETITION_LEVEL : ValuesType.DEFINITION_LEVEL,
+            total);
+    return (into, count) -> {
+      for (int i = 0; i < count; i++) {
+        into[i] = reader.readInteger();
+      }
+    };
   }
 
   void setDictionary(ByteBuffer page, int size) {
     Objects.checkIndex(size, page.remaining() + 1);
     dictionary = page;
-    boolean shared = type.column().kind() != Column.Kind.BYTES && (long) size * OBJECT_BYTES + page.remaining() <= heapShare;
+    boolean shared =
+        type.column().kind() != Column.Kind.BYTES
+            && (long) size * OBJECT_BYTES + page.remaining() <= heapShare;
     entries = shared ? new Object[size] : null;
     entryOffsets = shared ? null : new int[size];
-    if (shared) { plain(page, entries, size); } else {
+    if (shared) {
+      plain(page, entries, size);
+    } else {
       for (int i = 0; i < size; i++) {
         entryOffsets[i] = page.position();
         int length = nextLength(page);
@@ -80,20 +104,38 @@ final class Decoders {
         runs.read(indexes, count);
         lookUp(into, count);
       };
-    } else if (encoding == Encoding.PLAIN && physical != Type.BOOLEAN) { return (into, count) -> plain(page, into, count); }
+    } else if (encoding == Encoding.PLAIN && physical != Type.BOOLEAN) {
+      return (into, count) -> plain(page, into, count);
+    }
     ValuesReader reader = ofLibrary(page, encoding, ValuesType.VALUES, total);
-    return (into, count) -> { for (int i = 0; i < count; i++) { into[i] = next(reader); } };
+    return (into, count) -> {
+      for (int i = 0; i < count; i++) {
+        into[i] = next(reader);
+      }
+    };
   }
 
   private void lookUp(Object[] into, int count) {
-    for (int i = 0; i < count; i++) { into[i] = entries != null ? entries[indexes[i]] : plain(dictionary.position(entryOffsets[indexes[i]])); }
+    for (int i = 0; i < count; i++) {
+      into[i] =
+          entries != null
+              ? entries[indexes[i]]
+              : plain(dictionary.position(entryOffsets[indexes[i]]));
+    }
   }
 
-  private void plain(ByteBuffer page, Object[] into, int count) { for (int i = 0; i < count; i++) { into[i] = plain(page); } }
+  private void plain(ByteBuffer page, Object[] into, int count) {
+    for (int i = 0; i < count; i++) {
+      into[i] = plain(page);
+    }
+  }
 
   private Object plain(ByteBuffer page) {
-    if (physical == Type.INT64 || physical == Type.DOUBLE) { return type.ofNumber().apply(page.getLong());
-    } else if (physical == Type.INT32 || physical == Type.FLOAT) { return type.ofNumber().apply(page.getInt()); }
+    if (physical == Type.INT64 || physical == Type.DOUBLE) {
+      return type.ofNumber().apply(page.getLong());
+    } else if (physical == Type.INT32 || physical == Type.FLOAT) {
+      return type.ofNumber().apply(page.getInt());
+    }
     byte[] bytes = new byte[Objects.checkIndex(nextLength(page), page.remaining() + 1)];
     page.get(bytes);
     return type.ofBytes().apply(bytes);
@@ -109,10 +151,17 @@ final class Decoders {
     };
   }
 
-  private ValuesReader ofLibrary(ByteBuffer page, Encoding encoding, ValuesType what, int total) throws IOException {
+  private ValuesReader ofLibrary(ByteBuffer page, Encoding encoding, ValuesType what, int total)
+      throws IOException {
     LibraryLog.quiet();
-    ColumnDescriptor column = new ColumnDescriptor(new String[] {leaf.name()}, LibrarySchema.primitive(leaf.element()), leaf.repetition(), leaf.definition());
-    ValuesReader reader = org.apache.parquet.column.Encoding.valueOf(encoding.name()).getValuesReader(column, what);
+    ColumnDescriptor column =
+        new ColumnDescriptor(
+            new String[] {leaf.name()},
+            LibrarySchema.primitive(leaf.element()),
+            leaf.repetition(),
+            leaf.definition());
+    ValuesReader reader =
+        org.apache.parquet.column.Encoding.valueOf(encoding.name()).getValuesReader(column, what);
     ByteBufferInputStream in = ByteBufferInputStream.wrap(page.slice());
     reader.initFromPage(total, in);
     page.position(page.position() + (int) in.position());

@@ -23,7 +23,6 @@ import shaded.parquet.org.apache.thrift.protocol.TCompactProtocol;
 import shaded.parquet.org.apache.thrift.protocol.TField;
 import shaded.parquet.org.apache.thrift.protocol.TProtocol;
 import shaded.parquet.org.apache.thrift.protocol.TProtocolUtil;
-import shaded.parquet.org.apache.thrift.protocol.TType;
 import shaded.parquet.org.apache.thrift.transport.TIOStreamTransport;
 
 /**
@@ -33,6 +32,7 @@ import shaded.parquet.org.apache.thrift.transport.TIOStreamTransport;
 final class Footer {
   static final String MARK = "PAR1";
 
+  private static final byte END_OF_STRUCT = 0;
   private static final int TRAILER = 8;
   private static final int LONGEST = 64 << 20;
   private static final int LONGEST_STRING = 16 << 20;
@@ -57,28 +57,43 @@ final class Footer {
     this.split = split;
     Range range = range(file);
     dataEnd = range.start();
-    try { read(thrift(new BufferedInputStream(file.stream(range)))); } catch (TException e) {
+    try {
+      read(thrift(new BufferedInputStream(file.stream(range))));
+    } catch (TException e) {
       throw new IOException("its footer is damaged", e);
     }
-    if (elements.isEmpty() || (declaredRows != 0 && declaredRows != rows)) { throw new IOException("its footer is damaged"); }
+    if (elements.isEmpty() || (declaredRows != 0 && declaredRows != rows)) {
+      throw new IOException("its footer is damaged");
+    }
   }
 
-  static TProtocol thrift(InputStream in) throws TException { return new TCompactProtocol(new TIOStreamTransport(in), LONGEST_STRING, LONGEST_LIST); }
+  static TProtocol thrift(InputStream in) throws TException {
+    return new TCompactProtocol(new TIOStreamTransport(in), LONGEST_STRING, LONGEST_LIST);
+  }
 
   /** From the footer's beginning to the file's end. */
   static Range range(RandomInput file) throws IOException {
     byte[] trailer = file.bytes(new Range(file.length() - TRAILER, file.length()));
     String mark = new String(trailer, Integer.BYTES, MARK.length(), UTF_8);
-    if (!mark.equals(MARK)) { throw new IOException(mark.equals("PARE") ? "it is encrypted" : "it has no footer, so it is cut short or damaged"); }
+    if (!mark.equals(MARK)) {
+      throw new IOException(
+          mark.equals("PARE")
+              ? "it is encrypted"
+              : "it has no footer, so it is cut short or damaged");
+    }
     int length = ByteBuffer.wrap(trailer).order(ByteOrder.LITTLE_ENDIAN).getInt();
-    if (length < 0 || length > Math.min(LONGEST, file.length() - TRAILER)) { throw new IOException("its footer is damaged, or longer than 64 MiB"); }
+    if (length < 0 || length > Math.min(LONGEST, file.length() - TRAILER)) {
+      throw new IOException("its footer is damaged, or longer than 64 MiB");
+    }
     return new Range(file.length() - TRAILER - length, file.length());
   }
 
   private void read(TProtocol in) throws TException, IOException {
     declaredRows = -1;
     in.readStructBegin();
-    for (TField field = in.readFieldBegin(); field.type != TType.STOP; field = in.readFieldBegin()) {
+    for (TField field = in.readFieldBegin();
+        field.type != END_OF_STRUCT;
+        field = in.readFieldBegin()) {
       FileMetaData._Fields known = FileMetaData._Fields.findByThriftId(field.id);
       if (known == FileMetaData._Fields.SCHEMA) {
         for (int left = in.readListBegin().size; left > 0; left--) {
@@ -92,13 +107,18 @@ final class Footer {
           group.read(in);
           add(group);
         }
-      } else if (known == FileMetaData._Fields.NUM_ROWS) { declaredRows = in.readI64();
-      } else { TProtocolUtil.skip(in, field.type, SchemaNode.DEEPEST); }
+      } else if (known == FileMetaData._Fields.NUM_ROWS) {
+        declaredRows = in.readI64();
+      } else {
+        TProtocolUtil.skip(in, field.type, SchemaNode.DEEPEST);
+      }
     }
   }
 
   private void add(RowGroup group) throws IOException {
-    if (group.num_rows <= 0) { return; }
+    if (group.num_rows <= 0) {
+      return;
+    }
     List<Chunk> chunks = new ArrayList<>();
     long start = dataEnd;
     long end = 0;
@@ -110,24 +130,43 @@ final class Footer {
     }
     long middle = (start + end) / 2;
     // A split of no bytes is a sample, and takes the group in which it lies.
-    if (split.length() == 0 ? groups.isEmpty() && split.start() < end : split.start() <= middle && middle < split.end()) {
+    if (split.length() == 0
+        ? groups.isEmpty() && split.start() < end
+        : split.start() <= middle && middle < split.end()) {
       groups.add(new Group(rows, group.num_rows, chunks));
     }
     rows += group.num_rows;
   }
 
   private Chunk chunk(ColumnChunk column) throws IOException {
-    if (column.isSetCrypto_metadata()) { throw new IOException("it is encrypted");
-    } else if (column.isSetFile_path() && !column.file_path.isEmpty()) { throw new IOException("it only describes other files, such as " + column.file_path); }
-    ColumnMetaData chunk = column.meta_data;
-    long start = chunk.dictionary_page_offset > 0 ? Math.min(chunk.dictionary_page_offset, chunk.data_page_offset) : chunk.data_page_offset;
-    if (start < MARK.length() || chunk.total_compressed_size < 0 || chunk.total_compressed_size > dataEnd - start) {
-      throw new IOException("it is damaged: the column " + chunk.path_in_schema + " lies outside it");
+    if (column.isSetCrypto_metadata()) {
+      throw new IOException("it is encrypted");
+    } else if (column.isSetFile_path() && !column.file_path.isEmpty()) {
+      throw new IOException("it only describes other files, such as " + column.file_path);
     }
-    return new Chunk(new Range(start, Math.min(dataEnd, start + chunk.total_compressed_size + SLACK)), chunk.codec, chunk.num_values, chunk.total_uncompressed_size);
+    ColumnMetaData chunk = column.meta_data;
+    long start =
+        chunk.dictionary_page_offset > 0
+            ? Math.min(chunk.dictionary_page_offset, chunk.data_page_offset)
+            : chunk.data_page_offset;
+    if (start < MARK.length()
+        || chunk.total_compressed_size < 0
+        || chunk.total_compressed_size > dataEnd - start) {
+      throw new IOException(
+          "it is damaged: the column " + chunk.path_in_schema + " lies outside it");
+    }
+    return new Chunk(
+        new Range(start, Math.min(dataEnd, start + chunk.total_compressed_size + SLACK)),
+        chunk.codec,
+        chunk.num_values,
+        chunk.total_uncompressed_size);
   }
 
-  SchemaNode schema() { return SchemaNode.root(elements); }
+  SchemaNode schema() {
+    return SchemaNode.root(elements);
+  }
 
-  List<Group> groups() { return groups; }
+  List<Group> groups() {
+    return groups;
+  }
 }

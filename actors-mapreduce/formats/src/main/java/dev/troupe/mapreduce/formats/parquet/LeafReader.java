@@ -11,7 +11,9 @@ import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.PageType;
 
-/** A cursor over one leaf's values and their levels. It holds one page, and one decoded batch of it. */
+/**
+ * A cursor over one leaf's values and their levels. It holds one page, and one decoded batch of it.
+ */
 final class LeafReader implements Supplier<Object> {
   static final int LARGEST_BATCH = 512;
 
@@ -55,53 +57,76 @@ final class LeafReader implements Supplier<Object> {
     batchSize = (int) Math.max(1, Math.min(LARGEST_BATCH, heapShare / 8 / valueBytes));
   }
 
-  boolean isAtEnd() { return at == size && leftInChunk == 0; }
+  boolean isAtEnd() {
+    return at == size && leftInChunk == 0;
+  }
 
   /** Of the next value; 0 at the end of the row group. */
-  int repetition() { return isAtEnd() ? 0 : repetitions[index()]; }
+  int repetition() {
+    return isAtEnd() ? 0 : repetitions[index()];
+  }
 
-  int definition() { return definitions[index()]; }
+  int definition() {
+    return definitions[index()];
+  }
 
   /** Takes the next value, which is null if it is missing at any level. */
-  @Override public Object get() {
+  @Override
+  public Object get() {
     Object value = batch[index()];
     at++;
     return value;
   }
 
   private int index() {
-    if (at == size) { nextBatch(); }
+    if (at == size) {
+      nextBatch();
+    }
     return at;
   }
 
   private void nextBatch() {
     try {
-      while (leftInPage == 0) { nextPage(); }
+      while (leftInPage == 0) {
+        nextPage();
+      }
       at = 0;
       size = Math.min(batchSize, leftInPage);
       decode();
       leftInPage -= size;
       leftInChunk -= size;
-    } catch (IOException e) { throw new UncheckedIOException(e); }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void decode() throws IOException {
     int present = decodeLevels();
     if (present > 0) {
-      if (values == null) { values = decoders.values(page, encoding, leftInPage); }
+      if (values == null) {
+        values = decoders.values(page, encoding, leftInPage);
+      }
       values.read(batch, present);
     }
-    for (int i = size - 1; i >= present; i--) { batch[i] = definitions[i] == leaf.definition() ? batch[--present] : null; }
+    for (int i = size - 1; i >= present; i--) {
+      batch[i] = definitions[i] == leaf.definition() ? batch[--present] : null;
+    }
   }
 
   /** Returns how many values of the batch are present. */
   private int decodeLevels() {
-    if (leaf.repetition() > 0) { repetitionLevels.read(repetitions, size); }
+    if (leaf.repetition() > 0) {
+      repetitionLevels.read(repetitions, size);
+    }
     int full = leaf.definition();
-    if (full == 0) { return size; }
+    if (full == 0) {
+      return size;
+    }
     definitionLevels.read(definitions, size);
     int present = 0;
-    for (int i = 0; i < size; i++) { present += definitions[i] == full ? 1 : 0; }
+    for (int i = 0; i < size; i++) {
+      present += definitions[i] == full ? 1 : 0;
+    }
     return present;
   }
 
@@ -109,7 +134,8 @@ final class LeafReader implements Supplier<Object> {
     PageHeader header = pages.next();
     values = null;
     if (header.type == PageType.DICTIONARY_PAGE) {
-      decoders.setDictionary(pages.content(dictionaryPage), header.dictionary_page_header.num_values);
+      decoders.setDictionary(
+          pages.content(dictionaryPage), header.dictionary_page_header.num_values);
     } else if (header.type == PageType.DATA_PAGE) {
       DataPageHeader data = header.data_page_header;
       beginPage(data.num_values, data.encoding);
@@ -118,13 +144,20 @@ final class LeafReader implements Supplier<Object> {
     } else if (header.type == PageType.DATA_PAGE_V2) {
       DataPageHeaderV2 data = header.data_page_header_v2;
       beginPage(data.num_values, data.encoding);
-      repetitionLevels = RunDecoder.take(page, data.repetition_levels_byte_length, Decoders.width(leaf.repetition()));
-      definitionLevels = RunDecoder.take(page, data.definition_levels_byte_length, Decoders.width(leaf.definition()));
+      repetitionLevels =
+          RunDecoder.take(
+              page, data.repetition_levels_byte_length, Decoders.width(leaf.repetition()));
+      definitionLevels =
+          RunDecoder.take(
+              page, data.definition_levels_byte_length, Decoders.width(leaf.definition()));
     }
   }
 
   private void beginPage(int count, Encoding ofValues) throws IOException {
-    if (count < 0 || count > leftInChunk) { throw new IOException("it is damaged: the column " + leaf.name() + " has a wrong number of values"); }
+    if (count < 0 || count > leftInChunk) {
+      throw new IOException(
+          "it is damaged: the column " + leaf.name() + " has a wrong number of values");
+    }
     leftInPage = count;
     encoding = ofValues;
     page = pages.content(dataPage);

@@ -21,15 +21,25 @@ final class LeafType {
 
   static StoredType of(SchemaElement leaf) {
     LogicalType logical = leaf.isSetLogicalType() ? leaf.logicalType : new LogicalType();
-    if (logical.isSetDECIMAL()) { return StoredType.decimal(logical.getDECIMAL().precision, logical.getDECIMAL().scale);
-    } else if (logical.isSetTIMESTAMP()) { return StoredType.timestamp(perSecond(logical.getTIMESTAMP().unit), logical.getTIMESTAMP().isAdjustedToUTC);
-    } else if (logical.isSetTIME()) { return StoredType.time(perSecond(logical.getTIME().unit));
-    } else if (logical.isSetDATE()) { return StoredType.DATE;
-    } else if (logical.isSetSTRING() || logical.isSetENUM() || logical.isSetJSON()) { return StoredType.STRING;
-    } else if (logical.isSetUUID()) { return StoredType.UUID_TEXT;
-    } else if (logical.isSetFLOAT16()) { return StoredType.fromBytes(Kind.FLOAT, LeafType::half);
-    } else if (logical.isSetUNKNOWN()) { return StoredType.fromBytes(Kind.UNKNOWN, bytes -> null);
-    } else if (logical.isSetINTEGER() && !logical.getINTEGER().isSigned) { return unsigned(leaf.type);
+    if (logical.isSetDECIMAL()) {
+      return StoredType.decimal(logical.getDECIMAL().precision, logical.getDECIMAL().scale);
+    } else if (logical.isSetTIMESTAMP()) {
+      return StoredType.timestamp(
+          perSecond(logical.getTIMESTAMP().unit), logical.getTIMESTAMP().isAdjustedToUTC);
+    } else if (logical.isSetTIME()) {
+      return StoredType.time(perSecond(logical.getTIME().unit));
+    } else if (logical.isSetDATE()) {
+      return StoredType.DATE;
+    } else if (logical.isSetSTRING() || logical.isSetENUM() || logical.isSetJSON()) {
+      return StoredType.STRING;
+    } else if (logical.isSetUUID()) {
+      return StoredType.UUID_TEXT;
+    } else if (logical.isSetFLOAT16()) {
+      return StoredType.fromBytes(Kind.FLOAT, LeafType::half);
+    } else if (logical.isSetUNKNOWN()) {
+      return StoredType.fromBytes(Kind.UNKNOWN, bytes -> null);
+    } else if (logical.isSetINTEGER() && !logical.getINTEGER().isSigned) {
+      return unsigned(leaf.type);
     }
     return leaf.isSetConverted_type() ? converted(leaf) : physical(leaf.type);
   }
@@ -61,26 +71,38 @@ final class LeafType {
   }
 
   private static StoredType unsigned(Type type) {
-    return type == Type.INT32 ? StoredType.fromNumber(Kind.LONG, bits -> Integer.toUnsignedLong((int) bits))
-        : new StoredType(Column.decimal("", 20, 0), bits -> new BigDecimal(Long.toUnsignedString(bits)), null);
+    return type == Type.INT32
+        ? StoredType.fromNumber(Kind.LONG, bits -> Integer.toUnsignedLong((int) bits))
+        : new StoredType(
+            Column.decimal("", 20, 0), bits -> new BigDecimal(Long.toUnsignedString(bits)), null);
   }
 
-  private static long perSecond(TimeUnit unit) { return unit.isSetMILLIS() ? StoredType.MILLIS : unit.isSetMICROS() ? StoredType.MICROS : StoredType.NANOS; }
+  private static long perSecond(TimeUnit unit) {
+    return unit.isSetMILLIS()
+        ? StoredType.MILLIS
+        : unit.isSetMICROS() ? StoredType.MICROS : StoredType.NANOS;
+  }
 
   private static Instant int96(byte[] bytes) {
     ByteBuffer time = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    return Instant.ofEpochSecond((time.getInt(Long.BYTES) - JULIAN_DAY_OF_EPOCH) * SECONDS_PER_DAY, time.getLong(0));
+    long days = time.getInt(Long.BYTES) - JULIAN_DAY_OF_EPOCH;
+    long nanos = time.getLong(0);
+    // Spark's microseconds overflow for the farthest years, and the same overflow brings them back.
+    long micros = days * SECONDS_PER_DAY * StoredType.MICROS + nanos / 1_000;
+    return Instant.ofEpochSecond(
+        micros / StoredType.MICROS, micros % StoredType.MICROS * 1_000 + nanos % 1_000);
   }
 
   /** IEEE 754's binary16, which the JDK converts only from version 20 on. */
   private static float half(byte[] bytes) {
     int exponent = (bytes[1] >> 2) & 31;
     int fraction = ((bytes[1] & 3) << 8) | (bytes[0] & 0xff);
-    float size = switch (exponent) {
-      case 0 -> Math.scalb((float) fraction, -24);
-      case 31 -> fraction == 0 ? Float.POSITIVE_INFINITY : Float.NaN;
-      default -> Math.scalb((float) (fraction + 1024), exponent - 25);
-    };
+    float size =
+        switch (exponent) {
+          case 0 -> Math.scalb((float) fraction, -24);
+          case 31 -> fraction == 0 ? Float.POSITIVE_INFINITY : Float.NaN;
+          default -> Math.scalb((float) (fraction + 1024), exponent - 25);
+        };
     return bytes[1] < 0 ? -size : size;
   }
 }

@@ -4,13 +4,18 @@ import java.lang.reflect.Method;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the library from logging each run of values, as it would under Logback without a configuration. */
+/**
+ * Keeps the library from logging each run of values, as it would under Logback without a
+ * configuration.
+ */
 final class LibraryLog {
   private LibraryLog() {}
 
   static void quiet() {
     Logger log = LoggerFactory.getLogger("org.apache.parquet");
-    if (!log.isDebugEnabled()) { return; }
+    if (!log.isDebugEnabled()) {
+      return;
+    }
     try {
       Method getLevel = log.getClass().getMethod("getLevel");
       if (getLevel.invoke(log) == null) {

@@ -12,16 +12,30 @@ import org.apache.parquet.schema.Type;
 final class LibrarySchema {
   private LibrarySchema() {}
 
-  static MessageType message(SchemaNode root) { return new MessageType(root.name(), fields(root)); }
+  static MessageType message(SchemaNode root) {
+    return new MessageType(root.name(), fields(root));
+  }
 
   private static List<Type> fields(SchemaNode group) {
-    return group.children().stream().map(node -> node.isLeaf() ? primitive(node.element()) : new GroupType(repetition(node.element()), node.name(), fields(node))).toList();
+    return group.children().stream()
+        .map(
+            node ->
+                node.isLeaf()
+                    ? primitive(node.element())
+                    : new GroupType(repetition(node.element()), node.name(), fields(node)))
+        .toList();
   }
 
   static PrimitiveType primitive(SchemaElement leaf) {
     String name = leaf.type.name();
-    return new PrimitiveType(repetition(leaf), name.equals("BYTE_ARRAY") ? PrimitiveTypeName.BINARY : PrimitiveTypeName.valueOf(name), leaf.type_length, leaf.name);
+    return new PrimitiveType(
+        repetition(leaf),
+        name.equals("BYTE_ARRAY") ? PrimitiveTypeName.BINARY : PrimitiveTypeName.valueOf(name),
+        leaf.type_length,
+        leaf.name);
   }
 
-  private static Type.Repetition repetition(SchemaElement element) { return Type.Repetition.valueOf(element.repetition_type.name()); }
+  private static Type.Repetition repetition(SchemaElement element) {
+    return Type.Repetition.valueOf(element.repetition_type.name());
+  }
 }

@@ -24,7 +24,9 @@ final class OutputSchema {
   private final List<SchemaElement> elements = new ArrayList<>();
   private final TimeUnit unit;
 
-  private OutputSchema(boolean nanos) { unit = nanos ? TimeUnit.NANOS(new NanoSeconds()) : TimeUnit.MICROS(new MicroSeconds()); }
+  private OutputSchema(boolean nanos) {
+    unit = nanos ? TimeUnit.NANOS(new NanoSeconds()) : TimeUnit.MICROS(new MicroSeconds());
+  }
 
   static List<SchemaElement> of(List<Column> columns, boolean nanos) {
     OutputSchema schema = new OutputSchema(nanos);
@@ -34,7 +36,10 @@ final class OutputSchema {
   }
 
   private void add(Column column) {
-    SchemaElement element = new SchemaElement(column.name()).setRepetition_type(column.optional() ? FieldRepetitionType.OPTIONAL : FieldRepetitionType.REQUIRED);
+    SchemaElement element =
+        new SchemaElement(column.name())
+            .setRepetition_type(
+                column.optional() ? FieldRepetitionType.OPTIONAL : FieldRepetitionType.REQUIRED);
     elements.add(element);
     switch (column.kind()) {
       case BOOLEAN -> element.setType(Type.BOOLEAN);
@@ -43,13 +48,31 @@ final class OutputSchema {
       case FLOAT -> element.setType(Type.FLOAT);
       case DOUBLE -> element.setType(Type.DOUBLE);
       case BYTES -> element.setType(Type.BYTE_ARRAY);
-      case STRING, UNKNOWN -> element.setType(Type.BYTE_ARRAY).setConverted_type(ConvertedType.UTF8).setLogicalType(LogicalTypes.UTF8);
-      case DATE -> element.setType(Type.INT32).setConverted_type(ConvertedType.DATE).setLogicalType(LogicalTypes.DATE);
-      case TIME -> element.setType(Type.INT64).setLogicalType(LogicalType.TIME(new TimeType(false, unit)));
+      case STRING, UNKNOWN ->
+          element
+              .setType(Type.BYTE_ARRAY)
+              .setConverted_type(ConvertedType.UTF8)
+              .setLogicalType(LogicalTypes.UTF8);
+      case DATE ->
+          element
+              .setType(Type.INT32)
+              .setConverted_type(ConvertedType.DATE)
+              .setLogicalType(LogicalTypes.DATE);
+      case TIME ->
+          element.setType(Type.INT64).setLogicalType(LogicalType.TIME(new TimeType(false, unit)));
       case DATE_TIME, INSTANT -> timestamp(element, column.kind() == Column.Kind.INSTANT);
       case DECIMAL -> decimal(element, column);
-      case LIST -> repeated(element.setConverted_type(ConvertedType.LIST).setLogicalType(LogicalTypes.LIST), "list", column.child(0).with("element", column.child(0).optional()));
-      case MAP -> repeated(element.setConverted_type(ConvertedType.MAP).setLogicalType(LogicalTypes.MAP), "key_value", column.child(0).with("key", false), column.child(1).with("value", column.child(1).optional()));
+      case LIST ->
+          repeated(
+              element.setConverted_type(ConvertedType.LIST).setLogicalType(LogicalTypes.LIST),
+              "list",
+              column.child(0).with("element", column.child(0).optional()));
+      case MAP ->
+          repeated(
+              element.setConverted_type(ConvertedType.MAP).setLogicalType(LogicalTypes.MAP),
+              "key_value",
+              column.child(0).with("key", false),
+              column.child(1).with("value", column.child(1).optional()));
       case RECORD -> group(element, column.children());
     }
   }
@@ -62,20 +85,33 @@ final class OutputSchema {
   }
 
   private void group(SchemaElement element, List<Column> fields) {
-    if (fields.isEmpty()) { throw new InvalidJobException("Parquet cannot hold " + element.name + ", a record without components"); }
+    if (fields.isEmpty()) {
+      throw new InvalidJobException(
+          "Parquet cannot hold " + element.name + ", a record without components");
+    }
     element.setNum_children(fields.size());
     fields.forEach(this::add);
   }
 
   private void timestamp(SchemaElement element, boolean utc) {
     element.setType(Type.INT64).setLogicalType(LogicalType.TIMESTAMP(new TimestampType(utc, unit)));
-    if (unit.isSetMICROS()) { element.setConverted_type(ConvertedType.TIMESTAMP_MICROS); }
+    if (unit.isSetMICROS()) {
+      element.setConverted_type(ConvertedType.TIMESTAMP_MICROS);
+    }
   }
 
   private static void decimal(SchemaElement element, Column column) {
-    element.setConverted_type(ConvertedType.DECIMAL).setPrecision(column.precision()).setScale(column.scale()).setLogicalType(LogicalTypes.DECIMAL(column.scale(), column.precision()));
-    if (column.precision() <= DIGITS_OF_LONG) { element.setType(Type.INT64); } else {
-      element.setType(Type.FIXED_LEN_BYTE_ARRAY).setType_length(BigInteger.TEN.pow(column.precision()).bitLength() / 8 + 1);
+    element
+        .setConverted_type(ConvertedType.DECIMAL)
+        .setPrecision(column.precision())
+        .setScale(column.scale())
+        .setLogicalType(LogicalTypes.DECIMAL(column.scale(), column.precision()));
+    if (column.precision() <= DIGITS_OF_LONG) {
+      element.setType(Type.INT64);
+    } else {
+      element
+          .setType(Type.FIXED_LEN_BYTE_ARRAY)
+          .setType_length(BigInteger.TEN.pow(column.precision()).bitLength() / 8 + 1);
     }
   }
 }

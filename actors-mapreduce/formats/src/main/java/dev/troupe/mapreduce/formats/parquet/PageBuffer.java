@@ -23,7 +23,9 @@ final class PageBuffer {
   private final int mostInHeap;
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-  PageBuffer(int mostInHeap) { this.mostInHeap = mostInHeap; }
+  PageBuffer(int mostInHeap) {
+    this.mostInHeap = mostInHeap;
+  }
 
   /** Room for just so many bytes, until the next call. */
   ByteBuffer take(int size) {
@@ -37,23 +39,36 @@ final class PageBuffer {
   /** Fills what remains of the buffer. */
   static void fill(ByteBuffer into, InputStream in) throws IOException {
     if (into.hasArray()) {
-      into.position(into.position() + in.readNBytes(into.array(), into.arrayOffset() + into.position(), into.remaining()));
+      into.position(
+          into.position()
+              + in.readNBytes(
+                  into.array(), into.arrayOffset() + into.position(), into.remaining()));
     }
     while (into.hasRemaining()) {
       byte[] piece = in.readNBytes(Math.min(PIECE, into.remaining()));
-      if (piece.length == 0) { throw new EOFException("a page ends too early"); }
+      if (piece.length == 0) {
+        throw new EOFException("a page ends too early");
+      }
       into.put(piece);
     }
   }
 
   private static ByteBuffer mapped(int size) {
     boolean interrupted = Thread.interrupted(); // a mapper's flag would close the channel
-    try (FileChannel file = FileChannel.open(Files.createTempFile("troupe-page-", ""), READ, WRITE, DELETE_ON_CLOSE)) {
+    try (FileChannel file =
+        FileChannel.open(Files.createTempFile("troupe-page-", ""), READ, WRITE, DELETE_ON_CLOSE)) {
       // A full disk must fail here, and not as a fault of the memory.
       ByteBuffer zeros = ByteBuffer.allocate(PIECE);
-      while (file.position() < size) { file.write(zeros.clear()); }
+      while (file.position() < size) {
+        file.write(zeros.clear());
+      }
       return file.map(FileChannel.MapMode.READ_WRITE, 0, size);
-    } catch (IOException e) { throw FaultException.disk(e);
-    } finally { if (interrupted) { Thread.currentThread().interrupt(); } }
+    } catch (IOException e) {
+      throw FaultException.disk(e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 }

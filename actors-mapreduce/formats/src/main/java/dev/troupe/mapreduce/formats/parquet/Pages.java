@@ -34,19 +34,28 @@ final class Pages {
   }
 
   PageHeader next() throws IOException {
-    InputStream in = new BufferedInputStream(file.stream(new Range(position, chunk.range().end())), USUAL_HEADER);
+    InputStream in =
+        new BufferedInputStream(
+            file.stream(new Range(position, chunk.range().end())), USUAL_HEADER);
     header = new PageHeader();
     try {
-      header.read(Footer.thrift(new ArrayInput() {
-        @Override protected int fill(byte[] bytes, int offset, int length) throws IOException {
-          int count = in.read(bytes, offset, length);
-          position += Math.max(0, count);
-          return count;
-        }
-      }));
-    } catch (TException e) { throw new IOException("it is damaged: a page's header makes no sense at byte " + position, e); }
+      header.read(
+          Footer.thrift(
+              new ArrayInput() {
+                @Override
+                protected int fill(byte[] bytes, int offset, int length) throws IOException {
+                  int count = in.read(bytes, offset, length);
+                  position += Math.max(0, count);
+                  return count;
+                }
+              }));
+    } catch (TException e) {
+      throw new IOException("it is damaged: a page's header makes no sense at byte " + position, e);
+    }
     position += header.compressed_page_size;
-    if (header.compressed_page_size < 0 || position > chunk.range().end()) { throw new EOFException("a page reaches beyond its column"); }
+    if (header.compressed_page_size < 0 || position > chunk.range().end()) {
+      throw new EOFException("a page reaches beyond its column");
+    }
     return header;
   }
 
@@ -57,13 +66,22 @@ final class Pages {
     if (header.isSetCrc()) {
       CRC32 sum = new CRC32();
       sum.update(packed.rewind());
-      if ((int) sum.getValue() != header.crc) { throw new IOException("it is damaged: the page before byte " + position + " has a wrong checksum"); }
+      if ((int) sum.getValue() != header.crc) {
+        throw new IOException(
+            "it is damaged: the page before byte " + position + " has a wrong checksum");
+      }
     }
     DataPageHeaderV2 second = header.data_page_header_v2;
     // In version 2 the levels are never compressed.
-    int levels = second == null ? 0 : second.repetition_levels_byte_length + second.definition_levels_byte_length;
+    int levels =
+        second == null
+            ? 0
+            : second.repetition_levels_byte_length + second.definition_levels_byte_length;
     ByteBuffer page = room.take(header.uncompressed_page_size).put(packed.slice(0, levels));
-    Compression.unpack(second == null || second.is_compressed ? chunk.codec() : CompressionCodec.UNCOMPRESSED, packed.position(levels), page);
+    Compression.unpack(
+        second == null || second.is_compressed ? chunk.codec() : CompressionCodec.UNCOMPRESSED,
+        packed.position(levels),
+        page);
     return page.rewind();
   }
 }

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.apache.pekko.annotation.InternalApi;
 
-/** Parquet. A split needs the footer, and the wanted columns of the row groups whose middle it has. */
+/**
+ * Parquet. A split needs the footer, and the wanted columns of the row groups whose middle it has.
+ */
 @InternalApi
 public final class ParquetFormat implements BinaryFormat {
   /** Most footers are shorter, so one request finds them. */
@@ -27,28 +29,45 @@ public final class ParquetFormat implements BinaryFormat {
   /** How much of each column a sample of keys gets. */
   private static final int SAMPLED = 3 << 20;
 
-  @Override public String name() { return PARQUET; }
+  @Override
+  public String name() {
+    return PARQUET;
+  }
 
-  @Override public Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+  @Override
+  public Needs needs(RandomInput file, Split split, Predicate<String> columns) throws IOException {
     Range tail = new Range(Math.max(0, file.length() - TAIL), file.length());
     Range end = file.has(tail) ? Footer.range(file) : tail;
-    if (!file.has(end)) { return Needs.toSee(end); }
+    if (!file.has(end)) {
+      return Needs.toSee(end);
+    }
     Footer footer = new Footer(file, split);
     List<SchemaNode> leaves = footer.schema().leaves(columns);
     List<Range> ranges = new ArrayList<>(List.of(end));
     for (Footer.Group group : footer.groups()) {
       for (SchemaNode leaf : leaves) {
         Range all = group.chunks().get(leaf.index()).range();
-        ranges.add(split.length() > 0 ? all : new Range(all.start(), Math.min(all.end(), all.start() + SAMPLED)));
+        ranges.add(
+            split.length() > 0
+                ? all
+                : new Range(all.start(), Math.min(all.end(), all.start() + SAMPLED)));
       }
     }
     return new Needs(ranges, true);
   }
 
-  @Override public Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException { return new ParquetRows(file, split, columns); }
+  @Override
+  public Rows read(RandomInput file, Split split, Predicate<String> columns) throws IOException {
+    return new ParquetRows(file, split, columns);
+  }
 
-  @Override public RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
+  @Override
+  public RowWriter writer(JobSpec job, List<Column> columns, OutputStream out) throws IOException {
     LibraryLog.quiet();
-    return new ParquetWriter(columns, Compression.named(OutputPacking.nameIn(job)), TableParameters.writesNanos(new Parameters(job.parameters())), out);
+    return new ParquetWriter(
+        columns,
+        Compression.named(OutputPacking.nameIn(job)),
+        TableParameters.writesNanos(new Parameters(job.parameters())),
+        out);
   }
 }

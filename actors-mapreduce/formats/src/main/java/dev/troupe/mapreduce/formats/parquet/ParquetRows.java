@@ -37,10 +37,12 @@ final class ParquetRows implements Rows {
     SchemaNode schema = footer.schema();
     List<SchemaNode> read = schema.leaves(names);
     read.forEach(leaf -> leaves.put(leaf.index(), new LeafReader(leaf, HEAP / read.size())));
-    List<Assembly.Field> fields = schema.children().stream().map(new Assembly(leaves)::field).toList();
+    List<Assembly.Field> fields =
+        schema.children().stream().map(new Assembly(leaves)::field).toList();
     columns = fields.stream().map(Assembly.Field::column).toList();
     sources = fields.stream().map(Assembly.Field::values).toArray(Supplier<?>[]::new);
-    wanted = IntStream.range(0, columns.size()).filter(i -> names.test(columns.get(i).name())).toArray();
+    wanted =
+        IntStream.range(0, columns.size()).filter(i -> names.test(columns.get(i).name())).toArray();
     values = new Object[columns.size()];
     groups = footer.groups().iterator();
     long rows = footer.groups().stream().mapToLong(Footer.Group::rows).sum();
@@ -48,17 +50,26 @@ final class ParquetRows implements Rows {
     bytesPerRow = split.length() == 0 ? Long.BYTES : (double) split.length() / Math.max(1, rows);
   }
 
-  @Override public boolean next() {
-    if (nextRow == groupEnd && !nextGroup()) { return false; }
-    for (int column : wanted) { values[column] = sources[column].get(); }
+  @Override
+  public boolean next() {
+    if (nextRow == groupEnd && !nextGroup()) {
+      return false;
+    }
+    for (int column : wanted) {
+      values[column] = sources[column].get();
+    }
     nextRow++;
     count++;
     return true;
   }
 
   private boolean nextGroup() {
-    if (!leaves.values().stream().allMatch(LeafReader::isAtEnd)) { throw new IllegalStateException("a column has more values than its row group has rows"); }
-    if (!groups.hasNext()) { return false; }
+    if (!leaves.values().stream().allMatch(LeafReader::isAtEnd)) {
+      throw new IllegalStateException("a column has more values than its row group has rows");
+    }
+    if (!groups.hasNext()) {
+      return false;
+    }
     Footer.Group group = groups.next();
     leaves.values().forEach(leaf -> leaf.begin(file, group, packedPages));
     nextRow = group.firstRow();
@@ -66,16 +77,32 @@ final class ParquetRows implements Rows {
     return true;
   }
 
-  @Override public List<Column> columns() { return columns; }
+  @Override
+  public List<Column> columns() {
+    return columns;
+  }
 
-  @Override public Long key() { return nextRow - 1; }
+  @Override
+  public Long key() {
+    return nextRow - 1;
+  }
 
-  @Override public Object[] value() { return values; }
+  @Override
+  public Object[] value() {
+    return values;
+  }
 
-  @Override public String where() { return "row " + nextRow; }
+  @Override
+  public String where() {
+    return "row " + nextRow;
+  }
 
-  @Override public long bytesRead() { return (long) (count * bytesPerRow + 0.5); }
+  @Override
+  public long bytesRead() {
+    return (long) (count * bytesPerRow + 0.5);
+  }
 
   /** The file belongs to the caller. */
-  @Override public void close() {}
+  @Override
+  public void close() {}
 }

@@ -27,7 +27,10 @@ import org.apache.parquet.format.TypeDefinedOrder;
 import org.apache.parquet.format.Util;
 import org.apache.parquet.schema.MessageType;
 
-/** Writes a file of Parquet. All sizes follow from the schema and the rows, so the bytes never depend on the heap. */
+/**
+ * Writes a file of Parquet. All sizes follow from the schema and the rows, so the bytes never
+ * depend on the heap.
+ */
 final class ParquetWriter implements RowWriter {
   private static final int GROUP_BYTES = 32 << 20;
   private static final int GROUP_ROWS = 1 << 20;
@@ -51,43 +54,70 @@ final class ParquetWriter implements RowWriter {
   /** Stays true after a row that has failed. */
   private boolean withinRow;
 
-  ParquetWriter(List<Column> columns, CompressionCodec codec, boolean nanos, OutputStream out) throws IOException {
+  ParquetWriter(List<Column> columns, CompressionCodec codec, boolean nanos, OutputStream out)
+      throws IOException {
     this.columns = columns;
     this.codec = codec;
     this.nanos = nanos;
     this.out = out;
     // Readers trust statistics only if they can parse the writer's version.
-    footer = new FileMetaData(1, OutputSchema.of(columns, nanos), 0, new ArrayList<>()).setCreated_by("troupe version 1.0.0 (build 1)");
+    footer =
+        new FileMetaData(1, OutputSchema.of(columns, nanos), 0, new ArrayList<>())
+            .setCreated_by("troupe version 1.0.0 (build 1)");
     schema = SchemaNode.root(footer.schema);
-    footer.setColumn_orders(schema.leaves().map(leaf -> ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())).toList());
+    footer.setColumn_orders(
+        schema.leaves().map(leaf -> ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())).toList());
     shredders = new Shredder[columns.size()];
     out.write(Footer.MARK.getBytes(UTF_8));
   }
 
-  @Override public void write(Object[] row) throws IOException {
-    if (rows == 0) { beginGroup(); }
+  @Override
+  public void write(Object[] row) throws IOException {
+    if (rows == 0) {
+      beginGroup();
+    }
     withinRow = true;
-    for (int i = 0; i < shredders.length; i++) { shredders[i].writeField(row[i], 0); }
+    for (int i = 0; i < shredders.length; i++) {
+      shredders[i].writeField(row[i], 0);
+    }
     store.endRecord();
     withinRow = false;
-    if (++rows % ROWS_BETWEEN_CHECKS == 0 && isFull()) { endGroup(); }
+    if (++rows % ROWS_BETWEEN_CHECKS == 0 && isFull()) {
+      endGroup();
+    }
   }
 
   private boolean isFull() {
     long bytes = 0;
-    for (ChunkWriter chunk : chunks.values()) { bytes += chunk.getMemSize(); }
+    for (ChunkWriter chunk : chunks.values()) {
+      bytes += chunk.getMemSize();
+    }
     return rows >= GROUP_ROWS || bytes >= GROUP_BYTES;
   }
 
   private void beginGroup() {
     MessageType message = LibrarySchema.message(schema);
     List<ColumnDescriptor> leaves = message.getColumns();
-    schema.leaves().forEach(leaf -> chunks.put(leaves.get(leaf.index()), new ChunkWriter(leaves.get(leaf.index()), leaf.element().type, codec)));
+    schema
+        .leaves()
+        .forEach(
+            leaf ->
+                chunks.put(
+                    leaves.get(leaf.index()),
+                    new ChunkWriter(leaves.get(leaf.index()), leaf.element().type, codec)));
     int page = Math.max(1 << 10, Math.min(1 << 20, ALL_PAGES / leaves.size()));
-    store = ParquetProperties.builder().withPageSize(page).withDictionaryPageSize(page / 8).withMinRowCountForPageSizeCheck(1).withMaxRowCountForPageSizeCheck(100)
-        .withSizeStatisticsEnabled(false).build().newColumnWriteStore(message, chunks::get);
+    store =
+        ParquetProperties.builder()
+            .withPageSize(page)
+            .withDictionaryPageSize(page / 8)
+            .withMinRowCountForPageSizeCheck(1)
+            .withMaxRowCountForPageSizeCheck(100)
+            .withSizeStatisticsEnabled(false)
+            .build()
+            .newColumnWriteStore(message, chunks::get);
     List<ColumnWriter> writers = leaves.stream().map(store::getColumnWriter).toList();
-    Arrays.setAll(shredders, i -> new Shredder(columns.get(i), schema.children().get(i), writers, nanos));
+    Arrays.setAll(
+        shredders, i -> new Shredder(columns.get(i), schema.children().get(i), writers, nanos));
   }
 
   private void endGroup() throws IOException {
@@ -104,9 +134,12 @@ final class ParquetWriter implements RowWriter {
     rows = 0;
   }
 
-  @Override public void close() throws IOException {
+  @Override
+  public void close() throws IOException {
     try (out) {
-      if (rows > 0 && !withinRow) { endGroup(); }
+      if (rows > 0 && !withinRow) {
+        endGroup();
+      }
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       Util.writeFileMetaData(footer, bytes);
       BytesUtils.writeIntLittleEndian(bytes, bytes.size());

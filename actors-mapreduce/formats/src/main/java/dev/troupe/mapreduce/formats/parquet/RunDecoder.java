@@ -17,7 +17,9 @@ final class RunDecoder implements Decoders.Numbers {
   private long bit;
 
   RunDecoder(ByteBuffer bytes, int width) {
-    if (width < 0 || width > Integer.SIZE) { throw new IllegalArgumentException("numbers of " + width + " bits"); }
+    if (width < 0 || width > Integer.SIZE) {
+      throw new IllegalArgumentException("numbers of " + width + " bits");
+    }
     in = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
     this.width = width;
     mask = (1L << width) - 1;
@@ -30,11 +32,18 @@ final class RunDecoder implements Decoders.Numbers {
     return runs;
   }
 
-  @Override public void read(int[] into, int count) {
+  @Override
+  public void read(int[] into, int count) {
     for (int from = 0; from < count; ) {
-      if (leftInRun == 0) { beginRun(); }
+      if (leftInRun == 0) {
+        beginRun();
+      }
       int to = (int) Math.min(count, from + leftInRun);
-      if (packed) { unpack(into, from, to); } else { Arrays.fill(into, from, to, repeated); }
+      if (packed) {
+        unpack(into, from, to);
+      } else {
+        Arrays.fill(into, from, to, repeated);
+      }
       leftInRun -= to - from;
       from = to;
     }
@@ -50,7 +59,10 @@ final class RunDecoder implements Decoders.Numbers {
     leftInRun = (long) (header >>> 1) * (packed ? 8 : 1);
     bit = 8L * in.position();
     repeated = packed ? 0 : (int) (lastWord(in.position()) & mask);
-    in.position((int) Math.min(in.limit(), in.position() + (packed ? leftInRun / 8 * width : (width + 7) / 8)));
+    in.position(
+        (int)
+            Math.min(
+                in.limit(), in.position() + (packed ? leftInRun / 8 * width : (width + 7) / 8)));
   }
 
   private void unpack(int[] into, int from, int to) {
@@ -58,15 +70,20 @@ final class RunDecoder implements Decoders.Numbers {
     long at = bit;
     for (int i = from; i < to; i++, at += width) {
       int index = (int) (at >>> 3);
-      into[i] = (int) (((index <= lastWhole ? in.getLong(index) : lastWord(index)) >>> (at & 7)) & mask);
+      into[i] =
+          (int) (((index <= lastWhole ? in.getLong(index) : lastWord(index)) >>> (at & 7)) & mask);
     }
     bit = at;
-    if (bit > 8L * in.limit()) { throw new IllegalArgumentException("a run ends too early"); }
+    if (bit > 8L * in.limit()) {
+      throw new IllegalArgumentException("a run ends too early");
+    }
   }
 
   private long lastWord(int index) {
     long word = 0;
-    for (int i = Math.min(in.limit(), index + Long.BYTES) - 1; i >= index; i--) { word = (word << 8) | (in.get(i) & 0xff); }
+    for (int i = Math.min(in.limit(), index + Long.BYTES) - 1; i >= index; i--) {
+      word = (word << 8) | (in.get(i) & 0xff);
+    }
     return word;
   }
 }

@@ -17,38 +17,73 @@ import org.apache.parquet.format.SchemaElement;
  * @param repetition the repetition level at which it repeats
  * @param index of a leaf among all leaves
  */
-record SchemaNode(SchemaElement element, int definition, int repetition, int index, List<SchemaNode> children) {
+record SchemaNode(
+    SchemaElement element, int definition, int repetition, int index, List<SchemaNode> children) {
   static final int DEEPEST = 200;
 
-  static SchemaNode root(List<SchemaElement> elements) { return parse(elements.iterator(), 0, 0, 0, IntStream.range(0, elements.size()).iterator()); }
+  static SchemaNode root(List<SchemaElement> elements) {
+    return parse(elements.iterator(), 0, 0, 0, IntStream.range(0, elements.size()).iterator());
+  }
 
-  private static SchemaNode parse(Iterator<SchemaElement> rest, int depth, int outerDefinition, int outerRepetition, Iterator<Integer> indexes) {
-    if (depth > DEEPEST) { throw new IllegalArgumentException("its columns are nested too deeply"); }
+  private static SchemaNode parse(
+      Iterator<SchemaElement> rest,
+      int depth,
+      int outerDefinition,
+      int outerRepetition,
+      Iterator<Integer> indexes) {
+    if (depth > DEEPEST) {
+      throw new IllegalArgumentException("its columns are nested too deeply");
+    }
     SchemaElement element = rest.next();
     FieldRepetitionType kind = depth == 0 ? FieldRepetitionType.REQUIRED : element.repetition_type;
     int definition = outerDefinition + (kind == FieldRepetitionType.REQUIRED ? 0 : 1);
     int repetition = outerRepetition + (kind == FieldRepetitionType.REPEATED ? 1 : 0);
     List<SchemaNode> children = new ArrayList<>();
-    while (children.size() < element.num_children) { children.add(parse(rest, depth + 1, definition, repetition, indexes)); }
-    return new SchemaNode(element, definition, repetition, children.isEmpty() ? indexes.next() : -1, children);
+    while (children.size() < element.num_children) {
+      children.add(parse(rest, depth + 1, definition, repetition, indexes));
+    }
+    return new SchemaNode(
+        element, definition, repetition, children.isEmpty() ? indexes.next() : -1, children);
   }
 
-  String name() { return element.name; }
+  String name() {
+    return element.name;
+  }
 
-  boolean isLeaf() { return children.isEmpty(); }
+  boolean isLeaf() {
+    return children.isEmpty();
+  }
 
-  boolean isRepeated() { return element.repetition_type == FieldRepetitionType.REPEATED; }
+  boolean isRepeated() {
+    return element.repetition_type == FieldRepetitionType.REPEATED;
+  }
 
-  boolean isList() { return wrapsRepeated() && (element.converted_type == ConvertedType.LIST || (element.isSetLogicalType() && element.logicalType.isSetLIST())); }
+  boolean isList() {
+    return wrapsRepeated()
+        && (element.converted_type == ConvertedType.LIST
+            || (element.isSetLogicalType() && element.logicalType.isSetLIST()));
+  }
 
   boolean isMap() {
-    return wrapsRepeated() && (element.converted_type == ConvertedType.MAP || element.converted_type == ConvertedType.MAP_KEY_VALUE || (element.isSetLogicalType() && element.logicalType.isSetMAP()));
+    return wrapsRepeated()
+        && (element.converted_type == ConvertedType.MAP
+            || element.converted_type == ConvertedType.MAP_KEY_VALUE
+            || (element.isSetLogicalType() && element.logicalType.isSetMAP()));
   }
 
-  private boolean wrapsRepeated() { return children.size() == 1 && children.get(0).isRepeated(); }
+  private boolean wrapsRepeated() {
+    return children.size() == 1 && children.get(0).isRepeated();
+  }
 
-  Stream<SchemaNode> leaves() { return isLeaf() ? Stream.of(this) : children.stream().flatMap(SchemaNode::leaves); }
+  Stream<SchemaNode> leaves() {
+    return isLeaf() ? Stream.of(this) : children.stream().flatMap(SchemaNode::leaves);
+  }
 
   /** The leaves below the children with these names. */
-  List<SchemaNode> leaves(Predicate<String> names) { return children.stream().filter(child -> names.test(child.name())).flatMap(SchemaNode::leaves).toList(); }
+  List<SchemaNode> leaves(Predicate<String> names) {
+    return children.stream()
+        .filter(child -> names.test(child.name()))
+        .flatMap(SchemaNode::leaves)
+        .toList();
+  }
 }

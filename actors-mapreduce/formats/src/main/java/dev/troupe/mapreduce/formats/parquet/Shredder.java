@@ -35,30 +35,45 @@ final class Shredder {
     this.node = node;
     this.nanos = nanos;
     out = node.isLeaf() ? leaves.get(node.index()) : null;
-    for (SchemaNode child : (node.isList() || node.isMap() ? node.children().get(0) : node).children()) {
+    for (SchemaNode child :
+        (node.isList() || node.isMap() ? node.children().get(0) : node).children()) {
       children.add(new Shredder(column.child(children.size()), child, leaves, nanos));
     }
   }
 
   void writeField(Object value, int repetition) {
-    try { write(value, repetition); } catch (BadValue e) { throw e.in(column.name());
-    } catch (ArithmeticException e) { throw BadValue.of(value, "is out of Parquet's range").in(column.name()); }
+    try {
+      write(value, repetition);
+    } catch (BadValue e) {
+      throw e.in(column.name());
+    } catch (ArithmeticException e) {
+      throw BadValue.of(value, "is out of Parquet's range").in(column.name());
+    }
   }
 
   private void write(Object value, int repetition) {
     if (value == null) {
-      if (node.element().repetition_type == FieldRepetitionType.REQUIRED) { throw new BadValue("a map's key is missing"); }
+      if (node.element().repetition_type == FieldRepetitionType.REQUIRED) {
+        throw new BadValue("a map's key is missing");
+      }
       writeAbsent(repetition, node.definition() - 1);
-    } else if (out != null) { writeScalar(value, repetition, node.definition());
-    } else if (value instanceof List<?> elements) { children.get(0).writeAll(elements, repetition, node);
+    } else if (out != null) {
+      writeScalar(value, repetition, node.definition());
+    } else if (value instanceof List<?> elements) {
+      children.get(0).writeAll(elements, repetition, node);
     } else if (column.kind() == Column.Kind.MAP) {
       children.get(0).writeAll(((Map<?, ?>) value).keySet(), repetition, node);
       children.get(1).writeAll(((Map<?, ?>) value).values(), repetition, node);
-    } else { children.forEach(field -> field.writeField(((Map<?, ?>) value).get(field.column.name()), repetition)); }
+    } else {
+      children.forEach(
+          field -> field.writeField(((Map<?, ?>) value).get(field.column.name()), repetition));
+    }
   }
 
   private void writeAll(Collection<?> values, int first, SchemaNode list) {
-    if (values.isEmpty()) { writeAbsent(first, list.definition()); }
+    if (values.isEmpty()) {
+      writeAbsent(first, list.definition());
+    }
     int repetition = first;
     for (Object value : values) {
       write(value, repetition);
@@ -67,13 +82,21 @@ final class Shredder {
   }
 
   private void writeAbsent(int repetition, int definition) {
-    if (out != null) { out.writeNull(repetition, definition); } else { children.forEach(child -> child.writeAbsent(repetition, definition)); }
+    if (out != null) {
+      out.writeNull(repetition, definition);
+    } else {
+      children.forEach(child -> child.writeAbsent(repetition, definition));
+    }
   }
 
   private void writeScalar(Object value, int repetition, int definition) {
     switch (node.element().type) {
       case BOOLEAN -> out.write((boolean) value, repetition, definition);
-      case INT32 -> out.write(value instanceof LocalDate date ? Math.toIntExact(date.toEpochDay()) : (int) value, repetition, definition);
+      case INT32 ->
+          out.write(
+              value instanceof LocalDate date ? Math.toIntExact(date.toEpochDay()) : (int) value,
+              repetition,
+              definition);
       case INT64 -> out.write(number(value), repetition, definition);
       case FLOAT -> out.write((float) value, repetition, definition);
       case DOUBLE -> out.write((double) value, repetition, definition);
@@ -82,20 +105,36 @@ final class Shredder {
   }
 
   private long number(Object value) {
-    if (value instanceof Long number) { return number; } else if (value instanceof BigDecimal decimal) { return unscaled(decimal).longValue(); }
-    Instant time = value instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC)
-        : value instanceof LocalTime ofDay ? Instant.EPOCH.plusNanos(ofDay.toNanoOfDay()) : (Instant) value;
+    if (value instanceof Long number) {
+      return number;
+    } else if (value instanceof BigDecimal decimal) {
+      return unscaled(decimal).longValue();
+    }
+    Instant time =
+        value instanceof LocalDateTime local
+            ? local.toInstant(ZoneOffset.UTC)
+            : value instanceof LocalTime ofDay
+                ? Instant.EPOCH.plusNanos(ofDay.toNanoOfDay())
+                : (Instant) value;
     long perSecond = nanos ? StoredType.NANOS : StoredType.MICROS;
     long tick = StoredType.NANOS / perSecond;
-    if (time.getNano() % tick != 0) { throw BadValue.of(value, "has nanoseconds; -D output.timestamps=nanos keeps them, but Spark does not read that"); }
-    return Math.addExact(Math.multiplyExact(time.getEpochSecond(), perSecond), time.getNano() / tick);
+    if (time.getNano() % tick != 0) {
+      throw BadValue.of(
+          value,
+          "has nanoseconds; -D output.timestamps=nanos keeps them, but Spark does not read that");
+    }
+    return Math.addExact(
+        Math.multiplyExact(time.getEpochSecond(), perSecond), time.getNano() / tick);
   }
 
   private byte[] bytes(Object value) {
     if (value instanceof String text) {
       byte[] bytes = text.getBytes(UTF_8);
       for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-        if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i))) { throw BadValue.of(text, "has half a character"); }
+        if (Character.isSurrogate(text.charAt(i))
+            && Character.isBmpCodePoint(text.codePointAt(i))) {
+          throw BadValue.of(text, "has half a character");
+        }
       }
       return bytes;
     } else if (value instanceof BigDecimal decimal) {
@@ -110,9 +149,13 @@ final class Shredder {
 
   private BigDecimal unscaled(BigDecimal value) {
     int scale = column.scale();
-    if ((value.signum() != 0 && (long) value.precision() - value.scale() > column.precision() - scale)
+    if ((value.signum() != 0
+            && (long) value.precision() - value.scale() > column.precision() - scale)
         || (value.scale() > scale && value.stripTrailingZeros().scale() > scale)) {
-      throw BadValue.of(value, "does not fit decimal(%s, %s); round it, or give the record's component another @Decimal".formatted(column.precision(), scale));
+      throw BadValue.of(
+          value,
+          "does not fit decimal(%s, %s); round it, or give the record's component another @Decimal"
+              .formatted(column.precision(), scale));
     }
     return value.setScale(scale).scaleByPowerOfTen(scale);
   }
