@@ -77,7 +77,8 @@ public final class QuorumRoom {
 
   /** Tells the listeners, and this node, whenever the account is short. */
   public void report(DiskAccount account, Predicate<Directory.Node> listens) {
-    AtomicBoolean wasShort = new AtomicBoolean();
+    account.dependsOn(this::refusal);
+AtomicBoolean wasShort = new AtomicBoolean();
     account.afterEachCount(
         () -> {
           boolean isShort = account.isShort();

@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -136,6 +137,12 @@ public final class CraqNode implements Extension {
   public Optional<String> denial() {
     return host.denial().get();
   }
+
+/** Why some chains refuse work while these nodes are reachable, and what an operator can do. */
+@InternalApi
+public Optional<String> damage(Set<String> reachable) {
+return Optional.ofNullable(host.lease().get()).flatMap(lease -> lease.damage(reachable));
+}
 
   /** The node that has the manager, where known. */
   public Optional<String> managerNode() {

@@ -2,6 +2,8 @@ package dev.troupe.craq;
 
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * A node's right to read. It holds only for this configuration, so both are replaced at once: a
@@ -27,4 +29,11 @@ record Lease(Configuration configuration, long until, List<String> full, List<Re
   Chain chain(int number) {
     return configuration.chains().get(number);
   }
+
+Optional<String> damage(Set<String> reachable) {
+List<Chain> chains = configuration.chains();
+long away = chains.stream().filter(it -> it.members().stream().noneMatch(copy -> reachable.contains(copy.node()))).count();
+if (away > 0) { return Optional.of(away + " chains have no member that runs; start the nodes that `troupe chains` names"); }
+return full.stream().filter(node -> chains.stream().anyMatch(it -> it.has(node))).findFirst().map(node -> "the chains on " + node + " take no new items; add room there");
+}
 }

@@ -402,7 +402,7 @@ final class MasterDesk {
         census.lost(),
         census.lostFiles(),
         census.awaitsReports(),
-        retirements.progress(turn));
+        retirements.progress(turn), room.isFull(turn.state()));
   }
 
   private MasterStatus.ChunkServerStatus status(MasterServer server, long nanos) {

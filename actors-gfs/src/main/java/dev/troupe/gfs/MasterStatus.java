@@ -20,6 +20,7 @@ import java.util.List;
  * @param lostFiles the first ten paths of files with lost chunks
  * @param awaitsReports whether it is too early to say that no chunk is lost
  * @param retiring chunkservers that hand over their chunks or have done so, by name
+ * @param full whether the master refuses further names or chunks
  */
 public record MasterStatus(
     boolean active,
@@ -34,7 +35,12 @@ public record MasterStatus(
     int chunksLost,
     List<String> lostFiles,
     boolean awaitsReports,
-    List<Retirement> retiring) {
+    List<Retirement> retiring, boolean full) {
+
+/** Of a master with room. */
+public MasterStatus(boolean active, int files, int folders, int chunks, int chunksBelowReplication, int copies, int waitingRequests, List<ChunkServerStatus> chunkServers, int chunksUnderReplicated, int chunksLost, List<String> lostFiles, boolean awaitsReports, List<Retirement> retiring) {
+this(active, files, folders, chunks, chunksBelowReplication, copies, waitingRequests, chunkServers, chunksUnderReplicated, chunksLost, lostFiles, awaitsReports, retiring, false);
+}
 
   /** Without lost chunks and retiring chunkservers. */
   public MasterStatus(
@@ -96,7 +102,6 @@ public record MasterStatus(
         chunksUnderReplicated,
         chunksLost,
         lostFiles,
-        awaitsReports,
-        retiring);
+        awaitsReports, retiring, full);
   }
 }

@@ -236,7 +236,11 @@ public final class StoreNode implements Extension {
     return part.problem();
   }
 
-  /**
+  /** Whether the keys fill {@code troupe.kv.max-bytes}, so that the port refuses more. */
+@InternalApi
+public boolean isFull() { return usage.bytes() > usage.maxBytes(KvSettings.of(config).maxBytes()); }
+
+/**
    * Completes once there is no {@link #problem}, or fails with a TimeoutException that tells it.
    */
   public CompletionStage<StoreNode> whenReady(Duration limit) {

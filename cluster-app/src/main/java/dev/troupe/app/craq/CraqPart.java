@@ -3,6 +3,8 @@ package dev.troupe.app.craq;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
+import dev.troupe.cluster.ClusterNode;
+import dev.troupe.cluster.Directory;
 import dev.troupe.craq.CraqCounters;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.memcached.MemcachedPort;
@@ -11,8 +13,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** What a node with the role shows of it. */
@@ -27,7 +31,8 @@ record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port, ItemsR
             : ServiceStatus.unready(
                 "has no lease from the chains' manager"
                     + craq.denial().map(why -> ", because " + why).orElse(""));
-    CraqCounters now = craq.counters();
+    if (status.problem().isEmpty()) { craq.damage(reachable()).ifPresent(status::degrade); }
+CraqCounters now = craq.counters();
     status
         .details()
         .put("manager", craq.managerNode().orElse(null))
@@ -36,6 +41,10 @@ record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port, ItemsR
         .put("bytes", now.bytes());
     return CompletableFuture.completedFuture(status);
   }
+
+private Set<String> reachable() {
+return ClusterNode.get(system).directory().nodes().values().stream().filter(Directory.Node::reachable).map(Directory.Node::name).collect(Collectors.toSet());
+}
 
   @Override
   public List<String> actors() {

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows MapReduce in the status and the metrics of the node with this name. */
-record MapReducePart(String name, MapReduceNode node, JobSocket socket)
+record MapReducePart(String name, MapReduceNode node, JobSocket socket, int mostWaiting)
     implements NodeService.Running {
 
   @Override
@@ -28,6 +28,7 @@ record MapReducePart(String name, MapReduceNode node, JobSocket socket)
     details.put("registry", registry);
     if (registry.equals(name)) {
       details.set("coordinates", Json.MAPPER.valueToTree(node.registryStatus()));
+if (node.registryStatus().waiting() >= mostWaiting) { status.degrade("new jobs are refused; `troupe mr kill` some, or raise troupe.mapreduce.waiting-jobs"); }
     }
     status.details().setAll(details);
     return CompletableFuture.completedFuture(status);

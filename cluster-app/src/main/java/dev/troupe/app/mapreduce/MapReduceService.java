@@ -81,7 +81,8 @@ public final class MapReduceService implements NodeService {
             node.settings().name(),
             node.settings().httpPort(),
             files,
-            JobSocket.Registry.of(started::client)));
+            JobSocket.Registry.of(started::client)),
+        node.system().settings().config().getInt("troupe.mapreduce.waiting-jobs"));
   }
 
   @Override

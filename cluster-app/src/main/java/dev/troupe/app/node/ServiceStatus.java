@@ -23,11 +23,15 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
   }
 
   /**
-   * Notes damage that needs an operator though the part serves: {@code status} and its health route
-   * show it, and nobody who waits for the part to be ready is held up.
+   * Notes that the part refuses ordinary work or has lost something, though it serves. {@code status}, its health route and a meter show that. The node stays ready.
+ *
+ * @param why the cause, and what an operator can do
    */
   public void degrade(String why) {
-    details.put("damage", why);
+    details.put("damage", isDegraded() ? details.get("damage").asText() + "; " + why : why);
+}
+
+boolean isDegraded() { return details.has("damage");
   }
 
   /** Why it is not ready, or else degraded; empty if it is well. */

@@ -34,6 +34,7 @@ final class ZooKeeperPart implements NodeService.Running {
   private final UpgradedMembers upgraded;
   private final ZooKeeperMember member;
   private final ZooKeeperMeters meters;
+private final long fullTreeBytes;
   private final String host;
   private final ZooKeeperPort port;
   private final CommandRoutes routes;
@@ -48,7 +49,9 @@ final class ZooKeeperPart implements NodeService.Running {
         new UpgradedMembers(name, node.settings().data(), ZooKeeperService.NAME, "longWrites");
     ZooKeeperNode own = ZooKeeperNode.start(node.system(), group::start, upgraded::all);
     member = own.member();
-    meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
+    // The tree stays below its limit, as the write that would pass it is refused.
+fullTreeBytes = settings.maxTreeBytes() - settings.maxTreeBytes() / 50;
+meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
     host = node.access(NodePort.ZOOKEEPER, settings.restrictsClients()).host();
     int number = node.settings().ports().get(NodePort.ZOOKEEPER);
     try {
@@ -85,6 +88,7 @@ final class ZooKeeperPart implements NodeService.Running {
             (report, late) -> {
               if (report != null) {
                 meters.show(report);
+if (report.treeBytes() > fullTreeBytes) { status.degrade("the tree is full; delete znodes, or raise troupe.zookeeper.max-tree-bytes"); }
                 status
                     .details()
                     .put("zxid", report.zxid())

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -21,6 +23,7 @@ public final class DiskAccount {
   private volatile Usage usage;
   private volatile long least = 1;
   private volatile long reusable;
+private volatile Supplier<Optional<String>> others = Optional::empty;
 
   /** Null until the first measurement. */
   private volatile Space space;
@@ -50,7 +53,12 @@ public final class DiskAccount {
     return room() < least;
   }
 
-  /** Says that less room than this is of no use to the system. */
+  /** Says that the disks of other nodes may stop the system's growth too. */
+public void dependsOn(Supplier<Optional<String>> refusal) { others = refusal; }
+
+public Optional<String> refusalOfOthers() { return others.get(); }
+
+/** Says that less room than this is of no use to the system. */
   public void growsBy(long bytes) {
     least = bytes;
   }
