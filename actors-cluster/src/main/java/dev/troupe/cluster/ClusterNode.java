@@ -207,8 +207,12 @@ public final class ClusterNode implements Extension {
   public void openMastersJournal() {
     masters();
     if (!settings.isVoter()) {
-      var unused = group.get();
+      startJournal();
     }
+  }
+
+  void startJournal() {
+    var unused = group.get();
   }
 
   /**

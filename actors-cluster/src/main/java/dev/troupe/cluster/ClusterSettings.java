@@ -6,6 +6,7 @@ import dev.troupe.cluster.voters.KnownVoters;
 import dev.troupe.journal.FolderLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
@@ -57,6 +58,15 @@ public record ClusterSettings(
   /** Whether this node has a member in the groups, as a voter or a learner. */
   public boolean isVoter() {
     return voters.containsKey(name);
+  }
+
+  static boolean hasUsedFolder(Config config) {
+    return Files.isDirectory(Path.of(config.getString(SECTION + "data"), FOLDER));
+  }
+
+  /** Whether the settings name the first voters, rather than leave them to the seeds. */
+  public static boolean namesVoters(ActorSystem<?> system) {
+    return !named(system).isEmpty();
   }
 
   /** Reads and checks the settings, locks the folder, and notes there what must not change. */

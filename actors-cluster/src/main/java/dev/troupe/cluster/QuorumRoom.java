@@ -78,7 +78,7 @@ public final class QuorumRoom {
   /** Tells the listeners, and this node, whenever the account is short. */
   public void report(DiskAccount account, Predicate<Directory.Node> listens) {
     account.dependsOn(this::refusal);
-AtomicBoolean wasShort = new AtomicBoolean();
+    AtomicBoolean wasShort = new AtomicBoolean();
     account.afterEachCount(
         () -> {
           boolean isShort = account.isShort();

@@ -138,11 +138,11 @@ public final class CraqNode implements Extension {
     return host.denial().get();
   }
 
-/** Why some chains refuse work while these nodes are reachable, and what an operator can do. */
-@InternalApi
-public Optional<String> damage(Set<String> reachable) {
-return Optional.ofNullable(host.lease().get()).flatMap(lease -> lease.damage(reachable));
-}
+  /** Why some chains refuse work while these nodes are reachable, and what an operator can do. */
+  @InternalApi
+  public Optional<String> damage(Set<String> reachable) {
+    return Optional.ofNullable(host.lease().get()).flatMap(lease -> lease.damage(reachable));
+  }
 
   /** The node that has the manager, where known. */
   public Optional<String> managerNode() {

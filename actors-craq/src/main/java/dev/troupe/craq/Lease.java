@@ -30,10 +30,19 @@ record Lease(Configuration configuration, long until, List<String> full, List<Re
     return configuration.chains().get(number);
   }
 
-Optional<String> damage(Set<String> reachable) {
-List<Chain> chains = configuration.chains();
-long away = chains.stream().filter(it -> it.members().stream().noneMatch(copy -> reachable.contains(copy.node()))).count();
-if (away > 0) { return Optional.of(away + " chains have no member that runs; start the nodes that `troupe chains` names"); }
-return full.stream().filter(node -> chains.stream().anyMatch(it -> it.has(node))).findFirst().map(node -> "the chains on " + node + " take no new items; add room there");
-}
+  Optional<String> damage(Set<String> reachable) {
+    List<Chain> chains = configuration.chains();
+    long away =
+        chains.stream()
+            .filter(it -> it.members().stream().noneMatch(copy -> reachable.contains(copy.node())))
+            .count();
+    if (away > 0) {
+      return Optional.of(
+          away + " chains have no member that runs; start the nodes that `troupe chains` names");
+    }
+    return full.stream()
+        .filter(node -> chains.stream().anyMatch(it -> it.has(node)))
+        .findFirst()
+        .map(node -> "the chains on " + node + " take no new items; add room there");
+  }
 }

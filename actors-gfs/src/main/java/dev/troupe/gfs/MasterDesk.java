@@ -402,7 +402,8 @@ final class MasterDesk {
         census.lost(),
         census.lostFiles(),
         census.awaitsReports(),
-        retirements.progress(turn), room.isFull(turn.state()));
+        retirements.progress(turn),
+        room.isFull(turn.state()));
   }
 
   private MasterStatus.ChunkServerStatus status(MasterServer server, long nanos) {

@@ -81,10 +81,11 @@ final class MasterRoom {
   }
 
   boolean isFull(MasterState state) {
-return Math.max(state.names().size(), state.chunks().size()) >= most(state) || isAbove(state, 1);
-}
+    return Math.max(state.names().size(), state.chunks().size()) >= most(state)
+        || isAbove(state, 1);
+  }
 
-/** Why there cannot be one more chunk; empty if there can. */
+  /** Why there cannot be one more chunk; empty if there can. */
   Optional<Refused> refusalOfChunk(MasterState state, long id) {
     return refusal(state, id, state.chunks().size() + 1L, "chunks");
   }

@@ -35,12 +35,40 @@ public record MasterStatus(
     int chunksLost,
     List<String> lostFiles,
     boolean awaitsReports,
-    List<Retirement> retiring, boolean full) {
+    List<Retirement> retiring,
+    boolean full) {
 
-/** Of a master with room. */
-public MasterStatus(boolean active, int files, int folders, int chunks, int chunksBelowReplication, int copies, int waitingRequests, List<ChunkServerStatus> chunkServers, int chunksUnderReplicated, int chunksLost, List<String> lostFiles, boolean awaitsReports, List<Retirement> retiring) {
-this(active, files, folders, chunks, chunksBelowReplication, copies, waitingRequests, chunkServers, chunksUnderReplicated, chunksLost, lostFiles, awaitsReports, retiring, false);
-}
+  /** Of a master with room. */
+  public MasterStatus(
+      boolean active,
+      int files,
+      int folders,
+      int chunks,
+      int chunksBelowReplication,
+      int copies,
+      int waitingRequests,
+      List<ChunkServerStatus> chunkServers,
+      int chunksUnderReplicated,
+      int chunksLost,
+      List<String> lostFiles,
+      boolean awaitsReports,
+      List<Retirement> retiring) {
+    this(
+        active,
+        files,
+        folders,
+        chunks,
+        chunksBelowReplication,
+        copies,
+        waitingRequests,
+        chunkServers,
+        chunksUnderReplicated,
+        chunksLost,
+        lostFiles,
+        awaitsReports,
+        retiring,
+        false);
+  }
 
   /** Without lost chunks and retiring chunkservers. */
   public MasterStatus(
@@ -102,6 +130,8 @@ this(active, files, folders, chunks, chunksBelowReplication, copies, waitingRequ
         chunksUnderReplicated,
         chunksLost,
         lostFiles,
-        awaitsReports, retiring, full);
+        awaitsReports,
+        retiring,
+        full);
   }
 }

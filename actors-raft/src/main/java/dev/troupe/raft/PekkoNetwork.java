@@ -24,6 +24,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 final class PekkoNetwork implements RaftNetwork {
 
+  private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(3);
+
+  private final ActorSystem<?> system;
   private final String group;
   private final String self;
   private final ActorRefResolver resolver;
@@ -37,6 +40,7 @@ final class PekkoNetwork implements RaftNetwork {
   private final Map<String, String> known = new ConcurrentHashMap<>();
   private final Map<String, ActorRef<Object>> members = new ConcurrentHashMap<>();
   private final Map<String, ActorRef<Object>> clients = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> running = new ConcurrentHashMap<>();
   private volatile boolean savesRounds;
 
   PekkoNetwork(
@@ -45,6 +49,7 @@ final class PekkoNetwork implements RaftNetwork {
       PekkoHub hub,
       Optional<Lanes> lanes,
       BooleanSupplier trustsLog) {
+    this.system = system;
     this.group = spec.group();
     this.self = spec.self();
     this.resolver = ActorRefResolver.get(system);
@@ -150,6 +155,22 @@ final class PekkoNetwork implements RaftNetwork {
   @Override
   public int memberRecovered() {
     return hasRecovered.getAndSet(true) ? 0 : hub.recovered();
+  }
+
+  /** Pekko answers for the actor, also where that does not know this node. */
+  @Override
+  public boolean mayRunMember(String node) {
+    String address = known.get(node);
+    if (address == null) {
+      return false;
+    }
+    system
+        .classicSystem()
+        .actorSelection(address + "/system/" + memberName())
+        .resolveOne(LOOKUP_LIMIT)
+        .whenCompleteAsync(
+            (member, none) -> running.put(node, none == null), system.executionContext());
+    return running.getOrDefault(node, true);
   }
 
   String memberName() {

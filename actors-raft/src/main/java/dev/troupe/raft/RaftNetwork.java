@@ -3,6 +3,7 @@ package dev.troupe.raft;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How messages reach the other nodes of a group, by their names. Nothing is promised: a message may
@@ -53,6 +54,12 @@ public interface RaftNetwork {
    */
   default int memberRecovered() {
     return 0;
+  }
+
+  /** Whether a node may run a member of the group, by the last look. Each call looks again. */
+  @InternalApi
+  default boolean mayRunMember(String node) {
+    return false;
   }
 
   /** Sends to a node's client of the group. */

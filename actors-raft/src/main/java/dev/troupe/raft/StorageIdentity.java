@@ -1,6 +1,7 @@
 package dev.troupe.raft;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -85,7 +86,8 @@ final class StorageIdentity {
 
   /**
    * Whether a majority without a log may found the group now. It waits for the other voters first:
-   * one of them may have a log, and then the majority has lost its disks.
+   * one of them may have a log, and then the majority has lost its disks. A voter that runs and
+   * does not agree may have a group that does not know this member.
    *
    * @param agreeing those that have granted a pre-vote, and so have no log either
    */
@@ -96,8 +98,21 @@ final class StorageIdentity {
     if (foundingSince.isEmpty()) {
       foundingSince = OptionalLong.of(me.now());
     }
+    List<String> running =
+        me.configuration().allVoters().stream()
+            .filter(voter -> !agreeing.contains(voter) && me.setup().network().mayRunMember(voter))
+            .toList();
     Duration waited = Duration.ofNanos(me.now() - foundingSince.getAsLong());
     if (waited.compareTo(me.settings().membership().foundingWait()) < 0) {
+      return false;
+    } else if (!running.isEmpty()) {
+      me.context()
+          .getLog()
+          .warn(
+              "{} founds no group {} while {} may run it; if so, add this member there",
+              me.self(),
+              me.setup().group(),
+              running);
       return false;
     }
     me.context()

@@ -237,10 +237,12 @@ public final class StoreNode implements Extension {
   }
 
   /** Whether the keys fill {@code troupe.kv.max-bytes}, so that the port refuses more. */
-@InternalApi
-public boolean isFull() { return usage.bytes() > usage.maxBytes(KvSettings.of(config).maxBytes()); }
+  @InternalApi
+  public boolean isFull() {
+    return usage.bytes() > usage.maxBytes(KvSettings.of(config).maxBytes());
+  }
 
-/**
+  /**
    * Completes once there is no {@link #problem}, or fails with a TimeoutException that tells it.
    */
   public CompletionStage<StoreNode> whenReady(Duration limit) {

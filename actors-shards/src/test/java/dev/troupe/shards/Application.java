@@ -76,16 +76,33 @@ final class Application implements AutoCloseable {
 
   void startPlain(char member, String seeds) {
     launch(member, seeds, "");
+    awaitUp(member);
   }
 
   /** Starts or restarts a member with the store. */
   void start(char member, String seeds, String... settings) {
+    startIdle(member, seeds, settings);
+    StoreNode.get(system(member));
+    awaitUp(member);
+  }
+
+  /** Starts only the ActorSystem, with Troupe's settings. */
+  void startIdle(char member, String seeds, String... settings) {
     launch(
         member,
         seeds,
         String.join("\n", settings)
             + "\n"
             + TROUPE.formatted(ConfigUtil.quoteString(folder.resolve(name(member)).toString())));
+  }
+
+  private void awaitUp(char member) {
+    ActorSystem<?> system = system(member);
+    TestProbe.create(system)
+        .awaitAssert(
+            LIMIT,
+            () ->
+                assertThat(Cluster.get(system).selfMember().status()).isEqualTo(MemberStatus.up()));
   }
 
   private void launch(char member, String seeds, String troupe) {
@@ -99,14 +116,6 @@ final class Application implements AutoCloseable {
     ActorSystem<?> system =
         ActorSystem.create(Behaviors.empty(), "shop", ConfigFactory.load(config));
     running.put(member, system);
-    if (!troupe.isEmpty()) {
-      StoreNode.get(system);
-    }
-    TestProbe.create(system)
-        .awaitAssert(
-            LIMIT,
-            () ->
-                assertThat(Cluster.get(system).selfMember().status()).isEqualTo(MemberStatus.up()));
   }
 
   <T> T redis(char member, Function<Jedis, T> command) {

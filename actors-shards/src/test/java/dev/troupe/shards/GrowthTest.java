@@ -3,10 +3,19 @@ package dev.troupe.shards;
 import static dev.troupe.shards.Application.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.raft.GroupAdmin;
+import dev.troupe.raft.GroupSpec;
+import dev.troupe.raft.Raft;
 import dev.troupe.raft.kv.KvCommand;
+import dev.troupe.raft.kv.KvStateMachine;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -95,6 +104,88 @@ class GrowthTest {
       shop.redis('B', it -> it.set("seat", "ada"));
       assertThat(StoreNode.get(shop.system('B')).version().used()).isEqualTo(KvCommand.REVISION);
       assertThat(StoreNode.get(shop.system('B')).members().voters()).hasSize(3);
+    }
+  }
+
+  private static String named(Application shop, String key, String members) {
+    return members
+        .chars()
+        .mapToObj(it -> "%s.%c = \"127.0.0.1:%s\"\n".formatted(key, it, shop.port((char) it)))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  @Tag("soak")
+  void aMajorityOfNamedVotersFoundsTheStoreWithoutACluster() {
+    try (Application shop = new Application(folder)) {
+      for (char member : List.of('B', 'C')) {
+        shop.startIdle(member, "ABC", named(shop, "troupe.cluster.voters", "ABC"));
+        StoreNode.get(shop.system(member));
+      }
+      shop.redis('B', it -> it.set("seat", "ada"));
+      assertSeat(shop, 'C', "ada");
+    }
+  }
+
+  @Test
+  void aMemberTellsOfItsStoreBeforeItHasStartedIt() {
+    try (Application shop = new Application(folder)) {
+      shop.start('A', "A");
+      shop.redis('A', it -> it.set("seat", "ada"));
+      shop.startIdle('A', "A");
+      shop.start('B', "ABC");
+      TestProbe.create(shop.system('B'))
+          .awaitAssert(
+              LIMIT, () -> assertThat(shop.voters('B').current()).containsOnlyKeys(shop.name('A')));
+      assertSeat(shop, 'A', "ada");
+      assertSeat(shop, 'B', "ada");
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void aReplicatedJournalWithOtherMembersFollowsTheGroupThatExists() {
+    try (Application shop = new Application(folder)) {
+      String journal = "include \"troupe-replicated\"";
+      shop.startIdle('A', "A", journal, named(shop, "troupe.replicated.members", "A"));
+      shop.startIdle('B', "A", journal, named(shop, "troupe.replicated.members", "B"));
+      TestProbe.create(shop.system('B'))
+          .awaitAssert(
+              LIMIT,
+              () ->
+                  assertThat(
+                          Raft.get(shop.system('B'))
+                              .status(LIMIT)
+                              .toCompletableFuture()
+                              .join()
+                              .get(0)
+                              .leader())
+                      .contains("A"));
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void plainRaftFoundsNoGroupBesideAMemberThatRuns() {
+    try (Application shop = new Application(folder)) {
+      SortedMap<String, String> all = new TreeMap<>();
+      for (char member : List.of('A', 'B', 'C')) {
+        shop.startIdle(member, "A", "troupe.raft.membership.founding-wait = 0");
+        all.put("" + member, shop.system(member).address().toString());
+      }
+      Raft.get(shop.system('A'))
+          .start(new GroupSpec("g", "A", all.headMap("B"), KvStateMachine::new));
+      for (char member : List.of('B', 'C')) {
+        Raft.get(shop.system(member))
+            .start(new GroupSpec("g", "" + member, all, KvStateMachine::new));
+      }
+      TestProbe.create(shop.system('B')).expectNoMessage(Duration.ofSeconds(10));
+      assertThat(
+              Raft.get(shop.system('B')).status(LIMIT).toCompletableFuture().join().get(0).term())
+          .isZero();
+      assertThat(Raft.get(shop.system('A')).addMember("g", "B", all.get("B"), LIMIT))
+          .succeedsWithin(LIMIT)
+          .isInstanceOf(GroupAdmin.Done.class);
     }
   }
 }

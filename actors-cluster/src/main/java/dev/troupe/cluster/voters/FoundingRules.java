@@ -2,18 +2,56 @@ package dev.troupe.cluster.voters;
 
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.cluster.voters.VoterProtocol.Stage;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Decides whether a member without a log may found its group, as pure functions. */
-final class FoundingRules {
-  private FoundingRules() {}
+/**
+ * Decides whether a member without a log may found its group, as pure functions.
+ *
+ * @param seeds if all of them answer, the node knows its cluster before it has joined
+ * @param named the settings name the first voters, so a majority of them needs no seed that is down
+ */
+record FoundingRules(Set<String> seeds, boolean named) {
+
+  /**
+   * The outcome of a survey.
+   *
+   * @param founded the first voters of each group that this node founds now
+   * @param obstacles why each other group without a log waits
+   */
+  record Decision(
+      KnownVoters known,
+      Map<String, SortedMap<String, String>> founded,
+      Map<String, String> obstacles) {}
+
+  /** The nodes that a founder asks, beside those of which it has heard from others. */
+  Set<String> whomToAsk(Report own) {
+    Set<String> all = new TreeSet<>(own.known().voters().values());
+    all.addAll(own.cluster().isEmpty() ? seeds : own.cluster());
+    return all;
+  }
+
+  /** The last two parameters are those of {@link #obstacle}. */
+  Decision decide(KnownVoters before, Survey survey, Set<String> rivals, Set<String> plain) {
+    KnownVoters view = VoterRules.view(before, survey);
+    Map<String, SortedMap<String, String>> founded = new TreeMap<>();
+    Map<String, String> obstacles = new TreeMap<>();
+    for (String group : survey.own().emptyGroups()) {
+      obstacle(group, view, survey, rivals, plain)
+          .ifPresentOrElse(
+              why -> obstacles.put(group, why),
+              () -> founded.put(group, founders(group, view, survey)));
+    }
+    return new Decision(
+        view.isProposal() && founded.isEmpty() ? before : view.decided(), founded, obstacles);
+  }
 
   /** The first voters of a new group: those with which another node has begun, or the cluster's. */
-  static SortedMap<String, String> founders(String group, KnownVoters view, Survey survey) {
+  private static SortedMap<String, String> founders(String group, KnownVoters view, Survey survey) {
     return survey
         .running(group)
         .filter(it -> it.has(group, Stage.FOUNDING))
@@ -25,20 +63,13 @@ final class FoundingRules {
   /**
    * Why this node must not found the group now; empty if it may.
    *
-   * @param seeds if all of them answer, the node knows its cluster before it has joined; without
-   *     any, the voters take their place
    * @param rivals nodes that have lately asked this one, and may act on its answer
    * @param plain bystanders that have had their time to start Troupe
    */
-  static Optional<String> obstacle(
-      String group,
-      KnownVoters view,
-      Survey survey,
-      Set<String> seeds,
-      Set<String> rivals,
-      Set<String> plain) {
+  Optional<String> obstacle(
+      String group, KnownVoters view, Survey survey, Set<String> rivals, Set<String> plain) {
     return ofLogs(group, survey)
-        .or(() -> ofSeeds(survey, seeds, plain))
+        .or(() -> ofSeeds(survey, plain))
         .or(() -> ofCluster(survey, rivals))
         .or(() -> ofFounders(group, view, survey, plain));
   }
@@ -51,19 +82,23 @@ final class FoundingRules {
         .map(it -> it.name() + " may have its log, and no leader has taken this node in");
   }
 
-  private static Optional<String> ofSeeds(Survey survey, Set<String> seeds, Set<String> plain) {
+  private Optional<String> ofSeeds(Survey survey, Set<String> plain) {
     Set<String> awaited =
         new TreeSet<>(seeds.isEmpty() ? survey.own().known().voters().values() : seeds);
     awaited.removeIf(it -> survey.hasReport(it) || plain.contains(it));
+    if (named) {
+      awaited.retainAll(survey.bystanders());
+    }
     return survey.own().cluster().isEmpty() && !awaited.isEmpty()
         ? Optional.of(
-            "this node has not joined a Pekko cluster, and %s may have its log. If they have none, start them or set troupe.cluster.ask-before-founding = off"
+            "this node has not joined a Pekko cluster, and %s may have its log. If they have none, start them or name the voters in troupe.cluster.voters"
                 .formatted(awaited))
         : Optional.empty();
   }
 
   private static Optional<String> ofCluster(Survey survey, Set<String> rivals) {
     Set<String> silent = new TreeSet<>(survey.silent());
+    silent.addAll(survey.listening());
     rivals.stream().filter(it -> !survey.hasReport(it)).forEach(silent::add);
     if (!silent.isEmpty()) {
       return Optional.of(silent + " do not answer or run an earlier release, and may have its log");

@@ -18,8 +18,14 @@ import java.util.stream.Stream;
  * @param reports with this node's own
  * @param bystanders the addresses of nodes that have answered, but run none of the groups in
  *     question
+ * @param listening the addresses of nodes that have not answered, but whose port is open
  */
-record Survey(Report own, List<Report> reports, Set<String> bystanders) {
+record Survey(Report own, List<Report> reports, Set<String> bystanders, Set<String> listening) {
+
+  Survey(Report own, List<Report> reports, Set<String> bystanders) {
+    this(own, reports, bystanders, Set.of());
+  }
+
   Optional<Report> named(String name) {
     return reports.stream().filter(it -> it.name().equals(name)).findFirst();
   }

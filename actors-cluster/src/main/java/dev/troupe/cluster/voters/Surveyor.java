@@ -5,6 +5,9 @@ import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.cluster.voters.VoterProtocol.Request;
 import dev.troupe.raft.Raft;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -17,10 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -30,9 +35,11 @@ import org.apache.pekko.pattern.Patterns;
 /** Asks other nodes for their reports. */
 final class Surveyor {
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(3);
+  private static final int CONNECT_MILLIS = 1500;
   private static final Set<MemberStatus> GONE = Set.of(MemberStatus.down(), MemberStatus.removed());
 
-  private record Answer(String address, Optional<Report> report, boolean bystander) {}
+  private record Answer(
+      String address, Optional<Report> report, boolean bystander, boolean listens) {}
 
   private final ActorSystem<?> system;
   private final Cluster cluster;
@@ -76,17 +83,31 @@ final class Surveyor {
         own,
         Stream.concat(Stream.of(own), answers.stream().flatMap(it -> it.report().stream()))
             .toList(),
-        answers.stream()
-            .filter(Answer::bystander)
-            .map(Answer::address)
-            .collect(Collectors.toSet()));
+        answers.stream().filter(Answer::bystander).map(Answer::address).collect(Collectors.toSet()),
+        answers.stream().filter(Answer::listens).map(Answer::address).collect(Collectors.toSet()));
   }
 
   /** Begins with Pekko's Identify, which a member without Troupe can read too. */
   private CompletionStage<Answer> askOne(Report own, String address) {
+    boolean mayFound = !own.emptyGroups().isEmpty();
     return runs(address, VoterProtocol.ACTOR)
         .thenCompose(reports -> reports ? withReport(address) : withoutReport(own, address))
-        .exceptionally(silent -> new Answer(address, Optional.empty(), false));
+        .exceptionallyAsync(
+            silent -> new Answer(address, Optional.empty(), false, mayFound && listens(address)),
+            system.dispatchers().lookup(DispatcherSelector.blocking()));
+  }
+
+  /** Tells a slow or frozen node from one that is down, as its kernel still accepts connections. */
+  private static boolean listens(String address) {
+    var node = AddressFromURIString.parse(address);
+    try (Socket socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(node.getHost().orElseThrow(), node.getPort().orElseThrow()),
+          CONNECT_MILLIS);
+      return true;
+    } catch (IOException down) {
+      return false;
+    }
   }
 
   CompletionStage<Report> report(String address, Duration limit) {
@@ -97,7 +118,7 @@ final class Surveyor {
 
   private CompletionStage<Answer> withReport(String address) {
     return report(address, ANSWER_LIMIT)
-        .thenApply(report -> new Answer(address, Optional.of(report), false));
+        .thenApply(report -> new Answer(address, Optional.of(report), false, false));
   }
 
   /** A node of 08f2418d makes no reports, but may have the groups. */
@@ -107,7 +128,7 @@ final class Surveyor {
         .reduce(
             CompletableFuture.completedFuture(false),
             (some, one) -> some.thenCombine(one, Boolean::logicalOr))
-        .thenApply(hasAny -> new Answer(address, Optional.empty(), !hasAny));
+        .thenApply(hasAny -> new Answer(address, Optional.empty(), !hasAny, false));
   }
 
   private CompletionStage<Boolean> runs(String address, String actor) {

@@ -7,6 +7,7 @@ import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.raft.RaftStatus.RoleName;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -57,6 +58,13 @@ public final class VoterProtocol {
       Set<String> cluster,
       Map<String, GroupReport> groups)
       implements KryoMessage {
+    /** The groups that this node may have to found. */
+    List<String> emptyGroups() {
+      return groups.keySet().stream()
+          .filter(it -> has(it, Stage.EMPTY) && !groups.get(it).dependent())
+          .toList();
+    }
+
     boolean has(String group, Stage stage) {
       return groups.containsKey(group) && groups.get(group).stage() == stage;
     }

@@ -3,7 +3,6 @@ package dev.troupe.cluster.voters;
 import dev.troupe.cluster.ClusterSettings;
 import dev.troupe.cluster.voters.VoterProtocol.Ask;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
-import dev.troupe.cluster.voters.VoterProtocol.Stage;
 import dev.troupe.journal.DiskJobs;
 import dev.troupe.raft.Raft;
 import java.time.Duration;
@@ -37,7 +36,7 @@ final class VoterWatch {
   private final ClusterSettings settings;
   private final VoterGroups groups;
   private final Surveyor surveyor;
-  private final Set<String> seeds;
+  private final FoundingRules rules;
   private final Consumer<KnownVoters> keep;
   private final AtomicLong ticks = new AtomicLong();
   private final AtomicLong rounds = new AtomicLong();
@@ -71,7 +70,10 @@ final class VoterWatch {
     this.groups = groups;
     this.keep = keep;
     this.surveyor = new Surveyor(system, settings);
-    this.seeds = Set.copyOf(system.settings().config().getStringList("pekko.cluster.seed-nodes"));
+    this.rules =
+        new FoundingRules(
+            Set.copyOf(system.settings().config().getStringList("pekko.cluster.seed-nodes")),
+            ClusterSettings.namesVoters(system));
     this.known = settings.known();
   }
 
@@ -116,21 +118,15 @@ final class VoterWatch {
   private Set<String> whomToAsk(Report own) {
     Set<String> all = new HashSet<>(known.voters().values());
     all.addAll(askers());
-    List<String> empty = emptyGroups(own);
+    List<String> empty = own.emptyGroups();
     empty.forEach(group -> waiting.putIfAbsent(group, System.nanoTime()));
     if (empty.isEmpty()) {
       all.retainAll(own.cluster());
       return searching.isPresent() ? own.cluster() : all;
     }
-    all.addAll(own.cluster().isEmpty() ? seeds : own.cluster());
+    all.addAll(rules.whomToAsk(own));
     searching.ifPresent(all::addAll);
     return all;
-  }
-
-  private static List<String> emptyGroups(Report own) {
-    return own.groups().keySet().stream()
-        .filter(it -> own.has(it, Stage.EMPTY) && !own.groups().get(it).dependent())
-        .toList();
   }
 
   private Set<String> askers() {
@@ -171,21 +167,14 @@ final class VoterWatch {
     }
     concluded = round;
     KnownVoters before = known;
-    KnownVoters view = VoterRules.view(before, survey).meeting(takeMet(survey));
-    if (!view.isProposal()) {
-      known = view;
-    }
-    List<String> empty = emptyGroups(survey.own());
+    FoundingRules.Decision decision = decide(survey);
+    List<String> empty = survey.own().emptyGroups();
     waiting.keySet().retainAll(empty);
-    Set<String> plain = bystanders.lasting(survey.bystanders(), System.nanoTime());
-    List<String> toFound =
-        empty.stream().filter(group -> decideToFound(group, view, survey, plain)).toList();
+    decision.obstacles().forEach(this::warnIfLong);
     if (!known.equals(before)) {
       onChange(before);
     }
-    toFound.forEach(
-        group ->
-            Raft.get(system).control(group).found(FoundingRules.founders(group, view, survey)));
+    decision.founded().forEach((group, voters) -> Raft.get(system).control(group).found(voters));
     groups.connect(survey);
     searching =
         empty.isEmpty() && isInTouch(survey) ? Optional.empty() : Optional.of(survey.cluster());
@@ -221,12 +210,15 @@ final class VoterWatch {
   }
 
   /** A rival has either asked before, and is then in the survey, or will hear this decision. */
-  private boolean decideToFound(String group, KnownVoters view, Survey survey, Set<String> plain) {
+  private FoundingRules.Decision decide(Survey survey) {
+    Set<String> plain = bystanders.lasting(survey.bystanders(), System.nanoTime());
+    Set<String> names = takeMet(survey);
     synchronized (askers) {
-      Optional<String> obstacle =
-          FoundingRules.obstacle(group, view, survey, seeds, askers(), plain);
-      obstacle.ifPresentOrElse(why -> warnIfLong(group, why), () -> known = view.decided());
-      return obstacle.isEmpty();
+      FoundingRules.Decision decision = rules.decide(known, survey, askers(), plain);
+      if (!decision.known().isProposal()) {
+        known = decision.known().meeting(names);
+      }
+      return decision;
     }
   }
 

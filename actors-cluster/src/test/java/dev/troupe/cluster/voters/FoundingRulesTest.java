@@ -43,25 +43,15 @@ class FoundingRulesTest {
   /** At the first of the nodes, whose seeds are A, B and C. */
   private static String obstacle(String bystanders, String rivals, Report... nodes) {
     Survey survey = new Survey(nodes[0], List.of(nodes), names(bystanders));
-    return FoundingRules.obstacle(
-            "kv",
-            VoterRules.view(nodes[0].known(), survey),
-            survey,
-            names("ABC"),
-            names(rivals),
-            Set.of())
+    return new FoundingRules(names("ABC"), false)
+        .obstacle("kv", VoterRules.view(nodes[0].known(), survey), survey, names(rivals), Set.of())
         .orElse("");
   }
 
   private static String withPlain(String seeds, String plain, Report... nodes) {
     Survey survey = new Survey(nodes[0], List.of(nodes), names(plain));
-    return FoundingRules.obstacle(
-            "kv",
-            VoterRules.view(nodes[0].known(), survey),
-            survey,
-            names(seeds),
-            Set.of(),
-            names(plain))
+    return new FoundingRules(names(seeds), seeds.isEmpty())
+        .obstacle("kv", VoterRules.view(nodes[0].known(), survey), survey, Set.of(), names(plain))
         .orElse("");
   }
 
@@ -71,7 +61,8 @@ class FoundingRulesTest {
     Report c = blank("C", "");
     assertThat(withPlain("", "", node("A", known(0, "A"), "", Stage.EMPTY))).isEmpty();
     assertThat(withPlain("", "", b, c, blank("A", ""))).isEmpty();
-    assertThat(withPlain("", "", b, c)).contains("[A] may have its log");
+    assertThat(withPlain("", "", b, c)).isEmpty();
+    assertThat(withPlain("", "", b)).contains("[A, C] have not started");
     assertThat(withPlain("", "", b, c, node("A", known(1, "A"), "A", Stage.LOGGED)))
         .contains("A may have its log");
   }

@@ -67,7 +67,10 @@ final class AuroraPart implements NodeService.Running {
             : ServiceStatus.unready(
                 lastProblem.orElse("is neither a writer with a quorum nor a replica that follows"));
     problem.filter(it -> status.problem().isEmpty()).ifPresent(status::degrade);
-if (volume.filter(it -> it.writerState() == VolumeStatus.WriterState.READ_ONLY).isPresent() && status.problem().isEmpty()) { status.degrade("the writer has no write quorum; start the nodes that are away, or add room"); }
+    if (volume.filter(it -> it.writerState() == VolumeStatus.WriterState.READ_ONLY).isPresent()
+        && status.problem().isEmpty()) {
+      status.degrade("the writer has no write quorum; start the nodes that are away, or add room");
+    }
     status.details().put("manager", aurora.managerNode().orElse(null));
     volume.ifPresent(it -> describe(it, status.details()));
     return status;

@@ -31,8 +31,10 @@ record CraqPart(ActorSystem<?> system, CraqNode craq, MemcachedPort port, ItemsR
             : ServiceStatus.unready(
                 "has no lease from the chains' manager"
                     + craq.denial().map(why -> ", because " + why).orElse(""));
-    if (status.problem().isEmpty()) { craq.damage(reachable()).ifPresent(status::degrade); }
-CraqCounters now = craq.counters();
+    if (status.problem().isEmpty()) {
+      craq.damage(reachable()).ifPresent(status::degrade);
+    }
+    CraqCounters now = craq.counters();
     status
         .details()
         .put("manager", craq.managerNode().orElse(null))
@@ -42,9 +44,12 @@ CraqCounters now = craq.counters();
     return CompletableFuture.completedFuture(status);
   }
 
-private Set<String> reachable() {
-return ClusterNode.get(system).directory().nodes().values().stream().filter(Directory.Node::reachable).map(Directory.Node::name).collect(Collectors.toSet());
-}
+  private Set<String> reachable() {
+    return ClusterNode.get(system).directory().nodes().values().stream()
+        .filter(Directory.Node::reachable)
+        .map(Directory.Node::name)
+        .collect(Collectors.toSet());
+  }
 
   @Override
   public List<String> actors() {

@@ -86,16 +86,30 @@ final class GfsPart implements NodeService.Running {
     if (hasMaster()) {
       details.set("files", Json.MAPPER.valueToTree(gfs.masterStatus()));
     }
-    alarm.words().ifPresent(lost -> status.degrade(lost + "; start the nodes that had them, or restore or delete the files"));
-server.stream().flatMap(GfsPart::failedDisks).forEach(status::degrade);
-if (gfs.masterStatus().full()) { status.degrade("the master is full; delete files, or raise troupe.gfs.master.files or the heap"); }
+    alarm
+        .words()
+        .ifPresent(
+            lost ->
+                status.degrade(
+                    lost + "; start the nodes that had them, or restore or delete the files"));
+    server.stream().flatMap(GfsPart::failedDisks).forEach(status::degrade);
+    if (gfs.masterStatus().full()) {
+      status.degrade(
+          "the master is full; delete files, or raise troupe.gfs.master.files or the heap");
+    }
     return CompletableFuture.completedFuture(status);
   }
 
   private static Stream<String> failedDisks(ChunkServerStatus server) {
     return server.disks().stream()
         .filter(ChunkServerStatus.Disk::failed)
-        .map(disk -> "the disk " + disk.folder() + " has failed (" + disk.failure() + "); mend or replace it");
+        .map(
+            disk ->
+                "the disk "
+                    + disk.folder()
+                    + " has failed ("
+                    + disk.failure()
+                    + "); mend or replace it");
   }
 
   @Override

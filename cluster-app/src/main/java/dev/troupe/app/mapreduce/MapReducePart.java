@@ -28,7 +28,10 @@ record MapReducePart(String name, MapReduceNode node, JobSocket socket, int most
     details.put("registry", registry);
     if (registry.equals(name)) {
       details.set("coordinates", Json.MAPPER.valueToTree(node.registryStatus()));
-if (node.registryStatus().waiting() >= mostWaiting) { status.degrade("new jobs are refused; `troupe mr kill` some, or raise troupe.mapreduce.waiting-jobs"); }
+      if (node.registryStatus().waiting() >= mostWaiting) {
+        status.degrade(
+            "new jobs are refused; `troupe mr kill` some, or raise troupe.mapreduce.waiting-jobs");
+      }
     }
     status.details().setAll(details);
     return CompletableFuture.completedFuture(status);

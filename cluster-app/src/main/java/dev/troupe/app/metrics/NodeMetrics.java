@@ -34,7 +34,11 @@ public final class NodeMetrics implements AutoCloseable {
       MultiGauge.builder("troupe.service.ready")
           .description("1 if this node's part of a service can serve clients")
           .register(registry);
-private final MultiGauge degraded = MultiGauge.builder("troupe.service.degraded").description("1 if a service refuses ordinary work or has lost something; its health says why").register(registry);
+  private final MultiGauge degraded =
+      MultiGauge.builder("troupe.service.degraded")
+          .description(
+              "1 if a service refuses ordinary work or has lost something; its health says why")
+          .register(registry);
 
   /** Measures the JVM from now on. */
   public NodeMetrics() {
@@ -61,16 +65,22 @@ private final MultiGauge degraded = MultiGauge.builder("troupe.service.degraded"
   public synchronized String text(List<RaftStatus> groups, Map<String, Boolean> services) {
     raft.show(groups);
     show(ready, services);
-return registry.scrape(CONTENT_TYPE);
-}
+    return registry.scrape(CONTENT_TYPE);
+  }
 
-/** Notes for the next {@link #text} whether each service is degraded. */
-@InternalApi
-public synchronized void showDegraded(Map<String, Boolean> services) { show(degraded, services); }
+  /** Notes for the next {@link #text} whether each service is degraded. */
+  @InternalApi
+  public synchronized void showDegraded(Map<String, Boolean> services) {
+    show(degraded, services);
+  }
 
-private static void show(MultiGauge gauge, Map<String, Boolean> services) {
-gauge.register(services.entrySet().stream().map(it -> MultiGauge.Row.of(Tags.of("service", it.getKey()), it.getValue() ? 1 : 0)).toList(), true);
-}
+  private static void show(MultiGauge gauge, Map<String, Boolean> services) {
+    gauge.register(
+        services.entrySet().stream()
+            .map(it -> MultiGauge.Row.of(Tags.of("service", it.getKey()), it.getValue() ? 1 : 0))
+            .toList(),
+        true);
+  }
 
   /** The present values, without the readiness of services. */
   public String text(List<RaftStatus> groups) {

@@ -41,7 +41,14 @@ record DiskReport(DiskBudget budget) {
 
   /** A service without room stays ready, since it still reads and deletes. */
   ServiceStatus correct(String service, ServiceStatus told) {
-    Optional<String> shortage = shortage(service).or(() -> accounts(service).stream().flatMap(it -> it.refusalOfOthers().stream()).findFirst()).map(limit -> "short of room: " + limit + "; delete data, or add room");
+    Optional<String> shortage =
+        shortage(service)
+            .or(
+                () ->
+                    accounts(service).stream()
+                        .flatMap(it -> it.refusalOfOthers().stream())
+                        .findFirst())
+            .map(limit -> "short of room: " + limit + "; delete data, or add room");
     if (shortage.isEmpty()) {
       return told;
     }
@@ -50,7 +57,7 @@ record DiskReport(DiskBudget budget) {
             told.problem().map(problem -> problem + "; " + shortage.get()),
             told.details().deepCopy());
     if (told.isReady()) {
-      status.degrade( shortage.get());
+      status.degrade(shortage.get());
     }
     return status;
   }

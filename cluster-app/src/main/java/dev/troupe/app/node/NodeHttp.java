@@ -230,9 +230,9 @@ final class NodeHttp {
   private HttpResponse metrics(NodeStatus status) {
     SortedMap<String, Boolean> ready = new TreeMap<>();
     status.services().forEach((name, service) -> ready.put(name, service.isReady()));
-SortedMap<String, Boolean> degraded = new TreeMap<>();
-status.services().forEach((name, service) -> degraded.put(name, service.isDegraded()));
-node.metrics().showDegraded(degraded);
+    SortedMap<String, Boolean> degraded = new TreeMap<>();
+    status.services().forEach((name, service) -> degraded.put(name, service.isDegraded()));
+    node.metrics().showDegraded(degraded);
     byte[] text = node.metrics().text(status.groups(), ready).getBytes(StandardCharsets.UTF_8);
     return HttpResponse.create().withEntity(HttpEntities.create(METRICS, text));
   }

@@ -34,9 +34,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The services that a node plays on one ActorSystem, and what they share. */
 final class PlayedServices implements NodeServices {
-/** The time for a new node to hear where the masters are. */
-private static final long FINDING_SECONDS = 30;
-
+  /** The time for a new node to hear where the masters are. */
+  private static final long FINDING_SECONDS = 30;
 
   private final ActorSystem<?> system;
   private final ClusterNode member;
@@ -190,22 +189,30 @@ private static final long FINDING_SECONDS = 30;
               SortedMap<String, ServiceStatus> services = new TreeMap<>();
               asked.forEach(
                   (name, status) -> services.put(name, disks.correct(name, status.join())));
-              ServiceSpecs.of(services.keySet()).filter(it -> services.get(it.role()).isReady()).forEach(it -> lackOfMaster(it).ifPresent(services.get(it.role())::degrade));
-return new NodeStatus(
+              ServiceSpecs.of(services.keySet())
+                  .filter(it -> services.get(it.role()).isReady())
+                  .forEach(it -> lackOfMaster(it).ifPresent(services.get(it.role())::degrade));
+              return new NodeStatus(
                   withoutRoleGroups(groups), services, parts.allLive() && ready(services));
             });
   }
 
   /** A node's own part may be well while the master that it needs is away. */
-private Optional<String> lackOfMaster(ServiceSpec service) {
-if (service.pinSetting().isEmpty() || system.uptime() < FINDING_SECONDS) { return Optional.empty(); }
-Optional<String> home = member.masters().node(service.role());
-if (home.isEmpty()) { return Optional.of("no node has its master; start a majority of the voters"); }
-Directory.Node seen = member.directory().nodes().get(home.get());
-return masterGroup.isPresent() || (seen != null && seen.reachable()) ? Optional.empty() : Optional.of("its master is on " + home.get() + ", which is away; start that node");
-}
+  private Optional<String> lackOfMaster(ServiceSpec service) {
+    if (service.pinSetting().isEmpty() || system.uptime() < FINDING_SECONDS) {
+      return Optional.empty();
+    }
+    Optional<String> home = member.masters().node(service.role());
+    if (home.isEmpty()) {
+      return Optional.of("no node has its master; start a majority of the voters");
+    }
+    Directory.Node seen = member.directory().nodes().get(home.get());
+    return masterGroup.isPresent() || (seen != null && seen.reachable())
+        ? Optional.empty()
+        : Optional.of("its master is on " + home.get() + ", which is away; start that node");
+  }
 
-private CompletableFuture<ServiceStatus> status(
+  private CompletableFuture<ServiceStatus> status(
       NodeService.Running service, List<RaftStatus> groups, Duration limit) {
     return service
         .status(groups, limit)

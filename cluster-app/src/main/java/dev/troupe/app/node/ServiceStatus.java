@@ -23,15 +23,17 @@ public record ServiceStatus(Optional<String> problem, ObjectNode details) {
   }
 
   /**
-   * Notes that the part refuses ordinary work or has lost something, though it serves. {@code status}, its health route and a meter show that. The node stays ready.
- *
- * @param why the cause, and what an operator can do
+   * Notes that the part refuses ordinary work or has lost something, though it serves. {@code
+   * status}, its health route and a meter show that. The node stays ready.
+   *
+   * @param why the cause, and what an operator can do
    */
   public void degrade(String why) {
     details.put("damage", isDegraded() ? details.get("damage").asText() + "; " + why : why);
-}
+  }
 
-boolean isDegraded() { return details.has("damage");
+  boolean isDegraded() {
+    return details.has("damage");
   }
 
   /** Why it is not ready, or else degraded; empty if it is well. */

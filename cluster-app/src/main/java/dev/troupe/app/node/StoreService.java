@@ -141,8 +141,11 @@ public final class StoreService implements NodeService {
       if (member.isEmpty()) {
         status.details().put("forwardsTo", store.client().leader(ClusterView.STORE).orElse(null));
       }
-      if (store.isFull()) { status.degrade("the keys fill troupe.kv.max-bytes; delete keys, or give all nodes more heap"); }
-shards.tell(status.details());
+      if (store.isFull()) {
+        status.degrade(
+            "the keys fill troupe.kv.max-bytes; delete keys, or give all nodes more heap");
+      }
+      shards.tell(status.details());
       return CompletableFuture.completedFuture(status);
     }
 

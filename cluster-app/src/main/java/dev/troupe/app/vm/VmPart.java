@@ -49,7 +49,8 @@ final class VmPart implements NodeService.Running {
     known.stream()
         .filter(GuestStatus::needsAttention)
         .map(guest -> "guest " + guest.name() + " (" + guest.detail() + ")")
-        .reduce((some, next) -> some + ", " + next).map(guests -> guests + "; see `troupe vm list`, and start or remove them")
+        .reduce((some, next) -> some + ", " + next)
+        .map(guests -> guests + "; see `troupe vm list`, and start or remove them")
         .ifPresent(status::degrade);
     return CompletableFuture.completedFuture(status);
   }

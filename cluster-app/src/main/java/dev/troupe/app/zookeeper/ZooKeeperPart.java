@@ -34,7 +34,7 @@ final class ZooKeeperPart implements NodeService.Running {
   private final UpgradedMembers upgraded;
   private final ZooKeeperMember member;
   private final ZooKeeperMeters meters;
-private final long fullTreeBytes;
+  private final long fullTreeBytes;
   private final String host;
   private final ZooKeeperPort port;
   private final CommandRoutes routes;
@@ -50,8 +50,8 @@ private final long fullTreeBytes;
     ZooKeeperNode own = ZooKeeperNode.start(node.system(), group::start, upgraded::all);
     member = own.member();
     // The tree stays below its limit, as the write that would pass it is refused.
-fullTreeBytes = settings.maxTreeBytes() - settings.maxTreeBytes() / 50;
-meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
+    fullTreeBytes = settings.maxTreeBytes() - settings.maxTreeBytes() / 50;
+    meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
     host = node.access(NodePort.ZOOKEEPER, settings.restrictsClients()).host();
     int number = node.settings().ports().get(NodePort.ZOOKEEPER);
     try {
@@ -88,7 +88,10 @@ meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
             (report, late) -> {
               if (report != null) {
                 meters.show(report);
-if (report.treeBytes() > fullTreeBytes) { status.degrade("the tree is full; delete znodes, or raise troupe.zookeeper.max-tree-bytes"); }
+                if (report.treeBytes() > fullTreeBytes) {
+                  status.degrade(
+                      "the tree is full; delete znodes, or raise troupe.zookeeper.max-tree-bytes");
+                }
                 status
                     .details()
                     .put("zxid", report.zxid())

@@ -17,44 +17,60 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A full service says so with its remedy, and its node stays ready. */
 @Tag("slow")
 class DegradedTest {
-@TempDir static Path data;
-private static NodesInThisJvm nodes;
-private static Place node;
+  @TempDir static Path data;
+  private static NodesInThisJvm nodes;
+  private static Place node;
 
-@BeforeAll static void start() {
-NodesInThisJvm.configure(data, """
+  @BeforeAll
+  static void start() {
+    NodesInThisJvm.configure(
+        data,
+        """
         troupe.node.roles = [store, gfs, zookeeper]
         troupe { kv.max-bytes = 1 MiB, zookeeper.max-tree-bytes = 1 MiB, gfs.master.files = 2 }
         """);
-nodes = NodesInThisJvm.prepare(data, 1, 0);
-nodes.up();
-nodes.remember();
-node = nodes.places().get(0);
-}
+    nodes = NodesInThisJvm.prepare(data, 1, 0);
+    nodes.up();
+    nodes.remember();
+    node = nodes.places().get(0);
+  }
 
-@AfterAll static void stop() throws Exception { nodes.stop(); }
+  @AfterAll
+  static void stop() throws Exception {
+    nodes.stop();
+  }
 
-@ParameterizedTest
-@CsvSource({"store, kv set, 600000, kv del, delete keys", "zookeeper, zk create, 520000, zk delete, delete znodes", "gfs, gfs mkdir, 0, '', delete files"})
-void aFullServiceIsDegraded(String service, String write, int bytes, String delete, String remedy) throws Exception {
-assertThat(isDegraded(service)).isFalse();
-for (String name : List.of(" /a ", " /b ")) { run(write + name + "x".repeat(bytes)); }
+  @ParameterizedTest
+  @CsvSource({
+    "store, kv set, 600000, kv del, delete keys",
+    "zookeeper, zk create, 520000, zk delete, delete znodes",
+    "gfs, gfs mkdir, 0, '', delete files"
+  })
+  void aFullServiceIsDegraded(String service, String write, int bytes, String delete, String remedy)
+      throws Exception {
+    assertThat(isDegraded(service)).isFalse();
+    for (String name : List.of(" /a ", " /b ")) {
+      run(write + name + "x".repeat(bytes));
+    }
 
-await(() -> isDegraded(service));
-assertThat(new Commands(data).run(ExitCode.DEGRADED, "status")).contains(remedy);
-assertThat(Commands.send(node, "GET", "/health/" + service).body()).contains(remedy);
-assertThat(Commands.send(node, "GET", "/health").statusCode()).isEqualTo(200);
-assertThat(Commands.send(node, "GET", "/metrics").body()).contains("troupe_service_degraded{service=\"" + service + "\"} 1");
+    await(() -> isDegraded(service));
+    assertThat(new Commands(data).run(ExitCode.DEGRADED, "status")).contains(remedy);
+    assertThat(Commands.send(node, "GET", "/health/" + service).body()).contains(remedy);
+    assertThat(Commands.send(node, "GET", "/health").statusCode()).isEqualTo(200);
+    assertThat(Commands.send(node, "GET", "/metrics").body())
+        .contains("troupe_service_degraded{service=\"" + service + "\"} 1");
 
-if (!delete.isEmpty()) {
-run(delete + " /a");
-await(() -> !isDegraded(service));
-}
-}
+    if (!delete.isEmpty()) {
+      run(delete + " /a");
+      await(() -> !isDegraded(service));
+    }
+  }
 
-private static void run(String line) { new Commands(data).run(ExitCode.OK, line.strip().split(" ", -1)); }
+  private static void run(String line) {
+    new Commands(data).run(ExitCode.OK, line.strip().split(" ", -1));
+  }
 
-private static boolean isDegraded(String service) {
-return Commands.get(node, "/status").path("services").path(service).has("damage");
-}
+  private static boolean isDegraded(String service) {
+    return Commands.get(node, "/status").path("services").path(service).has("damage");
+  }
 }

@@ -23,7 +23,7 @@ public final class DiskAccount {
   private volatile Usage usage;
   private volatile long least = 1;
   private volatile long reusable;
-private volatile Supplier<Optional<String>> others = Optional::empty;
+  private volatile Supplier<Optional<String>> others = Optional::empty;
 
   /** Null until the first measurement. */
   private volatile Space space;
@@ -54,11 +54,15 @@ private volatile Supplier<Optional<String>> others = Optional::empty;
   }
 
   /** Says that the disks of other nodes may stop the system's growth too. */
-public void dependsOn(Supplier<Optional<String>> refusal) { others = refusal; }
+  public void dependsOn(Supplier<Optional<String>> refusal) {
+    others = refusal;
+  }
 
-public Optional<String> refusalOfOthers() { return others.get(); }
+  public Optional<String> refusalOfOthers() {
+    return others.get();
+  }
 
-/** Says that less room than this is of no use to the system. */
+  /** Says that less room than this is of no use to the system. */
   public void growsBy(long bytes) {
     least = bytes;
   }

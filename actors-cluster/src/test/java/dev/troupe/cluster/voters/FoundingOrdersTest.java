@@ -1,0 +1,35 @@
+package dev.troupe.cluster.voters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.cluster.voters.FoundingWorld.Precaution;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** {@code -Dsim.seeds=N} plays more orders. */
+class FoundingOrdersTest {
+
+  @Test
+  void everyOrderEndsWithOneGroup() {
+    for (int seed = 0; seed < Integer.getInteger("sim.seeds", 500); seed++) {
+      assertThat(new FoundingWorld(seed, EnumSet.allOf(Precaution.class)).run())
+          .as("seed %s", seed)
+          .hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void withoutAPrecautionSomeOrderFoundsTwo(Precaution missing) {
+    Set<Precaution> others = EnumSet.complementOf(EnumSet.of(missing));
+    assertThat(
+            IntStream.range(0, 5000)
+                .filter(seed -> new FoundingWorld(seed, others).run().size() > 1)
+                .findFirst())
+        .isPresent();
+  }
+}
