@@ -4,6 +4,9 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.Draining;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.journal.budget.DiskAccount;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.NodeClock;
@@ -80,7 +83,7 @@ public final class CraqNode implements Extension {
                 return system.systemActorOf(behavior, name, props);
               }
             });
-    node.holdsData(ROLE, new ChainHandover(client));
+    node.holdsData(ROLE, holder());
     node.announce(ROLE);
   }
 
@@ -154,4 +157,10 @@ public final class CraqNode implements Extension {
   public List<String> actors() {
     return List.copyOf(actors);
   }
+
+/** Moves the chains off a node that leaves. */
+@InternalApi
+public DataHolder holder() {
+return new Draining("chains", name -> client.drain(name).thenApply(status -> status.chainsOn(name)).thenApply(left -> left == 0 ? Handover.DONE : Handover.moving(left + " chains to move")), client::undrain);
+}
 }

@@ -5,6 +5,9 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
 import dev.troupe.cluster.NodeExtensionId;
+import dev.troupe.cluster.voters.DataHolder;
+import dev.troupe.cluster.voters.Draining;
+import dev.troupe.cluster.voters.Handover;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
 import java.security.SecureRandom;
@@ -90,7 +93,7 @@ public final class VolumeNode {
             host(node, settings, node.network()), room::openStore, system::systemActorOf);
     started.pool.limitGrowth(room::refusal);
     started.actors.addAll(manager);
-    node.holdsData(ROLE, new VolumeHandover(admin(system)));
+    node.holdsData(ROLE, holder(admin(system)));
     node.announce(ROLE);
     return started;
   }
@@ -144,4 +147,15 @@ public final class VolumeNode {
   public List<String> actors() {
     return List.copyOf(actors);
   }
+
+/** Moves the segments and the writer off a node that leaves. */
+public static DataHolder holder(VolumeAdmin admin) {
+return new Draining("the database", name -> admin.drain(name).thenApply(status -> handover(status, name)), admin::undrain);
+}
+
+private static Handover handover(VolumeStatus status, String leaving) {
+int left = status.segmentsOn(leaving);
+if (left > 0) { return Handover.moving(left + " segments to move"); }
+return status.writer().equals(leaving) ? Handover.moving("the writer to move") : Handover.DONE;
+}
 }

@@ -3,6 +3,7 @@ package dev.troupe.cluster.voters;
 import dev.troupe.kryo.KryoMessage;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -35,7 +36,10 @@ public record Handover(State state, String words) implements KryoMessage {
             waiting(whom + " does not answer"), DataHolder.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
-  public static Handover moving(String progress) {
+  /** Done if all are. */
+public static Handover firstObstacle(Stream<Handover> all) { return all.filter(it -> !it.equals(DONE)).findFirst().orElse(DONE); }
+
+public static Handover moving(String progress) {
     return new Handover(State.MOVING, progress);
   }
 

@@ -1,7 +1,7 @@
 package dev.troupe.cluster.voters;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +48,9 @@ public record Handovers(
     }
 
     /** The state of the system that is furthest from done. */
-    Handover summary() {
+    public Handover summary() {
       return new Handover(
-          Collections.max(services.values().stream().map(Handover::state).toList()), words());
+          services.values().stream().map(Handover::state).max(Comparator.naturalOrder()).orElse(Handover.State.DONE), words());
     }
 
     private Progress with(String service, Handover handover) {

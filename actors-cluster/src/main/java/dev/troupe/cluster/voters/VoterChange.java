@@ -3,7 +3,6 @@ package dev.troupe.cluster.voters;
 import dev.troupe.cluster.voters.VoterProtocol.GroupReport;
 import dev.troupe.cluster.voters.VoterProtocol.Report;
 import dev.troupe.cluster.voters.VoterProtocol.Stage;
-import dev.troupe.raft.Configuration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,11 +54,7 @@ record VoterChange(Set<String> added, Set<String> removed) {
           "no voter has started the groups %s: start them, or give up their data with %s"
               .formatted(unstarted, ABANDONED));
     }
-    return survey.groups().stream()
-        .map(group -> mayBegin(group, survey))
-        .filter(it -> !it.equals(Handover.DONE))
-        .findFirst()
-        .orElse(Handover.DONE);
+    return Handover.firstObstacle(survey.groups().stream().map(group -> mayBegin(group, survey)));
   }
 
   private Handover mayBegin(String group, Survey survey) {
@@ -79,15 +74,7 @@ record VoterChange(Set<String> added, Set<String> removed) {
           "%s is no learner of the group %s. It must run all systems, and be a seed node or have troupe.replicated.joins = on; the members are %s"
               .formatted(added, group, survey.addresses().keySet()));
     }
-    Configuration after = VoterRules.edited(led.members(), addresses(survey), removed);
-    if (after.voters().isEmpty()) {
-      return Handover.refused("a group cannot be without voters");
-    }
-    // A leader would append the change all the same, and could commit nothing after it.
-    return after.isQuorum(there::contains)
-        ? Handover.DONE
-        : Handover.waiting(
-            "no majority of %s runs the group %s".formatted(after.voters().keySet(), group));
+    return new GroupVotes(group, led.members(), there).allow(added, removed);
   }
 
   /** Those of the new voters. */

@@ -90,8 +90,8 @@ public final class Voters {
     return run(limit, List.of(Step.of(change::namesMembers), survey -> edit(change, survey)));
   }
 
-  private CompletionStage<Void> run(Duration limit, List<Step> steps) {
-    return new Procedure(system, watch).run(steps, limit);
+  private CompletionStage<Void> run(Duration limit, List<Step<Survey>> steps) {
+    return new Procedure<>(system, watch::surveyAll, limit).run(steps);
   }
 
   /** The member itself knows best which systems it has; a voter has them all. */
@@ -121,23 +121,15 @@ public final class Voters {
     Map<String, GroupReport> led = survey.led();
     List<String> groups =
         led.keySet().stream().sorted(Comparator.comparing(it -> led.get(it).dependent())).toList();
-    CompletionStage<Handover> all =
-        CompletableFuture.completedFuture(change.mayBegin(survey, abandoned));
-    for (String group : groups) {
-      all =
-          all.thenCompose(
-              sofar ->
-                  sofar.equals(Handover.DONE)
-                      ? edit(group, change, survey)
-                      : CompletableFuture.completedFuture(sofar));
-    }
+    Handover allowed = change.mayBegin(survey, abandoned);
+if (!allowed.equals(Handover.DONE)) { return CompletableFuture.completedFuture(allowed); }
     // A further round shows that each group has a leader again, and renews this node's view.
     boolean shows =
         led.values().stream()
             .map(GroupReport::members)
             .allMatch(
                 it -> it.equals(VoterRules.edited(it, change.addresses(survey), change.removed())));
-    return all.thenApply(
+    return GroupVotes.changeEach(groups, group -> edit(group, change, survey)).thenApply(
         sofar ->
             shows || !sofar.equals(Handover.DONE)
                 ? sofar
@@ -147,17 +139,13 @@ public final class Voters {
   /**
    * Also where the leader's log has the change already: only its answer shows that it is committed.
    */
-  private CompletionStage<Handover> edit(String group, VoterChange change, Survey survey) {
+  private CompletionStage<GroupAdmin.Reply> edit(String group, VoterChange change, Survey survey) {
     return watch
         .surveyor()
         .<GroupAdmin.Reply>request(
             survey.leader(group).orElseThrow().address(),
             replyTo -> new Edit(group, change.addresses(survey), change.removed(), replyTo),
             ANSWER_LIMIT)
-        .thenApply(
-            reply ->
-                reply instanceof GroupAdmin.Done
-                    ? Handover.DONE
-                    : Handover.waiting("the group " + group + " answers " + reply));
+        ;
   }
 }

@@ -1,11 +1,9 @@
 package dev.troupe.app.aurora;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.HugeMethods;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
@@ -15,13 +13,13 @@ import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.postgres.PostgresPort;
 import dev.troupe.aurora.session.SqlNode;
 import dev.troupe.aurora.session.SqlSettings;
-import dev.troupe.aurora.volume.VolumeHandover;
+import dev.troupe.aurora.volume.VolumeNode;
 import dev.troupe.aurora.volume.VolumeSettings;
+import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Aurora: segments, the writer or a replica, and two client ports on each node with the role. */
@@ -82,18 +80,6 @@ public final class AuroraService implements NodeService {
     node.oncePlayed(name(), () -> AuroraNode.standBy(node.system()));
   }
 
-  @Override
-  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    return new VolumeHandover(AuroraNode.admin(here.system()))
-        .retire(leaving, cluster.isAloneWith(name(), leaving))
-        .thenApply(Handover::of);
-  }
+@Override public Optional<DataHolder> holder(NodeContext here) { return Optional.of(VolumeNode.holder(AuroraNode.admin(here.system()))); }
 
-  @Override
-  public CompletionStage<?> keep(NodeContext here, String staying) {
-    if (here.cluster().playing(name()).isEmpty()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    return new VolumeHandover(AuroraNode.admin(here.system())).keep(staying);
-  }
 }

@@ -2,22 +2,19 @@ package dev.troupe.app.craq;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
-import dev.troupe.craq.ChainHandover;
+import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.CraqSettings;
 import dev.troupe.craq.memcached.MemcachedPort;
 import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Chain replication: members of chains and a memcached port on each node that has the role. */
@@ -74,18 +71,6 @@ public final class CraqService implements NodeService {
     node.oncePlayed(name(), () -> CraqNode.get(node.system()));
   }
 
-  @Override
-  public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    return new ChainHandover(CraqNode.get(here.system()).admin())
-        .retire(leaving, cluster.isAloneWith(name(), leaving))
-        .thenApply(Handover::of);
-  }
+@Override public Optional<DataHolder> holder(NodeContext here) { return Optional.of(CraqNode.get(here.system()).holder()); }
 
-  @Override
-  public CompletionStage<?> keep(NodeContext here, String staying) {
-    if (here.cluster().playing(name()).isEmpty()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    return new ChainHandover(CraqNode.get(here.system()).admin()).keep(staying);
-  }
 }

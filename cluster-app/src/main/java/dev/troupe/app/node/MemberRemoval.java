@@ -1,8 +1,11 @@
 package dev.troupe.app.node;
 
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.cluster.voters.GroupVotes;
 import dev.troupe.cluster.voters.Handover;
 import dev.troupe.cluster.voters.Handovers.Progress;
+import dev.troupe.cluster.voters.Procedure;
+import dev.troupe.cluster.voters.Procedure.Step;
 import dev.troupe.raft.Configuration;
 import dev.troupe.raft.GroupAdmin;
 import dev.troupe.raft.Raft;
@@ -10,17 +13,18 @@ import dev.troupe.raft.RaftStatus;
 import dev.troupe.shards.StoreNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.pattern.Patterns;
 
 /** Takes a node out of the cluster: first its services' data, then its votes. */
 final class MemberRemoval {
-  private static final int OTHERS_TRIES = 10;
-  private static final Duration PAUSE = Duration.ofMillis(300);
+  private static final Duration OTHERS_LIMIT = Duration.ofSeconds(10);
+  private static final Duration LEAST_LIMIT = Duration.ofMillis(300);
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
 
   private final ActorSystem<?> system;
@@ -50,47 +54,25 @@ final class MemberRemoval {
 
   /** Done only when the node may be switched off. */
   CompletionStage<GroupAdmin.Reply> remove(String member, Duration limit) {
-    return remove(member, System.nanoTime() + limit.toNanos());
+    long deadline = System.nanoTime() + limit.toNanos();
+AtomicReference<Progress> last = new AtomicReference<>(new Progress(Map.of()));
+return new Procedure<>(system, () -> retire(member), limit).attempt(List.of(Step.of(now -> last.updateAndGet(before -> now).summary())))
+.thenCompose(data -> data.state() == Handover.State.DONE ? removeVotes(member, Duration.ofNanos(Math.max(deadline - System.nanoTime(), LEAST_LIMIT.toNanos()))) : CompletableFuture.completedFuture(notRemoved(member, last.get())))
+.thenCompose(reply -> after(reply, member, cluster, Step.of(now -> hasLeft(member, now))));
   }
 
-  private CompletionStage<GroupAdmin.Reply> remove(String member, long deadline) {
-    return retire(member)
-        .thenCompose(
-            progress -> {
-              Duration left = Duration.ofNanos(deadline - System.nanoTime());
-              if (progress.mayLeave()) {
-                return removeVotes(member, left.compareTo(PAUSE) > 0 ? left : PAUSE)
-                    .thenCompose(reply -> whenNoGroupCountsOn(member, reply, OTHERS_TRIES));
-              } else if (progress.has(Handover.State.REFUSED) || left.compareTo(PAUSE) < 0) {
-                return CompletableFuture.completedFuture(notRemoved(member, progress));
-              }
-              return Patterns.after(PAUSE, system, () -> remove(member, deadline));
-            });
-  }
 
-  /** A group without a member here follows the store by itself, a moment later. */
-  private CompletionStage<GroupAdmin.Reply> whenNoGroupCountsOn(
-      String member, GroupAdmin.Reply reply, int tries) {
-    if (!(reply instanceof GroupAdmin.Done) || !retirement.playsStore(member)) {
-      return CompletableFuture.completedFuture(reply);
-    } else if (tries == 0) {
-      return CompletableFuture.completedFuture(stillVotes(member));
-    }
-    return cluster
-        .get()
-        .thenCompose(
-            now ->
-                VoterHandover.votesInARoleGroup(member, now)
-                    ? Patterns.after(
-                        PAUSE, system, () -> whenNoGroupCountsOn(member, reply, tries - 1))
-                    : CompletableFuture.completedFuture(reply));
-  }
+/** A group without a member here follows the store by itself, a moment later. */
+private Handover hasLeft(String member, ClusterView now) {
+return Handover.firstObstacle(VoterHandover.roleGroupsOf(member, now).filter(it -> retirement.playsStore(member)).map(it -> Handover.waiting(it.group())));
+}
 
-  private static GroupAdmin.Reply stillVotes(String member) {
-    return new GroupAdmin.Unknown(
-        member
-            + " has left the store's group, but still votes in another: let it run, and ask again");
-  }
+/** Takes a step for the other groups, once the store's has let the node go. */
+private <S> CompletionStage<GroupAdmin.Reply> after(GroupAdmin.Reply ofStore, String member, Supplier<CompletionStage<S>> look, Step<S> step) {
+String stillVotes = " has left the store's group, but still votes in another: let it run, and ask again";
+return new Procedure<>(system, look, OTHERS_LIMIT).attempt(ofStore instanceof GroupAdmin.Done ? List.of(step) : List.of()).thenApply(left -> left.equals(Handover.DONE) ? ofStore : new GroupAdmin.Unknown(member + stillVotes));
+}
+
 
   static GroupAdmin.Reply notRemoved(String member, Progress progress) {
     String why = member + " is not removed: " + progress.words();
@@ -117,49 +99,17 @@ final class MemberRemoval {
                 return CompletableFuture.completedFuture(new GroupAdmin.Done(store.get()));
               }
               return raft.removeMember(ClusterView.STORE, member, limit)
-                  .thenCompose(reply -> alsoFromOthers(reply, member, OTHERS_TRIES));
+                  .thenCompose(reply -> after(reply, member, () -> raft.status(ASK_LIMIT), all -> leaveOthers(member, all)));
             });
   }
 
-  /**
-   * The other groups would follow by themselves, but the operator may stop the node at once, and of
-   * two voters both are needed for that.
-   */
-  private CompletionStage<GroupAdmin.Reply> alsoFromOthers(
-      GroupAdmin.Reply ofStore, String member, int tries) {
-    if (!(ofStore instanceof GroupAdmin.Done)) {
-      return CompletableFuture.completedFuture(ofStore);
-    }
-    if (tries == 0) {
-      return CompletableFuture.completedFuture(stillVotes(member));
-    }
-    return leavesOthers(member)
-        .thenCompose(
-            left ->
-                left
-                    ? CompletableFuture.completedFuture(ofStore)
-                    : Patterns.after(
-                        PAUSE, system, () -> alsoFromOthers(ofStore, member, tries - 1)));
-  }
 
-  /**
-   * Passes over a group of which no leader is known here: nobody can be asked, as during an
-   * upgrade.
-   */
-  private CompletionStage<Boolean> leavesOthers(String member) {
-    return raft.status(ASK_LIMIT)
-        .thenCompose(
-            all ->
-                all.stream()
-                    .filter(own -> followsTheStore(own.group()) && own.leader().isPresent())
-                    .map(
-                        own ->
-                            raft.removeMember(own.group(), member, ASK_LIMIT)
-                                .handle((reply, late) -> reply instanceof GroupAdmin.Done))
-                    .reduce(
-                        CompletableFuture.completedFuture(true),
-                        (some, one) -> some.thenCombine(one, Boolean::logicalAnd)));
-  }
+/**
+ * The other groups would follow by themselves, but the operator may stop the node at once, and of two voters both are needed for that. A group without a known leader cannot be asked.
+ */
+private CompletionStage<Handover> leaveOthers(String member, List<RaftStatus> all) {
+return GroupVotes.changeEach(all.stream().filter(own -> followsTheStore(own.group()) && own.leader().isPresent()).map(RaftStatus::group).toList(), group -> raft.removeMember(group, member, ASK_LIMIT));
+}
 
   /** An application's own groups keep their members, and the controller moves spread ones. */
   private boolean followsTheStore(String group) {

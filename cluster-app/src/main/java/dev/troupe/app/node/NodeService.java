@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.users.Login;
 import dev.troupe.raft.RaftStatus;
@@ -128,12 +129,17 @@ public interface NodeService {
    * @param cluster the statuses of all nodes, just asked
    */
   default CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    return CompletableFuture.completedFuture(Handover.DONE);
-  }
+    return holder(here).map(it -> it.retire(leaving, cluster.isAloneWith(name(), leaving)).thenApply(Handover::of)).orElse(CompletableFuture.completedFuture(Handover.DONE));
+}
+
+/** The system's own way to retire a member, which {@link #retire} and {@link #keep} use. */
+@InternalApi
+default Optional<DataHolder> holder(NodeContext here) { return Optional.empty(); }
 
   /** Ends what {@link #retire} has begun, if anything: the node stays, or is added again. */
   default CompletionStage<?> keep(NodeContext here, String staying) {
-    return CompletableFuture.completedFuture(null);
+Optional<DataHolder> holder = here.cluster().playing(name()).isEmpty() ? Optional.empty() : holder(here);
+return holder.isPresent() ? holder.get().keep(staying) : CompletableFuture.completedFuture(null);
   }
 
   /**

@@ -1,18 +1,20 @@
 package dev.troupe.app.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.Majority;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.cluster.voters.GroupVotes;
 import dev.troupe.cluster.voters.Handover;
+import dev.troupe.raft.Configuration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Whether the Raft groups can do without a node's votes. Each voter has all of a group's data. */
+/** Applies {@link GroupVotes} to the nodes' statuses, which earlier releases tell too. Each voter has all of a group's data. */
 final class VoterHandover {
 
   private VoterHandover() {}
@@ -25,70 +27,43 @@ final class VoterHandover {
     Optional<JsonNode> store = cluster.leaderStatus(ClusterView.STORE);
     if (store.isEmpty()) {
       return Handover.waiting("nobody leads");
-    } else if (isOnlyVoter(node, store.get())) {
-      return Handover.refused("a group cannot be without voters");
     }
-    Handover handover = withoutVote(node, store.get(), cluster.away(ClusterView.STORE), "");
-    for (String group : RoleVoters.GROUPS) {
-      Optional<JsonNode> status = latest(group, cluster).filter(it -> it.path("voters").has(node));
-      if (handover.equals(Handover.DONE) && status.isPresent()) {
-        handover = ofRoleGroup(node, playsStore, group, status.get(), cluster);
-      }
-    }
-    return handover;
+Configuration members = voters(store.get());
+Set<String> present = members.allVoters();
+present.removeAll(cluster.away(ClusterView.STORE));
+return Handover.firstObstacle(Stream.concat(
+Stream.of(new GroupVotes(ClusterView.STORE, members, present)).filter(it -> members.isVoter(node)).map(it -> it.allow(Set.of(), Set.of(node))),
+roleGroupsOf(node, cluster).map(it -> ofRoleGroup(node, playsStore, it))));
   }
 
-  private static Handover ofRoleGroup(
-      String node, boolean playsStore, String group, JsonNode status, ClusterView cluster) {
-    Set<String> away = new TreeSet<>();
-    status.path("voters").fieldNames().forEachRemaining(away::add);
-    List<String> playing =
-        cluster.nodes().stream()
-            .filter(it -> it.services().has(group))
-            .map(it -> it.place().name())
-            .toList();
-    away.removeAll(playing);
-    if (isOnlyVoter(node, status)) {
-      return playing.stream().allMatch(node::equals)
-          ? Handover.refused(
-              "%s is the only node of the group %s. Give another node its role, or give up its data by --force"
-                  .formatted(node, group))
-          : Handover.waiting("no other node votes in the group " + group + " yet");
-    } else if (playsStore) {
-      return withoutVote(node, status, away, " in the group " + group);
-    }
-    away.add(node);
-    return Majority.of(status, away).mayFail() < 0
-        ? Handover.waiting(
-            "the group %s has no majority without %s. It needs a further node with its role"
-                .formatted(group, String.join(" and ", away)))
-        : Handover.DONE;
-  }
+private static Handover ofRoleGroup(String node, boolean playsStore, GroupVotes votes) {
+Handover without = votes.allow(Set.of(), Set.of(node));
+if (without.state() == Handover.State.REFUSED) {
+return votes.present().stream().allMatch(node::equals) ? Handover.refused(without.words() + ". Give another node its role, or give up its data by --force") : Handover.waiting("no other node votes in the group " + votes.group() + " yet");
+}
+return playsStore || votes.members().isQuorum(it -> !it.equals(node) && votes.present().contains(it)) ? without : Handover.waiting("the group %s has no majority without %s. It needs a further node with its role".formatted(votes.group(), node));
+}
 
-  /** A leader would append the change all the same, and could commit nothing after it. */
-  private static Handover withoutVote(String node, JsonNode group, Set<String> away, String where) {
-    ObjectNode after = group.deepCopy();
-    if (after.withObjectProperty("voters").remove(node) == null) {
-      return Handover.DONE;
-    }
-    Majority majority = Majority.of(after, away);
-    return majority.mayFail() < 0
-        ? Handover.waiting(
-            "the voters that stay%s are no majority while %s is away"
-                .formatted(where, String.join(" and ", majority.away())))
-        : Handover.DONE;
-  }
 
-  private static boolean isOnlyVoter(String node, JsonNode group) {
-    return group.path("voters").has(node) && group.path("voters").size() == 1;
-  }
 
-  /** Also in a group of which the asked node has no member. */
-  static boolean votesInARoleGroup(String node, ClusterView cluster) {
-    return RoleVoters.GROUPS.stream()
-        .flatMap(group -> latest(group, cluster).stream())
-        .anyMatch(status -> status.path("voters").has(node) || status.path("outgoing").has(node));
-  }
+/** Those in which a node votes, also if the asked node has no member of them. */
+static Stream<GroupVotes> roleGroupsOf(String node, ClusterView cluster) {
+return RoleVoters.GROUPS.stream().flatMap(group -> latest(group, cluster).stream().map(status -> new GroupVotes(group, voters(status), playing(group, cluster)))).filter(it -> it.members().isVoter(node));
+}
+
+private static Set<String> playing(String group, ClusterView cluster) {
+return cluster.nodes().stream().filter(it -> it.services().has(group)).map(it -> it.place().name()).collect(Collectors.toSet());
+}
+
+private static Configuration voters(JsonNode group) {
+return new Configuration(named(group.path("voters")), named(group.path("outgoing")), new TreeMap<>());
+}
+
+private static SortedMap<String, String> named(JsonNode members) {
+SortedMap<String, String> all = new TreeMap<>();
+members.properties().forEach(it -> all.put(it.getKey(), it.getValue().asText()));
+return all;
+}
 
   /** Empty if the cluster lacks the group, or has not founded it yet. */
   private static Optional<JsonNode> latest(String group, ClusterView cluster) {

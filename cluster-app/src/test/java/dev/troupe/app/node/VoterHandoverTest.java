@@ -40,7 +40,7 @@ class VoterHandoverTest {
     assertThat(VoterHandover.of("n3", true, cluster(3, 2, "leader"))).isEqualTo(Handover.DONE);
     assertThat(VoterHandover.of("n2", true, cluster(4, 3, "leader"))).isEqualTo(Handover.DONE);
     assertThat(VoterHandover.of("n2", true, cluster(3, 2, "leader")))
-        .isEqualTo(Handover.waiting("the voters that stay are no majority while n3 is away"));
+        .isEqualTo(Handover.waiting("the voters that stay in the group kv are no majority while n3 is away"));
   }
 
   @Test
@@ -85,6 +85,6 @@ class VoterHandoverTest {
     assertThat(VoterHandover.of("n3", true, oneIsDead).words())
         .contains("in the group zookeeper are no majority while n5");
     assertThat(VoterHandover.of("n5", true, oneIsDead)).isEqualTo(Handover.DONE);
-    assertThat(VoterHandover.votesInARoleGroup("n5", oneIsDead)).isTrue();
+    assertThat(VoterHandover.roleGroupsOf("n5", oneIsDead)).hasSize(1);
   }
 }
