@@ -158,9 +158,17 @@ public final class CraqNode implements Extension {
     return List.copyOf(actors);
   }
 
-/** Moves the chains off a node that leaves. */
-@InternalApi
-public DataHolder holder() {
-return new Draining("chains", name -> client.drain(name).thenApply(status -> status.chainsOn(name)).thenApply(left -> left == 0 ? Handover.DONE : Handover.moving(left + " chains to move")), client::undrain);
-}
+  /** Moves the chains off a node that leaves. */
+  @InternalApi
+  public DataHolder holder() {
+    return new Draining(
+        "chains",
+        name ->
+            client
+                .drain(name)
+                .thenApply(status -> status.chainsOn(name))
+                .thenApply(
+                    left -> left == 0 ? Handover.DONE : Handover.moving(left + " chains to move")),
+        client::undrain);
+  }
 }

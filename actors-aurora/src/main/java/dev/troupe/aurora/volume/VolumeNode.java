@@ -148,14 +148,19 @@ public final class VolumeNode {
     return List.copyOf(actors);
   }
 
-/** Moves the segments and the writer off a node that leaves. */
-public static DataHolder holder(VolumeAdmin admin) {
-return new Draining("the database", name -> admin.drain(name).thenApply(status -> handover(status, name)), admin::undrain);
-}
+  /** Moves the segments and the writer off a node that leaves. */
+  public static DataHolder holder(VolumeAdmin admin) {
+    return new Draining(
+        "the database",
+        name -> admin.drain(name).thenApply(status -> handover(status, name)),
+        admin::undrain);
+  }
 
-private static Handover handover(VolumeStatus status, String leaving) {
-int left = status.segmentsOn(leaving);
-if (left > 0) { return Handover.moving(left + " segments to move"); }
-return status.writer().equals(leaving) ? Handover.moving("the writer to move") : Handover.DONE;
-}
+  private static Handover handover(VolumeStatus status, String leaving) {
+    int left = status.segmentsOn(leaving);
+    if (left > 0) {
+      return Handover.moving(left + " segments to move");
+    }
+    return status.writer().equals(leaving) ? Handover.moving("the writer to move") : Handover.DONE;
+  }
 }

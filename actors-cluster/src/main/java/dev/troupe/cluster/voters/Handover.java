@@ -37,9 +37,11 @@ public record Handover(State state, String words) implements KryoMessage {
   }
 
   /** Done if all are. */
-public static Handover firstObstacle(Stream<Handover> all) { return all.filter(it -> !it.equals(DONE)).findFirst().orElse(DONE); }
+  public static Handover firstObstacle(Stream<Handover> all) {
+    return all.filter(it -> !it.equals(DONE)).findFirst().orElse(DONE);
+  }
 
-public static Handover moving(String progress) {
+  public static Handover moving(String progress) {
     return new Handover(State.MOVING, progress);
   }
 

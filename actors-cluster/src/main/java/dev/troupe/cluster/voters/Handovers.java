@@ -50,7 +50,11 @@ public record Handovers(
     /** The state of the system that is furthest from done. */
     public Handover summary() {
       return new Handover(
-          services.values().stream().map(Handover::state).max(Comparator.naturalOrder()).orElse(Handover.State.DONE), words());
+          services.values().stream()
+              .map(Handover::state)
+              .max(Comparator.naturalOrder())
+              .orElse(Handover.State.DONE),
+          words());
     }
 
     private Progress with(String service, Handover handover) {

@@ -122,18 +122,21 @@ public final class Voters {
     List<String> groups =
         led.keySet().stream().sorted(Comparator.comparing(it -> led.get(it).dependent())).toList();
     Handover allowed = change.mayBegin(survey, abandoned);
-if (!allowed.equals(Handover.DONE)) { return CompletableFuture.completedFuture(allowed); }
+    if (!allowed.equals(Handover.DONE)) {
+      return CompletableFuture.completedFuture(allowed);
+    }
     // A further round shows that each group has a leader again, and renews this node's view.
     boolean shows =
         led.values().stream()
             .map(GroupReport::members)
             .allMatch(
                 it -> it.equals(VoterRules.edited(it, change.addresses(survey), change.removed())));
-    return GroupVotes.changeEach(groups, group -> edit(group, change, survey)).thenApply(
-        sofar ->
-            shows || !sofar.equals(Handover.DONE)
-                ? sofar
-                : Handover.moving("the leaders have not confirmed the change"));
+    return GroupVotes.changeEach(groups, group -> edit(group, change, survey))
+        .thenApply(
+            sofar ->
+                shows || !sofar.equals(Handover.DONE)
+                    ? sofar
+                    : Handover.moving("the leaders have not confirmed the change"));
   }
 
   /**
@@ -145,7 +148,6 @@ if (!allowed.equals(Handover.DONE)) { return CompletableFuture.completedFuture(a
         .<GroupAdmin.Reply>request(
             survey.leader(group).orElseThrow().address(),
             replyTo -> new Edit(group, change.addresses(survey), change.removed(), replyTo),
-            ANSWER_LIMIT)
-        ;
+            ANSWER_LIMIT);
   }
 }

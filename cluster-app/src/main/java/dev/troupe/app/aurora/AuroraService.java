@@ -80,6 +80,8 @@ public final class AuroraService implements NodeService {
     node.oncePlayed(name(), () -> AuroraNode.standBy(node.system()));
   }
 
-@Override public Optional<DataHolder> holder(NodeContext here) { return Optional.of(VolumeNode.holder(AuroraNode.admin(here.system()))); }
-
+  @Override
+  public Optional<DataHolder> holder(NodeContext here) {
+    return Optional.of(VolumeNode.holder(AuroraNode.admin(here.system())));
+  }
 }

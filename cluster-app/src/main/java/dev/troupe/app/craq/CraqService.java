@@ -71,6 +71,8 @@ public final class CraqService implements NodeService {
     node.oncePlayed(name(), () -> CraqNode.get(node.system()));
   }
 
-@Override public Optional<DataHolder> holder(NodeContext here) { return Optional.of(CraqNode.get(here.system()).holder()); }
-
+  @Override
+  public Optional<DataHolder> holder(NodeContext here) {
+    return Optional.of(CraqNode.get(here.system()).holder());
+  }
 }

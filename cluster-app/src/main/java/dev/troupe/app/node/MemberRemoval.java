@@ -23,7 +23,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Takes a node out of the cluster: first its services' data, then its votes. */
 final class MemberRemoval {
-  private static final Duration OTHERS_LIMIT = Duration.ofSeconds(10);
+  private static final Duration OTHERS_LIMIT = Duration.ofSeconds(7);
   private static final Duration LEAST_LIMIT = Duration.ofMillis(300);
   private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
 
@@ -55,24 +55,39 @@ final class MemberRemoval {
   /** Done only when the node may be switched off. */
   CompletionStage<GroupAdmin.Reply> remove(String member, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
-AtomicReference<Progress> last = new AtomicReference<>(new Progress(Map.of()));
-return new Procedure<>(system, () -> retire(member), limit).attempt(List.of(Step.of(now -> last.updateAndGet(before -> now).summary())))
-.thenCompose(data -> data.state() == Handover.State.DONE ? removeVotes(member, Duration.ofNanos(Math.max(deadline - System.nanoTime(), LEAST_LIMIT.toNanos()))) : CompletableFuture.completedFuture(notRemoved(member, last.get())))
-.thenCompose(reply -> after(reply, member, cluster, Step.of(now -> hasLeft(member, now))));
+    AtomicReference<Progress> last = new AtomicReference<>(new Progress(Map.of()));
+    return new Procedure<>(system, () -> retire(member), limit)
+        .attempt(List.of(Step.of(now -> last.updateAndGet(before -> now).summary())))
+        .thenCompose(
+            data ->
+                data.state() == Handover.State.DONE
+                    ? removeVotes(
+                        member,
+                        Duration.ofNanos(
+                            Math.max(deadline - System.nanoTime(), LEAST_LIMIT.toNanos())))
+                    : CompletableFuture.completedFuture(notRemoved(member, last.get())))
+        .thenCompose(reply -> after(reply, member, cluster, Step.of(now -> hasLeft(member, now))));
   }
 
+  /** A group without a member here follows the store by itself, a moment later. */
+  private Handover hasLeft(String member, ClusterView now) {
+    return Handover.firstObstacle(
+        VoterHandover.roleGroupsOf(member, now)
+            .filter(it -> retirement.playsStore(member))
+            .map(it -> Handover.waiting(it.group())));
+  }
 
-/** A group without a member here follows the store by itself, a moment later. */
-private Handover hasLeft(String member, ClusterView now) {
-return Handover.firstObstacle(VoterHandover.roleGroupsOf(member, now).filter(it -> retirement.playsStore(member)).map(it -> Handover.waiting(it.group())));
-}
-
-/** Takes a step for the other groups, once the store's has let the node go. */
-private <S> CompletionStage<GroupAdmin.Reply> after(GroupAdmin.Reply ofStore, String member, Supplier<CompletionStage<S>> look, Step<S> step) {
-String stillVotes = " has left the store's group, but still votes in another: let it run, and ask again";
-return new Procedure<>(system, look, OTHERS_LIMIT).attempt(ofStore instanceof GroupAdmin.Done ? List.of(step) : List.of()).thenApply(left -> left.equals(Handover.DONE) ? ofStore : new GroupAdmin.Unknown(member + stillVotes));
-}
-
+  /** Takes a step for the other groups, once the store's has let the node go. */
+  private <S> CompletionStage<GroupAdmin.Reply> after(
+      GroupAdmin.Reply ofStore, String member, Supplier<CompletionStage<S>> look, Step<S> step) {
+    String stillVotes =
+        " has left the store's group, but still votes in another: let it run, and ask again";
+    return new Procedure<>(system, look, OTHERS_LIMIT)
+        .attempt(ofStore instanceof GroupAdmin.Done ? List.of(step) : List.of())
+        .thenApply(
+            left ->
+                left.equals(Handover.DONE) ? ofStore : new GroupAdmin.Unknown(member + stillVotes));
+  }
 
   static GroupAdmin.Reply notRemoved(String member, Progress progress) {
     String why = member + " is not removed: " + progress.words();
@@ -99,17 +114,28 @@ return new Procedure<>(system, look, OTHERS_LIMIT).attempt(ofStore instanceof Gr
                 return CompletableFuture.completedFuture(new GroupAdmin.Done(store.get()));
               }
               return raft.removeMember(ClusterView.STORE, member, limit)
-                  .thenCompose(reply -> after(reply, member, () -> raft.status(ASK_LIMIT), all -> leaveOthers(member, all)));
+                  .thenCompose(
+                      reply ->
+                          after(
+                              reply,
+                              member,
+                              () -> raft.status(ASK_LIMIT),
+                              all -> leaveOthers(member, all)));
             });
   }
 
-
-/**
- * The other groups would follow by themselves, but the operator may stop the node at once, and of two voters both are needed for that. A group without a known leader cannot be asked.
- */
-private CompletionStage<Handover> leaveOthers(String member, List<RaftStatus> all) {
-return GroupVotes.changeEach(all.stream().filter(own -> followsTheStore(own.group()) && own.leader().isPresent()).map(RaftStatus::group).toList(), group -> raft.removeMember(group, member, ASK_LIMIT));
-}
+  /**
+   * The other groups would follow by themselves, but the operator may stop the node at once, and of
+   * two voters both are needed for that. A group without a known leader cannot be asked.
+   */
+  private CompletionStage<Handover> leaveOthers(String member, List<RaftStatus> all) {
+    return GroupVotes.changeEach(
+        all.stream()
+            .filter(own -> followsTheStore(own.group()) && own.leader().isPresent())
+            .map(RaftStatus::group)
+            .toList(),
+        group -> raft.removeMember(group, member, ASK_LIMIT));
+  }
 
   /** An application's own groups keep their members, and the controller moves spread ones. */
   private boolean followsTheStore(String group) {

@@ -129,17 +129,24 @@ public interface NodeService {
    * @param cluster the statuses of all nodes, just asked
    */
   default CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    return holder(here).map(it -> it.retire(leaving, cluster.isAloneWith(name(), leaving)).thenApply(Handover::of)).orElse(CompletableFuture.completedFuture(Handover.DONE));
-}
+    return holder(here)
+        .map(it -> it.retire(leaving, cluster.isAloneWith(name(), leaving)).thenApply(Handover::of))
+        .orElse(CompletableFuture.completedFuture(Handover.DONE));
+  }
 
-/** The system's own way to retire a member, which {@link #retire} and {@link #keep} use. */
-@InternalApi
-default Optional<DataHolder> holder(NodeContext here) { return Optional.empty(); }
+  /** The system's own way to retire a member, which {@link #retire} and {@link #keep} use. */
+  @InternalApi
+  default Optional<DataHolder> holder(NodeContext here) {
+    return Optional.empty();
+  }
 
   /** Ends what {@link #retire} has begun, if anything: the node stays, or is added again. */
   default CompletionStage<?> keep(NodeContext here, String staying) {
-Optional<DataHolder> holder = here.cluster().playing(name()).isEmpty() ? Optional.empty() : holder(here);
-return holder.isPresent() ? holder.get().keep(staying) : CompletableFuture.completedFuture(null);
+    Optional<DataHolder> holder =
+        here.cluster().playing(name()).isEmpty() ? Optional.empty() : holder(here);
+    return holder.isPresent()
+        ? holder.get().keep(staying)
+        : CompletableFuture.completedFuture(null);
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.troupe.app.node;
 
 import dev.troupe.cluster.Directory;
 import dev.troupe.cluster.Masters;
-import dev.troupe.mapreduce.task.sort.Run;
 import dev.troupe.net.Network;
 import java.util.HashMap;
 import java.util.List;

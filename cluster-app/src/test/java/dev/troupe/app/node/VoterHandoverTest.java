@@ -40,7 +40,9 @@ class VoterHandoverTest {
     assertThat(VoterHandover.of("n3", true, cluster(3, 2, "leader"))).isEqualTo(Handover.DONE);
     assertThat(VoterHandover.of("n2", true, cluster(4, 3, "leader"))).isEqualTo(Handover.DONE);
     assertThat(VoterHandover.of("n2", true, cluster(3, 2, "leader")))
-        .isEqualTo(Handover.waiting("the voters that stay in the group kv are no majority while n3 is away"));
+        .isEqualTo(
+            Handover.waiting(
+                "the voters that stay in the group kv are no majority while n3 is away"));
   }
 
   @Test
