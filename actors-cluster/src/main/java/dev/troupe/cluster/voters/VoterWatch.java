@@ -215,9 +215,7 @@ final class VoterWatch {
     Set<String> names = takeMet(survey);
     synchronized (askers) {
       FoundingRules.Decision decision = rules.decide(known, survey, askers(), plain);
-      if (!decision.known().isProposal()) {
-        known = decision.known().meeting(names);
-      }
+      known = decision.known().isProposal() ? decision.known() : decision.known().meeting(names);
       return decision;
     }
   }

@@ -6,16 +6,18 @@ import dev.troupe.cluster.voters.FoundingWorld.Precaution;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code -Dsim.seeds=N} plays more orders. */
+@Tag("slow")
 class FoundingOrdersTest {
 
   @Test
   void everyOrderEndsWithOneGroup() {
-    for (int seed = 0; seed < Integer.getInteger("sim.seeds", 500); seed++) {
+    for (int seed = 0; seed < Integer.getInteger("sim.seeds", 1000); seed++) {
       assertThat(new FoundingWorld(seed, EnumSet.allOf(Precaution.class)).run())
           .as("seed %s", seed)
           .hasSize(1);
