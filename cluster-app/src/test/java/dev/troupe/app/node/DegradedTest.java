@@ -42,8 +42,8 @@ class DegradedTest {
 
   @ParameterizedTest
   @CsvSource({
-    "store, kv set, 600000, kv del, delete keys",
-    "zookeeper, zk create, 520000, zk delete, delete znodes",
+    "store, kv put, 600000, kv del, delete keys",
+    "zookeeper, zk create, 520000, zk rm, delete znodes",
     "gfs, gfs mkdir, 0, '', delete files"
   })
   void aFullServiceIsDegraded(String service, String write, int bytes, String delete, String remedy)
