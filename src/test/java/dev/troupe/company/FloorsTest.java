@@ -333,25 +333,34 @@ class FloorsTest {
   }
 
   /** The store is the node's own part: its leader forms the cluster. */
-private static final String SYSTEMS = "gfs|mapreduce|frangipani|petal|zookeeper|craq|aurora|vmft|vm|tx";
+  private static final String SYSTEMS =
+      "gfs|mapreduce|frangipani|petal|zookeeper|craq|aurora|vmft|vm|tx";
 
-/** Reads the sources, as the compiler copies constants such as a role's name. */
-@Test
-void theNodeAndItsLauncherNameNoSystem() throws IOException {
-Path top = Path.of(System.getProperty("basedir", ".")).resolve("../..");
-List<Path> files = new ArrayList<>(List.of(top.resolve("troupe")));
-for (String part : List.of("node", "ops", "metrics")) {
-try (Stream<Path> list = Files.list(top.resolve("cluster-app/src/main/java/dev/troupe/app/" + part))) {
-list.filter(Files::isRegularFile).forEach(files::add);
-}}
-Pattern name = Pattern.compile("(?i)^(?!\\s*(/\\*|\\*|//|#)).*\\b(" + SYSTEMS + ")\\b");
-for (Path file : files) {
-// The released API has these two.
-if (!file.endsWith("NodePort.java")) {
-assertThat(Files.readAllLines(file)).as(file.toString()).filteredOn(line -> !line.contains("RoleVoters ZOOKEEPER =")).filteredOn(name.asPredicate()).isEmpty();
-}}}
+  /** Reads the sources, as the compiler copies constants such as a role's name. */
+  @Test
+  void theNodeAndItsLauncherNameNoSystem() throws IOException {
+    Path top = Path.of(System.getProperty("basedir", ".")).resolve("../..");
+    List<Path> files = new ArrayList<>(List.of(top.resolve("troupe")));
+    for (String part : List.of("node", "ops", "metrics")) {
+      try (Stream<Path> list =
+          Files.list(top.resolve("cluster-app/src/main/java/dev/troupe/app/" + part))) {
+        list.filter(Files::isRegularFile).forEach(files::add);
+      }
+    }
+    Pattern name = Pattern.compile("(?i)^(?!\\s*(/\\*|\\*|//|#)).*\\b(" + SYSTEMS + ")\\b");
+    for (Path file : files) {
+      // The released API has these two.
+      if (!file.endsWith("NodePort.java")) {
+        assertThat(Files.readAllLines(file))
+            .as(file.toString())
+            .filteredOn(line -> !line.contains("RoleVoters ZOOKEEPER ="))
+            .filteredOn(name.asPredicate())
+            .isEmpty();
+      }
+    }
+  }
 
-/** The services import {@code node}, which finds them by the ServiceLoader. */
+  /** The services import {@code node}, which finds them by the ServiceLoader. */
   @Test
   void packagesOfTheAppFormNoCycle() {
     slices().matching("dev.troupe.app.(*)..").should().beFreeOfCycles().check(HOUSE);

@@ -14,8 +14,8 @@ final class StorageIdentity {
   /** When a majority first agreed to found the group. */
   private OptionalLong foundingSince = OptionalLong.empty();
 
-/** A voter that is just starting needs no warning. */
-private Duration warnAfter = Duration.ofSeconds(15);
+  /** A voter that is just starting needs no warning. */
+  private Duration warnAfter = Duration.ofSeconds(15);
 
   StorageIdentity(Member me) {
     this.me = me;
@@ -109,10 +109,16 @@ private Duration warnAfter = Duration.ofSeconds(15);
     if (waited.compareTo(me.settings().membership().foundingWait()) < 0) {
       return false;
     } else if (!running.isEmpty()) {
-if (waited.compareTo(warnAfter) > 0) {
-warnAfter = waited.multipliedBy(2);
-me.context().getLog().warn("{} founds no group {} while {} may run it; if so, add this member there", me.self(), me.setup().group(), running);
-}
+      if (waited.compareTo(warnAfter) > 0) {
+        warnAfter = waited.multipliedBy(2);
+        me.context()
+            .getLog()
+            .warn(
+                "{} founds no group {} while {} may run it; if so, add this member there",
+                me.self(),
+                me.setup().group(),
+                running);
+      }
       return false;
     }
     me.context()

@@ -42,25 +42,37 @@ record FoundingRules(Set<String> seeds, boolean named) {
     Map<String, SortedMap<String, String>> founded = new TreeMap<>();
     Map<String, String> obstacles = new TreeMap<>();
     for (String group : survey.own().emptyGroups()) {
-      obstacle(group, view, survey, rivals, plain).or(() -> ofProposals(before, view, survey))
+      obstacle(group, view, survey, rivals, plain)
+          .or(() -> ofProposals(before, view, survey))
           .ifPresentOrElse(
               why -> obstacles.put(group, why),
               () -> founded.put(group, founders(group, view, survey)));
     }
-    if (!view.isProposal() || !founded.isEmpty()) { return new Decision(view.decided(), founded, obstacles); }
-boolean adopts = proposes(survey.own()) && KnownVoters.BEST_FIRST.compare(view, before) < 0;
-return new Decision(adopts ? view : before, founded, obstacles);
-}
+    if (!view.isProposal() || !founded.isEmpty()) {
+      return new Decision(view.decided(), founded, obstacles);
+    }
+    boolean adopts = proposes(survey.own()) && KnownVoters.BEST_FIRST.compare(view, before) < 0;
+    return new Decision(adopts ? view : before, founded, obstacles);
+  }
 
-private static boolean proposes(Report node) { return node.mayFound() && !node.emptyGroups().isEmpty(); }
+  private static boolean proposes(Report node) {
+    return node.mayFound() && !node.emptyGroups().isEmpty();
+  }
 
-/**
- * A node may still act on an earlier survey, which lacked the best proposal. So all adopt that proposal before any acts on it.
- */
-private static Optional<String> ofProposals(KnownVoters own, KnownVoters view, Survey survey) {
-boolean differ = Stream.concat(Stream.of(own), survey.reports().stream().filter(FoundingRules::proposes).map(Report::known)).anyMatch(it -> !it.voters().keySet().equals(view.voters().keySet()));
-return view.isProposal() && differ ? Optional.of("not all members have adopted the voters " + view.voters().keySet()) : Optional.empty();
-}
+  /**
+   * A node may still act on an earlier survey, which lacked the best proposal. So all adopt that
+   * proposal before any acts on it.
+   */
+  private static Optional<String> ofProposals(KnownVoters own, KnownVoters view, Survey survey) {
+    boolean differ =
+        Stream.concat(
+                Stream.of(own),
+                survey.reports().stream().filter(FoundingRules::proposes).map(Report::known))
+            .anyMatch(it -> !it.voters().keySet().equals(view.voters().keySet()));
+    return view.isProposal() && differ
+        ? Optional.of("not all members have adopted the voters " + view.voters().keySet())
+        : Optional.empty();
+  }
 
   /** The first voters of a new group: those with which another node has begun, or the cluster's. */
   private static SortedMap<String, String> founders(String group, KnownVoters view, Survey survey) {

@@ -1,5 +1,6 @@
 package dev.troupe.app.aurora;
 
+import dev.troupe.app.metrics.Meters;
 import dev.troupe.aurora.session.SqlCounters;
 import dev.troupe.aurora.volume.VolumeCounters;
 import dev.troupe.aurora.volume.VolumeStatus;
@@ -7,8 +8,6 @@ import dev.troupe.aurora.volume.VolumeStatus.GroupStatus;
 import dev.troupe.aurora.volume.VolumeStatus.ReplicaStatus;
 import dev.troupe.aurora.volume.VolumeStatus.SegmentState;
 import dev.troupe.aurora.volume.VolumeStatus.SegmentStatus;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -16,16 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 import org.apache.pekko.annotation.InternalApi;
 
 /** The meters of a node's part of the volume, and of its client ports. */
 @InternalApi
 public final class AuroraMeters {
-  private static final String PREFIX = "troupe.aurora.";
 
-  private final MeterRegistry registry;
-  private final Supplier<VolumeCounters> node;
   private final MultiGauge writer;
   private final MultiGauge lag;
   private final MultiGauge complete;
@@ -38,49 +33,60 @@ public final class AuroraMeters {
       Supplier<SqlCounters> sessions,
       Supplier<Number> sqlConnections,
       Supplier<Number> hranaConnections) {
-    this.registry = registry;
-    this.node = node;
-    count(
+    var meters = new Meters<>(registry, "troupe.aurora.", node);
+    meters.count(
         "commits",
         "Transactions with changes that this writer made durable",
         VolumeCounters::commits);
-    count(
+    meters.count(
         "redo.messages",
         "Messages that this writer sent to segments",
         VolumeCounters::redoMessages);
-    count("redo.bytes", "Redo that this writer sent to segments", VolumeCounters::redoBytes);
-    count("stream.bytes", "Redo that this writer sent to replicas", VolumeCounters::streamBytes);
-    count(
+    meters.count("redo.bytes", "Redo that this writer sent to segments", VolumeCounters::redoBytes);
+    meters.count(
+        "stream.bytes", "Redo that this writer sent to replicas", VolumeCounters::streamBytes);
+    meters.count(
         "page.bytes", "The size of the pages that its commits changed", VolumeCounters::pageBytes);
-    count("cache.hits", "Reads of pages that needed no segment", VolumeCounters::cacheHits);
-    count("page.fetches", "Reads of pages that needed a segment", VolumeCounters::pageFetches);
-    count(
+    meters.count("cache.hits", "Reads of pages that needed no segment", VolumeCounters::cacheHits);
+    meters.count(
+        "page.fetches", "Reads of pages that needed a segment", VolumeCounters::pageFetches);
+    meters.count(
         "gossiped.records",
         "Records that its segments got from others",
         VolumeCounters::gossipedRecords);
-    count(
+    meters.count(
         "repaired.pages",
         "Pages that its segments copied from others",
         VolumeCounters::repairedPages);
-    count("damaged.pages", "Pages that its segments found damaged", VolumeCounters::damagedPages);
-    count(
+    meters.count(
+        "damaged.pages", "Pages that its segments found damaged", VolumeCounters::damagedPages);
+    meters.count(
         "statements",
         "Calls that this node's engines answered",
         any -> sessions.get().statements());
-    count("errors", "Calls to this node's engines that failed", any -> sessions.get().errors());
-    gauge(
+    meters.count(
+        "errors", "Calls to this node's engines that failed", any -> sessions.get().errors());
+    meters.gauge(
         "waiting.writes",
         "Sessions that wait for their turn to write",
-        () -> sessions.get().waitingToWrite());
-    gauge("vcl", "The volume complete LSN; 0 except on the writer", () -> node.get().vcl());
-    gauge("vdl", "The newest durable LSN that this node knows", () -> node.get().vdl());
-    gauge("segments", "Segments that this node holds", () -> node.get().segments());
-    gauge("sql.connections", "Open connections with PostgreSQL's protocol", sqlConnections);
-    gauge("hrana.connections", "Open connections at the Hrana port", hranaConnections);
-    writer = rows("writer", "1 if this node is the writer");
-    lag = rows("replica.lag.seconds", "The age of the oldest commit that this replica lacks");
-    complete = rows("segment.complete", "1 if the segment is complete and takes records");
-    scl = rows("segment.scl", "The LSN up to which the segment has all records of its group");
+        any -> sessions.get().waitingToWrite());
+    meters.gauge("vcl", "The volume complete LSN; 0 except on the writer", VolumeCounters::vcl);
+    meters.gauge("vdl", "The newest durable LSN that this node knows", VolumeCounters::vdl);
+    meters.gauge("segments", "Segments that this node holds", VolumeCounters::segments);
+    meters.gauge(
+        "sql.connections",
+        "Open connections with PostgreSQL's protocol",
+        any -> sqlConnections.get().doubleValue());
+    meters.gauge(
+        "hrana.connections",
+        "Open connections at the Hrana port",
+        any -> hranaConnections.get().doubleValue());
+    writer = meters.rows("writer", "1 if this node is the writer");
+    lag =
+        meters.rows("replica.lag.seconds", "The age of the oldest commit that this replica lacks");
+    complete = meters.rows("segment.complete", "1 if the segment is complete and takes records");
+    scl =
+        meters.rows("segment.scl", "The LSN up to which the segment has all records of its group");
   }
 
   /** Shows what the manager knows of this node; nothing while it does not answer. */
@@ -109,20 +115,5 @@ public final class AuroraMeters {
     lag.register(lags, true);
     complete.register(states, true);
     scl.register(points, true);
-  }
-
-  /** The registry holds a counter's object weakly; the gauges keep this one alive. */
-  private void count(String name, String meaning, ToDoubleFunction<VolumeCounters> read) {
-    FunctionCounter.builder(PREFIX + name, node, it -> read.applyAsDouble(it.get()))
-        .description(meaning)
-        .register(registry);
-  }
-
-  private void gauge(String name, String meaning, Supplier<Number> read) {
-    Gauge.builder(PREFIX + name, read).description(meaning).register(registry);
-  }
-
-  private MultiGauge rows(String name, String meaning) {
-    return MultiGauge.builder(PREFIX + name).description(meaning).register(registry);
   }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.app.frangipani;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.metrics.Meters;
 import dev.troupe.app.node.ClusterDirectory;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeContext;
@@ -17,7 +18,6 @@ import dev.troupe.frangipani.sftp.SftpSettings;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.users.Users;
 import dev.troupe.raft.RaftStatus;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One node's part of Frangipani. */
@@ -100,57 +99,39 @@ final class FrangipaniPart implements NodeService.Running {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    gauge(
-        registry,
-        "petal.used.bytes",
-        "Bytes of the blocks on this Petal server",
-        () -> petal.used());
-    gauge(
-        registry,
-        "petal.free.bytes",
-        "Bytes that this Petal server's disk can still take",
-        () -> petal.free());
-    gauge(
-        registry,
+    var meters = new Meters<>(registry, "troupe.frangipani.", () -> petal);
+    meters.gauge("petal.used.bytes", "Bytes of the blocks on this Petal server", it -> it.used());
+    meters.gauge(
+        "petal.free.bytes", "Bytes that this Petal server's disk can still take", it -> it.free());
+    meters.gauge(
         "petal.servers",
         "Petal servers that are up",
-        () -> petal.map().servers().stream().filter(Server::up).count());
-    gauge(
-        registry,
+        it -> it.map().servers().stream().filter(Server::up).count());
+    meters.gauge(
         "petal.partitions.degraded",
         "Partitions that lack a copy or are moving",
-        () -> petal.map().degraded());
-    gauge(
-        registry,
+        it -> it.map().degraded());
+    meters.gauge(
         "petal.partitions.unavailable",
         "Partitions with too few live copies to serve",
-        () -> PetalReport.unavailable(petal.map()));
-    gauge(
-        registry,
+        it -> PetalReport.unavailable(it.map()));
+    meters.gauge(
         "petal.snapshots",
         "Snapshots of the virtual disk",
-        () -> petal.map().snapshots().taken().size());
-    gauge(
-        registry,
+        it -> it.map().snapshots().taken().size());
+    meters.gauge(
         "workstations",
         "Workstations with a lease; on the lock server's node",
-        () -> frangipani.locks().workstations());
-    gauge(
-        registry,
+        it -> frangipani.locks().workstations());
+    meters.gauge(
         "workstations.unrecovered",
         "Expired leases whose logs wait for a replay; on the lock server's node",
-        () -> frangipani.locks().unrecovered());
-    gauge(
-        registry,
+        it -> frangipani.locks().unrecovered());
+    meters.gauge(
         "locks",
         "Locks that workstations hold or wait for; on the lock server's node",
-        () -> frangipani.locks().locks());
-    gauge(registry, "sftp.sessions", "Open sessions at the SFTP port", sftp::sessions);
-  }
-
-  private static void gauge(
-      MeterRegistry registry, String name, String meaning, Supplier<Number> value) {
-    Gauge.builder("troupe.frangipani." + name, value).description(meaning).register(registry);
+        it -> frangipani.locks().locks());
+    meters.gauge("sftp.sessions", "Open sessions at the SFTP port", it -> sftp.sessions());
   }
 
   @Override

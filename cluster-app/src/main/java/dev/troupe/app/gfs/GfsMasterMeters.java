@@ -1,26 +1,19 @@
 package dev.troupe.app.gfs;
 
+import dev.troupe.app.metrics.Meters;
 import dev.troupe.gfs.MasterStatus;
 import dev.troupe.gfs.MasterStatus.ChunkServerStatus;
 import dev.troupe.gfs.Retirement;
 import dev.troupe.gfs.cluster.GfsNode;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.function.ToLongFunction;
 
 /** What the master of GFS knows of the whole file system. */
 final class GfsMasterMeters {
 
-  private final MeterRegistry registry;
-  private final GfsNode gfs;
-
-  private GfsMasterMeters(MeterRegistry registry, GfsNode gfs) {
-    this.registry = registry;
-    this.gfs = gfs;
-  }
+  private GfsMasterMeters() {}
 
   static void bind(MeterRegistry registry, GfsNode gfs) {
-    GfsMasterMeters meters = new GfsMasterMeters(registry, gfs);
+    var meters = new Meters<>(registry, "troupe.gfs.master.", gfs::masterStatus);
     meters.gauge("files", "Files that have a path", MasterStatus::files);
     meters.gauge(
         "chunks",
@@ -47,11 +40,5 @@ final class GfsMasterMeters {
         "chunkservers",
         "Chunkservers whose heartbeats arrive",
         now -> now.chunkServers().stream().filter(ChunkServerStatus::alive).count());
-  }
-
-  private void gauge(String name, String meaning, ToLongFunction<MasterStatus> number) {
-    Gauge.builder("troupe.gfs.master." + name, gfs, of -> number.applyAsLong(of.masterStatus()))
-        .description(meaning)
-        .register(registry);
   }
 }

@@ -1,25 +1,21 @@
 package dev.troupe.app.gfs;
 
+import dev.troupe.app.metrics.Meters;
 import dev.troupe.gfs.ChunkServerStatus;
 import dev.troupe.gfs.cluster.GfsNode;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.function.ToLongFunction;
 
 /** What a node's chunkserver measures. */
 final class GfsMeters {
 
-  private final MeterRegistry registry;
-  private final GfsNode gfs;
-
-  private GfsMeters(MeterRegistry registry, GfsNode gfs) {
-    this.registry = registry;
-    this.gfs = gfs;
-  }
+  private GfsMeters() {}
 
   static void bind(MeterRegistry registry, GfsNode gfs) {
-    GfsMeters meters = new GfsMeters(registry, gfs);
+    var meters =
+        new Meters<>(
+            registry,
+            "troupe.gfs.",
+            () -> gfs.chunkServerStatus().orElse(ChunkServerStatus.STARTING));
     meters.gauge("replicas", "Replicas on this chunkserver", ChunkServerStatus::replicas);
     meters.gauge(
         "replicas.damaged",
@@ -35,46 +31,30 @@ final class GfsMeters {
     meters.count("writes", "Mutations ordered as primary", ChunkServerStatus::writes);
     meters.count(
         "written.bytes", "Bytes of mutations ordered as primary", ChunkServerStatus::writtenBytes);
-    meters.bindDisks();
+    bindDisks(meters);
   }
 
-  private void bindDisks() {
-    gauge(
+  private static void bindDisks(Meters<ChunkServerStatus> meters) {
+    meters.gauge(
         "disks.failed",
         "Disks without which this chunkserver goes on",
         now -> now.disks().stream().filter(ChunkServerStatus.Disk::failed).count());
-    gauge(
+    meters.gauge(
         "journal.bytes",
         "Size of the journals of this chunkserver's disks",
         now -> now.disks().stream().mapToLong(ChunkServerStatus.Disk::journalBytes).sum());
-    count("scrub.bytes", "Bytes that scrubbing has checked", now -> now.scrubbing().bytes());
-    count(
+    meters.count("scrub.bytes", "Bytes that scrubbing has checked", now -> now.scrubbing().bytes());
+    meters.count(
         "scrub.damaged",
         "Replicas that scrubbing has found damaged",
         now -> now.scrubbing().damaged());
-    gauge(
+    meters.gauge(
         "scrub.passes",
         "Finished passes over all replicas, before the last start too",
         now -> now.scrubbing().passes());
-    gauge(
+    meters.gauge(
         "scrub.pass.seconds",
         "How long the current pass has run; 0 between two",
-        now -> now.scrubbing().passMillis() / 1_000);
-  }
-
-  private static ChunkServerStatus status(GfsNode gfs) {
-    return gfs.chunkServerStatus().orElse(ChunkServerStatus.STARTING);
-  }
-
-  private void count(String name, String meaning, ToLongFunction<ChunkServerStatus> number) {
-    FunctionCounter.builder("troupe.gfs." + name, gfs, of -> number.applyAsLong(status(of)))
-        .description(meaning)
-        .register(registry);
-  }
-
-  private void gauge(String name, String meaning, ToLongFunction<ChunkServerStatus> number) {
-    Gauge.builder("troupe.gfs." + name, gfs, of -> number.applyAsLong(status(of)))
-        .description(meaning)
-        .register(registry);
+        now -> (double) (now.scrubbing().passMillis() / 1_000));
   }
 }

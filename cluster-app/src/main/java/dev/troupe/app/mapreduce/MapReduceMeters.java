@@ -1,9 +1,9 @@
 package dev.troupe.app.mapreduce;
 
+import dev.troupe.app.metrics.Meters;
+import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /** What a node's part of MapReduce measures. */
@@ -11,28 +11,14 @@ final class MapReduceMeters {
 
   private MapReduceMeters() {}
 
-  private static WorkerStatus worker(MapReduceNode node) {
-    return node.workerStatus().orElseThrow();
-  }
-
   static void bind(MeterRegistry meters, MapReduceNode node) {
-    Gauge.builder("troupe.mapreduce.slots", node, of -> worker(of).slots())
-        .description("Task attempts that this node can run at once")
-        .register(meters);
-    Gauge.builder("troupe.mapreduce.running", node, of -> worker(of).running())
-        .description("Task attempts that run on this node")
-        .register(meters);
-    FunctionCounter.builder("troupe.mapreduce.attempts", node, of -> worker(of).begun())
-        .description("Task attempts begun on this node")
-        .register(meters);
-    FunctionCounter.builder("troupe.mapreduce.failures", node, of -> worker(of).failed())
-        .description("Task attempts that failed on this node")
-        .register(meters);
-    Gauge.builder("troupe.mapreduce.jobs.running", node, of -> of.registryStatus().running())
-        .description("Jobs that this node coordinates")
-        .register(meters);
-    Gauge.builder("troupe.mapreduce.jobs.waiting", node, of -> of.registryStatus().waiting())
-        .description("Jobs that wait for a coordinator on this node")
-        .register(meters);
+    var worker = new Meters<>(meters, "troupe.mapreduce.", () -> node.workerStatus().orElseThrow());
+    var jobs = new Meters<>(meters, "troupe.mapreduce.jobs.", node::registryStatus);
+    worker.gauge("slots", "Task attempts that this node can run at once", WorkerStatus::slots);
+    worker.gauge("running", "Task attempts that run on this node", WorkerStatus::running);
+    worker.count("attempts", "Task attempts begun on this node", WorkerStatus::begun);
+    worker.count("failures", "Task attempts that failed on this node", WorkerStatus::failed);
+    jobs.gauge("running", "Jobs that this node coordinates", RegistryStatus::running);
+    jobs.gauge("waiting", "Jobs that wait for a coordinator on this node", RegistryStatus::waiting);
   }
 }

@@ -2,28 +2,18 @@ package dev.troupe.app.metrics;
 
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.RemotingCounters;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.function.ToLongFunction;
 import org.apache.pekko.annotation.InternalApi;
 
 /** What a node's systems have sent and got over Pekko's remoting, and what waits for it. */
 @InternalApi
 public final class RemotingMeters {
-  private static final String PREFIX = "troupe.remoting.";
 
-  private final MeterRegistry registry;
-  private final ClusterNode node;
-
-  private RemotingMeters(MeterRegistry registry, ClusterNode node) {
-    this.registry = registry;
-    this.node = node;
-  }
+  private RemotingMeters() {}
 
   /** Shows a node's counters in a registry. */
   public static void bind(MeterRegistry registry, ClusterNode node) {
-    RemotingMeters meters = new RemotingMeters(registry, node);
+    var meters = new Meters<>(registry, "troupe.remoting.", node::remotingCounters);
     meters.count(
         "received.messages",
         "Messages from other members over Pekko's remoting, without Raft's",
@@ -40,14 +30,7 @@ public final class RemotingMeters {
         "lost.envelopes",
         "Batches of messages that other members sent and that did not come",
         RemotingCounters::lostEnvelopes);
-    Gauge.builder(PREFIX + "waiting.bytes", node, of -> of.remotingCounters().waitingBytes())
-        .description("Bytes that wait for Pekko's remoting")
-        .register(registry);
-  }
-
-  private void count(String name, String meaning, ToLongFunction<RemotingCounters> number) {
-    FunctionCounter.builder(PREFIX + name, node, of -> number.applyAsLong(of.remotingCounters()))
-        .description(meaning)
-        .register(registry);
+    meters.gauge(
+        "waiting.bytes", "Bytes that wait for Pekko's remoting", RemotingCounters::waitingBytes);
   }
 }

@@ -17,20 +17,40 @@ import org.junit.jupiter.api.Test;
 
 class ServiceSpecsTest {
 
-@Test void everyDeclaredSettingExists() {
-Config defaults = ConfigFactory.defaultReference();
-assertThat(ServiceSpecs.all().flatMap(it -> Stream.of(it.pinSetting(), it.processorsSetting(), it.portOffsetSetting()))).filteredOn(key -> !key.isEmpty()).isNotEmpty().allMatch(defaults::hasPath);
-}
+  @Test
+  void everyDeclaredSettingExists() {
+    Config defaults = ConfigFactory.defaultReference();
+    assertThat(
+            ServiceSpecs.all()
+                .flatMap(
+                    it ->
+                        Stream.of(it.pinSetting(), it.processorsSetting(), it.portOffsetSetting())))
+        .filteredOn(key -> !key.isEmpty())
+        .isNotEmpty()
+        .allMatch(defaults::hasPath);
+  }
 
-@Test void everyBackupHasTheConstructorThatIsCalled() {
-assertThat(Service.ALL).isNotEmpty().allSatisfy(service -> assertThat(ServiceSpecs.type(service.spec().by()).getDeclaredConstructors()).<List<Class<?>>>extracting(it -> List.of(it.getParameterTypes())).containsAnyElementsOf(List.of(List.of(Path.class, Selection.class, Clients.class), List.of(KnownCluster.class, Screen.class))));
-}
+  @Test
+  void everyBackupHasTheConstructorThatIsCalled() {
+    assertThat(Service.ALL)
+        .isNotEmpty()
+        .allSatisfy(
+            service ->
+                assertThat(ServiceSpecs.type(service.spec().by()).getDeclaredConstructors())
+                    .<List<Class<?>>>extracting(it -> List.of(it.getParameterTypes()))
+                    .containsAnyElementsOf(
+                        List.of(
+                            List.of(Path.class, Selection.class, Clients.class),
+                            List.of(KnownCluster.class, Screen.class))));
+  }
 
-@Test void aServiceStartsAfterThoseThatItNeeds() {
-Set<String> started = new HashSet<>();
-for (ServiceSpec service : ServiceSpecs.all().toList()) {
-assertThat(service.needs()).as(service.role()).allMatch(started::contains);
-assertThat(started.add(service.role())).isTrue();
+  @Test
+  void aServiceStartsAfterThoseThatItNeeds() {
+    Set<String> started = new HashSet<>();
+    for (ServiceSpec service : ServiceSpecs.all().toList()) {
+      assertThat(service.needs()).as(service.role()).allMatch(started::contains);
+      assertThat(started.add(service.role())).isTrue();
+    }
+    assertThat(ServiceSpecs.all().filter(ServiceSpec::hostsMasters)).hasSize(1);
+  }
 }
-assertThat(ServiceSpecs.all().filter(ServiceSpec::hostsMasters)).hasSize(1);
-}}
