@@ -11,13 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code -Dsim.seeds=N} plays more orders. */
+/** {@code -Dsim.seeds=N} plays more orders, and {@code -Dsim.seed=S} begins with that one. */
 @Tag("slow")
 class FoundingOrdersTest {
 
   @Test
   void everyOrderEndsWithOneGroup() {
-    for (int seed = 0; seed < Integer.getInteger("sim.seeds", 1000); seed++) {
+    int first = Integer.getInteger("sim.seed", 0);
+for (int seed = first; seed < first + Integer.getInteger("sim.seeds", 1000); seed++) {
       assertThat(new FoundingWorld(seed, EnumSet.allOf(Precaution.class)).run())
           .as("seed %s", seed)
           .hasSize(1);

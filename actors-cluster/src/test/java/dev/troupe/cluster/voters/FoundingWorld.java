@@ -27,7 +27,6 @@ final class FoundingWorld {
 
   /** The precautions, of which a test may leave one out. */
   enum Precaution {
-    RIVALS,
     OPEN_PORTS,
     EARLY_START
   }
@@ -102,8 +101,8 @@ final class FoundingWorld {
     }
 
     void step() {
-      runs |= random.nextInt(slowness) < 3;
-      started |= runs && random.nextInt(slowness) == 0;
+      runs |= calm || random.nextInt(slowness) < 3;
+      started |= calm || (runs && random.nextInt(slowness) == 0);
       if (runs && random.nextInt(4) == 0 && (name.equals("A") || !cluster.isEmpty())) {
         cluster.add(name);
         view = new TreeSet<>(cluster);
@@ -154,9 +153,7 @@ final class FoundingWorld {
           survey.listening().add(name);
         }
       } else if (answers()) {
-        if (precautions.contains(Precaution.RIVALS)) {
-          askers.add(survey.own().name());
-        }
+        askers.add(survey.own().name());
         survey.reports().add(report());
       } else {
         survey.bystanders().add(name);
