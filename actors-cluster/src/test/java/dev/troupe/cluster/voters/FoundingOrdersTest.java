@@ -18,7 +18,7 @@ class FoundingOrdersTest {
   @Test
   void everyOrderEndsWithOneGroup() {
     int first = Integer.getInteger("sim.seed", 0);
-for (int seed = first; seed < first + Integer.getInteger("sim.seeds", 1000); seed++) {
+    for (int seed = first; seed < first + Integer.getInteger("sim.seeds", 1000); seed++) {
       assertThat(new FoundingWorld(seed, EnumSet.allOf(Precaution.class)).run())
           .as("seed %s", seed)
           .hasSize(1);

@@ -1,8 +1,8 @@
 package dev.troupe.app.aurora;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.HugeMethods;
 import dev.troupe.app.ops.NodePort;
@@ -38,7 +38,7 @@ import org.apache.pekko.annotation.InternalApi;
             by = "dev.troupe.app.backup.DatabaseBackup",
             file = "aurora.db.gz",
             things = "pages"))
-public final class AuroraService implements NodeService {
+public final class AuroraService implements DeclaredService {
 
   @Override
   public Map<NodePort, String> ports() {

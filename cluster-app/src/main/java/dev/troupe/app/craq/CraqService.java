@@ -2,8 +2,8 @@ package dev.troupe.app.craq;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
@@ -31,7 +31,7 @@ import org.apache.pekko.annotation.InternalApi;
             by = "dev.troupe.app.backup.ItemBackup",
             file = "craq.gz",
             things = "items"))
-public final class CraqService implements NodeService {
+public final class CraqService implements DeclaredService {
 
   /** A node without the role may still have to run the manager, or to ask it. */
   @Override

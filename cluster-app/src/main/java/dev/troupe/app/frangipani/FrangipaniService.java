@@ -3,9 +3,9 @@ package dev.troupe.app.frangipani;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import dev.troupe.app.gfs.GfsService;
+import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Roster;
 import dev.troupe.app.ops.ClusterView;
@@ -42,7 +42,7 @@ import java.util.function.Consumer;
             by = "dev.troupe.app.backup.FrangipaniBackup",
             file = "frangipani",
             things = "files"))
-public final class FrangipaniService implements NodeService {
+public final class FrangipaniService implements DeclaredService {
   /** Its role. */
   public static final String NAME = FrangipaniNode.ROLE;
 

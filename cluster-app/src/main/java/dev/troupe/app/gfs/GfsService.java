@@ -1,10 +1,10 @@
 package dev.troupe.app.gfs;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.Masters;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
@@ -31,7 +31,7 @@ import java.util.concurrent.CompletionStage;
     simulations = {"dev.troupe.app.cli.SimGfsCommand", "dev.troupe.app.cli.SimSingletonCommand"},
     backup =
         @ServiceSpec.Backup(by = "dev.troupe.app.backup.GfsBackup", file = "gfs", things = "files"))
-public final class GfsService implements NodeService {
+public final class GfsService implements DeclaredService {
 
   /** Its role. */
   public static final String NAME = GfsNode.ROLE;

@@ -2,8 +2,8 @@ package dev.troupe.app.mapreduce;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.gfs.GfsService;
+import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
@@ -30,7 +30,7 @@ import java.util.Optional;
     commands = "dev.troupe.app.cli.MrCommand$All",
     simulations = "dev.troupe.app.cli.SimMapReduceCommand",
     withoutBackup = "its jobs and their history are in no backup; their output is in gfs")
-public final class MapReduceService implements NodeService {
+public final class MapReduceService implements DeclaredService {
 
   /** Its role. */
   public static final String NAME = MapReduceNode.ROLE;

@@ -3,7 +3,6 @@ package dev.troupe.app.node;
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
-import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.users.Login;
@@ -24,8 +23,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * A system that nodes play, such as the replicated store. {@link AllServices} lists them all; which
- * of them a node has, its setting {@code troupe.node.roles} says. Its {@link ServiceSpec} declares
- * all that does not depend on the settings.
+ * of them a node has, its setting {@code troupe.node.roles} says. Troupe's own are {@link
+ * DeclaredService}s.
  *
  * <p>Its class is used before the node's log is open, so it must have no logger; its {@link
  * Running} part may.
@@ -33,17 +32,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public interface NodeService {
 
   /** Its name: its role, and its key in a node's status. Lower-case letters. */
-  default String name() {
-    return spec().orElseThrow(() -> new IllegalStateException(getClass() + " has no name")).role();
-  }
-
-  private Optional<ServiceSpec> spec() {
-    return Optional.ofNullable(getClass().getAnnotation(ServiceSpec.class));
-  }
+  String name();
 
   /** False for one that nodes run only on demand, as by {@code up --with}. */
   default boolean isUsual() {
-    return spec().map(it -> it.onDemand().isEmpty()).orElse(true);
+    return true;
   }
 
   /** Adds those of its settings that follow from the node's, also on a node without its role. */
@@ -53,7 +46,7 @@ public interface NodeService {
 
   /** The services that a node must play besides, if it plays this one. */
   default Set<String> needs() {
-    return spec().map(it -> Set.of(it.needs())).orElse(Set.of());
+    return Set.of();
   }
 
   /**

@@ -39,7 +39,7 @@ import org.apache.pekko.annotation.InternalApi;
             by = "dev.troupe.app.backup.KeyBackup",
             file = "store.bak",
             things = "keys"))
-public final class StoreService implements NodeService {
+public final class StoreService implements DeclaredService {
 
   /** Its role. */
   static final String NAME = StoreNode.ROLE;

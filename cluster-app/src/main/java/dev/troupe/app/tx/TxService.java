@@ -1,8 +1,8 @@
 package dev.troupe.app.tx;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.node.NodeService;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.tx.HostedCoordinator;
@@ -21,7 +21,7 @@ import org.apache.pekko.annotation.InternalApi;
     commands = "dev.troupe.app.cli.TxCommand",
     simulations = "dev.troupe.app.cli.SimTxCommand",
     withoutBackup = "the coordinator's decisions are in no backup")
-public final class TxService implements NodeService {
+public final class TxService implements DeclaredService {
   static final String ROLE = "tx";
 
   /** Twice in the coordinator's trees, and once in a snapshot that is being written. */

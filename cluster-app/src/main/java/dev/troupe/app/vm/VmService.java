@@ -3,9 +3,9 @@ package dev.troupe.app.vm;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.node.ClusterDirectory;
+import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.HugeMethods;
@@ -34,7 +34,7 @@ import org.apache.pekko.annotation.InternalApi;
     commands = "dev.troupe.app.cli.VmCommand",
     simulations = "dev.troupe.app.cli.SimVmCommand",
     withoutBackup = "its guests are in no backup")
-public final class VmService implements NodeService {
+public final class VmService implements DeclaredService {
   private static final String HEAP_PERCENT = "troupe.vm.wasm.heap-percent";
 
   /** The library's default would leave the node's other services too little. */
