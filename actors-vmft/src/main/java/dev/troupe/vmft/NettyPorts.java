@@ -1,6 +1,6 @@
 package dev.troupe.vmft;
 
-import dev.troupe.net.NioLoops;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.port.Loops;
 import dev.troupe.net.users.Users;
@@ -36,7 +36,8 @@ final class NettyPorts implements Ports, AutoCloseable {
   private final VmSettings settings;
   private final String node;
   private final String shownHost;
-  private final EventLoopGroup loop = NioLoops.create("troupe-vm-gateway", 1);
+  private final EventLoopGroup loop = Loops.nio("troupe-vm-gateway", 1).group();
+private final Loops shared = new Loops(loop, loop, NioServerSocketChannel.class, false);
 
   /** A loop that is shut down while it runs tasks may end without closing its channels. */
   private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
@@ -100,7 +101,7 @@ final class NettyPorts implements Ports, AutoCloseable {
     Listener(String guest, int port, Consumer<Gateway.Input> gateway) {
       this.guest = guest;
       this.sockets =
-          new ClientPort("guest " + guest, settings.access(), new Users(), Loops.nio(loop, false));
+          new ClientPort("guest " + guest, settings.access(), new Users(), shared);
       this.port = port;
       this.gateway = gateway;
     }

@@ -1,5 +1,6 @@
 package dev.troupe.aurora.hrana;
 
+import dev.troupe.net.port.BufferBudget;
 import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
 import static io.netty.handler.codec.http.HttpResponseStatus.METHOD_NOT_ALLOWED;
 import static io.netty.handler.codec.http.HttpResponseStatus.NOT_FOUND;
@@ -12,7 +13,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.Streams.Stream;
-import dev.troupe.aurora.port.Budget;
+
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.session.WriteGuard;
 import dev.troupe.net.port.ClientLogin;
@@ -63,7 +64,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final ClientLogin login;
   private final PortSettings settings;
   private final Streams streams;
-  private final Budget.Share share;
+  private final BufferBudget.Share share;
   private final boolean admitted;
   private Future<?> deadline;
   private Matcher path;
@@ -83,7 +84,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       Users users,
       PortSettings settings,
       Streams streams,
-      Budget budget,
+      BufferBudget budget,
       boolean admitted) {
     this.channel = channel;
     this.settings = settings;

@@ -1,8 +1,9 @@
 package dev.troupe.aurora.hrana;
 
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
-import dev.troupe.aurora.port.Budget;
+
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
 import dev.troupe.net.port.ClientPort;
@@ -17,7 +18,7 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
  * at a replica.
  */
 public final class HranaPort implements AutoCloseable {
-  private final Budget budget;
+  private final BufferBudget budget;
   private final Streams streams;
   private final ClientPort listener;
 
@@ -42,7 +43,7 @@ public final class HranaPort implements AutoCloseable {
 
   HranaPort(Aurora aurora, Users users, PortSettings settings, int port) throws IOException {
 
-    budget = new Budget(settings.maxBufferBytes());
+    budget = new BufferBudget(PortSettings.SECTION, settings.maxBufferBytes());
     streams = new Streams(aurora, settings, budget);
     listener =
         ClientPort.open(

@@ -12,7 +12,7 @@ import dev.troupe.aurora.SqlResult;
 import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.engine.Tokens;
 import dev.troupe.aurora.hrana.Streams.Stream;
-import dev.troupe.aurora.port.Budget;
+import dev.troupe.aurora.engine.Limits;
 import dev.troupe.aurora.port.PortSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -177,7 +177,7 @@ final class Pipeline {
         .thenApplyAsync(
             it -> {
               List<List<Object>> rows = wantsRows ? it.rows() : List.of();
-              count(it.columns(), Budget.weigh(rows));
+              count(it.columns(), rows.stream().mapToLong(Limits::bytes).sum());
               return new SqlResult(it.columns(), rows, it.changes(), it.lastInsertRowid());
             },
             thread);

@@ -1,11 +1,12 @@
 package dev.troupe.aurora.hrana;
 
+import dev.troupe.net.port.BufferBudget;
 import static io.netty.handler.codec.http.HttpResponseStatus.BAD_REQUEST;
 import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.port.Budget;
+
 import dev.troupe.aurora.port.PortSettings;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,10 +35,10 @@ final class Streams {
   private final AtomicLong rests = new AtomicLong();
   private final Aurora aurora;
   private final PortSettings settings;
-  private final Budget budget;
+  private final BufferBudget budget;
   private final Semaphore room;
 
-  Streams(Aurora aurora, PortSettings settings, Budget budget) {
+  Streams(Aurora aurora, PortSettings settings, BufferBudget budget) {
     this.aurora = aurora;
     this.settings = settings;
     this.budget = budget;
@@ -87,7 +88,7 @@ final class Streams {
   final class Stream {
     final SqlSession session;
     private final Map<Integer, String> texts = new HashMap<>();
-    private final Budget.Share share = budget.open("a stream of Hrana", this::close);
+    private final BufferBudget.Share share = budget.open("a stream of Hrana", this::close);
     private final AtomicBoolean closed = new AtomicBoolean();
     private long textBytes;
     private volatile String baton = "";

@@ -1,10 +1,11 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.port.Budget;
+
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.session.WriteGuard;
 import dev.troupe.net.port.ClientLogin;
@@ -41,7 +42,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final Replies replies;
   private final Steps steps;
   private final Startup startup;
-  private final Budget.Share share;
+  private final BufferBudget.Share share;
   private ByteBuf in = Unpooled.EMPTY_BUFFER;
   private Future<?> deadline;
   private boolean ended;

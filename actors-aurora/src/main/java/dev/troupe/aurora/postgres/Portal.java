@@ -3,7 +3,7 @@ package dev.troupe.aurora.postgres;
 import dev.troupe.aurora.SqlColumn;
 import dev.troupe.aurora.SqlCursor;
 import dev.troupe.aurora.SqlResult;
-import dev.troupe.aurora.port.Budget;
+import dev.troupe.aurora.engine.Limits;
 import java.util.List;
 
 /** A statement with its arguments, and later with the rows that the client has yet to fetch. */
@@ -180,7 +180,7 @@ final class Portal {
 
   private void keep(List<List<Object>> batch) {
     rows = batch;
-    rowBytes = Budget.weigh(batch);
+    rowBytes = batch.stream().mapToLong(Limits::bytes).sum();
     sent = 0;
   }
 

@@ -1,8 +1,9 @@
 package dev.troupe.aurora.postgres;
 
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
-import dev.troupe.aurora.port.Budget;
+
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.users.Users;
@@ -23,7 +24,7 @@ record Shared(
     PortSettings settings,
     Optional<ClientPortTls> tls,
     Optional<Scram.Keys> keys,
-    Budget budget,
+    BufferBudget budget,
     Map<Long, SqlSession> sessions) {
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -35,7 +36,7 @@ record Shared(
         settings,
         settings.access().openTls("sql"),
         settings.password().map(Scram.Keys::of),
-        new Budget(settings.maxBufferBytes()),
+        new BufferBudget(PortSettings.SECTION, settings.maxBufferBytes()),
         new ConcurrentHashMap<>());
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.craq.memcached;
 
+import dev.troupe.net.port.BufferBudget;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.craq.CraqNode;
@@ -43,6 +44,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final Deque<Running<?>> running = new ArrayDeque<>();
   private Channel channel;
   private Admission admission;
+private BufferBudget.Share share;
   private ClientLogin login;
   private Protocol protocol;
   private ByteBuf in = Unpooled.EMPTY_BUFFER;
@@ -60,7 +62,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private boolean advancing;
   private boolean advanceAgain;
-  private volatile long heldBytes;
+  
 
   Connection(MetaCraq craq, Users users, MemcachedSettings settings, Stats stats, Buffers buffers) {
     this.settings = settings;
@@ -70,16 +72,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
     this.buffers = buffers;
   }
 
-  long heldBytes() {
-    return heldBytes;
-  }
+  
 
-  Object peer() {
+  private Object peer() {
     return channel.remoteAddress();
   }
 
   /** Ends it from any thread, and drops the requests that have not begun. */
-  void abort() {
+  private void abort() {
     channel
         .eventLoop()
         .execute(
@@ -93,13 +93,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     channel = context.channel();
+share = buffers.all().open(peer(), this::abort);
+stats.add(Stats.Count.CURR_CONNECTIONS, 1);
+stats.add(Stats.Count.TOTAL_CONNECTIONS, 1);
+var unused = channel.closeFuture().addListener(end -> stats.add(Stats.Count.CURR_CONNECTIONS, -1));
     login = new ClientLogin(users, CraqNode.ROLE, Optional.empty(), channel);
     if (settings.demandsCertificates()) { // no byte arrives without one
       login.byOwnSecret();
     }
     admission =
         new Admission(
-            buffers.values,
+            buffers.values(),
             settings.node().callTimeout(),
             channel.eventLoop(),
             this::advance,
@@ -111,10 +115,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     abort();
   }
 
-  @Override
-  public void channelActive(ChannelHandlerContext context) {
-    buffers.add(this);
-  }
+  
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
@@ -201,14 +202,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
     channel.flush();
     if (ending && running.isEmpty() && unsentBytes == 0) {
       close();
-      buffers.remove(this);
+      share.close();
     }
     channel.config().setAutoRead(needsBytes && !ending);
     account();
   }
 
   private boolean hasRoom() {
-    boolean portHasRoom = running.isEmpty() || buffers.bytes() < settings.valueBudgetBytes();
+    boolean portHasRoom = running.isEmpty() || buffers.all().bytes() < settings.valueBudgetBytes();
     return portHasRoom
         && running.size() < MAX_RUNNING
         && runningBytes < MAX_RUNNING_BYTES
@@ -325,9 +326,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     for (Running<?> call : running) {
       now += call.answer.isDone() ? call.bytes : call.request.bytes();
     }
-    long more = now - heldBytes;
-    heldBytes = now;
-    buffers.change(more);
+    share.hold(now);
   }
 
   private void close() {

@@ -47,7 +47,7 @@ public final class MemcachedPort implements AutoCloseable {
       throws IOException {
 
     stats = new Stats(settings, ClientPort.THREADS, counters);
-    buffers = new Buffers(settings, stats);
+    buffers = new Buffers(settings);
     // Its own threads, because a read may wait for the disk.
     socket =
         ClientPort.open(
@@ -78,7 +78,7 @@ public final class MemcachedPort implements AutoCloseable {
 
   /** The memory that their requests and answers take. */
   public long bufferedBytes() {
-    return buffers.bytes();
+    return buffers.all().bytes();
   }
 
   /** Ends all connections. */

@@ -44,7 +44,7 @@ class ConnectionTest {
     /** The neighbour, if any, is a client of the same port. */
     Client(MemcachedSettings settings, Client neighbour, User... listed) {
       users.update(List.of(listed));
-      buffers = neighbour == null ? new Buffers(settings, stats) : neighbour.buffers;
+      buffers = neighbour == null ? new Buffers(settings) : neighbour.buffers;
       channel = new EmbeddedChannel(new Connection(calls.craq(), users, settings, stats, buffers));
     }
 
@@ -212,7 +212,7 @@ class ConnectionTest {
 
       assertThat(answers).as("seed %s", seed).isEqualTo(script.answers.toString());
       assertThat(client.calls.made).as("seed %s", seed).isEqualTo(script.calls);
-      assertThat(client.buffers.bytes()).as("seed %s", seed).isZero();
+      assertThat(client.buffers.all().bytes()).as("seed %s", seed).isZero();
     }
   }
 
@@ -243,7 +243,7 @@ class ConnectionTest {
       }
       in.release();
       var unused = cut.channel.close();
-      assertThat(cut.buffers.bytes()).as("seed %s", seed).isZero();
+      assertThat(cut.buffers.all().bytes()).as("seed %s", seed).isZero();
     }
   }
 
@@ -281,7 +281,7 @@ class ConnectionTest {
 
     assertThat(client.send("set k 0 0 " + bytes + "\r\n" + "x".repeat(bytes)))
         .isEqualTo("SERVER_ERROR object too large for cache\r\n");
-    assertThat(client.buffers.bytes()).isZero();
+    assertThat(client.buffers.all().bytes()).isZero();
     assertThat(client.send("\r\nget " + "k".repeat(251) + "\r\n")).startsWith("CLIENT_ERROR bad");
     assertThat(client.send("get" + " key".repeat(1000) + "\r\n")).endsWith("v\r\nEND\r\n");
     assertThat(client.send("x".repeat(TextProtocol.MAX_LINE + 1))).contains("line too long");

@@ -33,7 +33,7 @@ public final class NodeLoop {
   private final EventLoop loop;
 
   private NodeLoop(String name) {
-    EventLoopGroup group = EventLoops.create(THREAD + name, 1, epoll);
+    EventLoopGroup group = EventLoops.create(THREAD + name, 1, epoll).group();
     loop = group.next();
   }
 

@@ -134,7 +134,7 @@ public final class RedisServer {
 
   static Loops ownLoops(RedisSettings settings) {
     boolean epoll = settings.nativeTransport() && Epoll.isAvailable();
-    return EventLoops.ofPort("troupe-redis", Math.max(1, settings.eventLoopThreads()), epoll);
+    return EventLoops.create("troupe-redis", Math.max(1, settings.eventLoopThreads()), epoll);
   }
 
   /** The same on any loops. */

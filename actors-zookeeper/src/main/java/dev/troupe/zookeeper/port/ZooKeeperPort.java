@@ -117,7 +117,7 @@ public final class ZooKeeperPort implements AutoCloseable {
       return server.loops();
     }
     // These start with their first connections.
-    var own = EventLoops.create("troupe-zookeeper-port", threads, Epoll.isAvailable());
+    var own = EventLoops.create("troupe-zookeeper-port", threads, Epoll.isAvailable()).group();
     return new Loops(server.loop(), own, server.serverChannel(), true);
   }
 

@@ -1,5 +1,6 @@
 package dev.troupe.net;
 
+import dev.troupe.net.tls.Complaints;
 import dev.troupe.net.tls.TlsFailure;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -8,7 +9,6 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +22,7 @@ final class LaneConnection extends FrameReader {
   private static final Logger LOG = LoggerFactory.getLogger(LaneConnection.class);
 
   /** Whoever comes back again and again is mentioned once in a while. */
-  private static final Seldom MAY_COMPLAIN = new Seldom(Duration.ofSeconds(10));
+  private static final Complaints COMPLAINTS = new Complaints();
 
   private final DataLane lane;
   private final LaneLink called; // null if the other side has called
@@ -139,7 +139,7 @@ final class LaneConnection extends FrameReader {
     }
     end = why;
     // Otherwise the link says why it is not reached.
-    if ((called == null || link != null) && MAY_COMPLAIN.ask()) {
+    if ((called == null || link != null) && COMPLAINTS.may(why)) {
       LOG.warn("{} closes {}: {}", lane.name(), context.channel().remoteAddress(), why);
     }
     end(context);

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -31,7 +30,7 @@ final class LaneSockets {
   private final Optional<LaneTls> tls;
   private final Function<LaneLink, LaneConnection> connections;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-  private final EventLoopGroup loops;
+  private final Loops loops;
   private volatile Channel listening; // null if nothing does
 
   /**
@@ -45,7 +44,7 @@ final class LaneSockets {
     this.limits = limits;
     this.tls = tls;
     this.connections = connections;
-    this.loops = NioLoops.create("troupe-net", limits.threads());
+    this.loops = Loops.nio("troupe-net", limits.threads());
   }
 
   /**
@@ -55,7 +54,7 @@ final class LaneSockets {
    */
   int bind(LaneSettings.Listen at) {
     ChannelFuture bound =
-        Loops.nio(loops, true)
+        loops
             .server(peer -> peer.pipeline().addLast(pipeline(null)))
             .option(ChannelOption.AUTO_READ, false)
             .bind(at.bindHost(), at.port())
@@ -80,7 +79,7 @@ final class LaneSockets {
   /** Calls another process. The name of the host is looked up, which may take its time. */
   void connect(LaneLink link) {
     new Bootstrap()
-        .group(loops)
+        .group(loops.group())
         .channel(NioSocketChannel.class)
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis())
@@ -127,8 +126,7 @@ final class LaneSockets {
       listening.close().awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
     }
     open.close().awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
-    loops
-        .shutdownGracefully(0, 1, TimeUnit.SECONDS)
+    loops.group().shutdownGracefully(0, 1, TimeUnit.SECONDS)
         .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
   }
 }

@@ -2,7 +2,6 @@ package dev.troupe.net.port;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.troupe.net.NioLoops;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.Complaints;
 import dev.troupe.net.tls.PemFiles;
@@ -56,7 +55,7 @@ public final class ClientPort implements AutoCloseable {
   private volatile int port;
 
   public ClientPort(String name, PortAccess access, Users users) {
-    this(name, access, users, Loops.nio(NioLoops.create("troupe-" + name, THREADS), true));
+    this(name, access, users, Loops.nio("troupe-" + name, THREADS));
   }
 
   public ClientPort(String name, PortAccess access, Users users, Loops loops) {

@@ -1,6 +1,8 @@
 package dev.troupe.net.port;
 
-import dev.troupe.net.NioLoops;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -26,10 +28,12 @@ public record Loops(
     Class<? extends ServerChannel> channel,
     boolean own) {
 
-  /** For a group of {@link NioLoops}. */
-  public static Loops nio(EventLoopGroup group, boolean own) {
-    return new Loops(group, group, NioServerSocketChannel.class, own);
-  }
+  /** Daemon threads that end with their port. */
+@SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 selects, has only this group.
+public static Loops nio(String name, int threads) {
+  EventLoopGroup group = new NioEventLoopGroup(threads, new DefaultThreadFactory(name, true));
+  return new Loops(group, group, NioServerSocketChannel.class, true);
+}
 
   /** Prepares a server, which hands each connection to {@code serve} before it reads from it. */
   public ServerBootstrap server(Consumer<Channel> serve) {

@@ -1,28 +1,27 @@
-package dev.troupe.aurora.port;
+package dev.troupe.net.port;
 
-import dev.troupe.aurora.engine.Limits;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory of a port's clients. Beyond the limit the one that holds most pays, not the one that
+ * Bounds the memory of a port's clients. Beyond the limit the one that holds most pays, not the one that
  * happens to come last.
  */
 @InternalApi
-public final class Budget {
-  private static final Logger LOG = LoggerFactory.getLogger(Budget.class);
+public final class BufferBudget {
+  private static final Logger LOG = LoggerFactory.getLogger(BufferBudget.class);
 
   private final Set<Share> shares = new HashSet<>();
   private final long limit;
-  private long total;
+  private final String section;
+private volatile long total;
 
-  public Budget(long limit) {
+  public BufferBudget(String section, long limit) { this.section = section;
     this.limit = limit;
   }
 
@@ -37,21 +36,18 @@ public final class Budget {
     return share;
   }
 
-  public synchronized long bytes() {
+  public long bytes() {
     return total;
   }
 
-  /** Roughly what these rows take on the heap. */
-  public static long weigh(List<List<Object>> rows) {
-    return rows.stream().mapToLong(Limits::bytes).sum();
-  }
+  
 
   /** One client's part. */
   @InternalApi
   public final class Share {
     private final Object client;
     private final Runnable abort;
-    private long held;
+    private volatile long held;
 
     private Share(Object client, Runnable abort) {
       this.client = client;
@@ -59,8 +55,9 @@ public final class Budget {
     }
 
     /** Says how much the client holds now. */
-    public void hold(long bytes) {
-      synchronized (Budget.this) {
+    public void hold(long bytes) { if (bytes == held) { return; // most requests take no lock
+}
+      synchronized (BufferBudget.this) {
         if (!shares.contains(this)) {
           return;
         }
@@ -69,7 +66,7 @@ public final class Budget {
         while (total > limit) {
           Share largest = Collections.max(shares, Comparator.comparingLong(it -> it.held));
           LOG.warn(
-              "closing {}: {}.max-buffer-bytes is reached", largest.client, PortSettings.SECTION);
+              "closing {}: {}.max-buffer-bytes is reached", largest.client, section);
           largest.close();
           largest.abort.run();
         }
@@ -77,7 +74,7 @@ public final class Budget {
     }
 
     public void close() {
-      synchronized (Budget.this) {
+      synchronized (BufferBudget.this) {
         if (shares.remove(this)) {
           total -= held;
         }
