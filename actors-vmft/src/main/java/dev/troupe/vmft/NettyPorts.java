@@ -1,6 +1,5 @@
 package dev.troupe.vmft;
 
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.port.Loops;
 import dev.troupe.net.users.Users;
@@ -14,6 +13,7 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,7 +37,7 @@ final class NettyPorts implements Ports, AutoCloseable {
   private final String node;
   private final String shownHost;
   private final EventLoopGroup loop = Loops.nio("troupe-vm-gateway", 1).group();
-private final Loops shared = new Loops(loop, loop, NioServerSocketChannel.class, false);
+  private final Loops shared = new Loops(loop, loop, NioServerSocketChannel.class, false);
 
   /** A loop that is shut down while it runs tasks may end without closing its channels. */
   private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
@@ -100,8 +100,7 @@ private final Loops shared = new Loops(loop, loop, NioServerSocketChannel.class,
 
     Listener(String guest, int port, Consumer<Gateway.Input> gateway) {
       this.guest = guest;
-      this.sockets =
-          new ClientPort("guest " + guest, settings.access(), new Users(), shared);
+      this.sockets = new ClientPort("guest " + guest, settings.access(), new Users(), shared);
       this.port = port;
       this.gateway = gateway;
     }

@@ -1,6 +1,5 @@
 package dev.troupe.aurora.hrana;
 
-import dev.troupe.net.port.BufferBudget;
 import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
 import static io.netty.handler.codec.http.HttpResponseStatus.METHOD_NOT_ALLOWED;
 import static io.netty.handler.codec.http.HttpResponseStatus.NOT_FOUND;
@@ -13,9 +12,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.Streams.Stream;
-
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.session.WriteGuard;
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.users.Users;

@@ -1,11 +1,10 @@
 package dev.troupe.aurora.hrana;
 
-import dev.troupe.net.port.BufferBudget;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
-
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.cluster.ClusterNode;
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.users.Users;
 import io.netty.handler.codec.http.HttpRequestDecoder;

@@ -1,13 +1,12 @@
 package dev.troupe.aurora.hrana;
 
-import dev.troupe.net.port.BufferBudget;
 import static io.netty.handler.codec.http.HttpResponseStatus.BAD_REQUEST;
 import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
-
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.net.port.BufferBudget;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,13 +1,12 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.net.port.BufferBudget;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.SqlException;
 import dev.troupe.aurora.SqlSession;
-
 import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.session.WriteGuard;
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.tls.ClientPortTls;

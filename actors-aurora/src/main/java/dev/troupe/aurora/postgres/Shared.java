@@ -1,10 +1,9 @@
 package dev.troupe.aurora.postgres;
 
-import dev.troupe.net.port.BufferBudget;
 import dev.troupe.aurora.Aurora;
 import dev.troupe.aurora.SqlSession;
-
 import dev.troupe.aurora.port.PortSettings;
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.users.Users;
 import java.io.IOException;

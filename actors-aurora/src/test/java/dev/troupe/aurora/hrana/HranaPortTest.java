@@ -1,16 +1,15 @@
 package dev.troupe.aurora.hrana;
 
-import dev.troupe.net.port.BufferBudget;
-import dev.troupe.aurora.port.PortSettings;
 import static dev.troupe.aurora.port.Ports.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import dev.troupe.aurora.port.EchoAurora;
+import dev.troupe.aurora.port.PortSettings;
 import dev.troupe.aurora.port.Ports;
 import dev.troupe.aurora.session.MemoryAurora;
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.users.Users;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.JdkSslContext;
@@ -173,7 +172,10 @@ class HranaPortTest {
   @Test
   void theOldestStreamWithoutATransactionMakesRoom() {
     Streams streams =
-        new Streams(aurora, Ports.settings("max-connections = 3"), new BufferBudget(PortSettings.SECTION, 1 << 20));
+        new Streams(
+            aurora,
+            Ports.settings("max-connections = 3"),
+            new BufferBudget(PortSettings.SECTION, 1 << 20));
     EmbeddedChannel clock = new EmbeddedChannel();
     List<Streams.Stream> all = new ArrayList<>();
     for (String sql : List.of("BEGIN", "A", "B", "C")) {
@@ -197,7 +199,8 @@ class HranaPortTest {
     }
     assertThat(aurora.calls).containsExactly("wait");
 
-    Streams streams = new Streams(aurora, Ports.settings(""), new BufferBudget(PortSettings.SECTION, 1 << 20));
+    Streams streams =
+        new Streams(aurora, Ports.settings(""), new BufferBudget(PortSettings.SECTION, 1 << 20));
     EmbeddedChannel clock = new EmbeddedChannel();
     clock.freezeTime();
     String baton = streams.take(null, false).rest(clock.eventLoop());

@@ -1,11 +1,11 @@
 package dev.troupe.craq.memcached;
 
-import dev.troupe.net.port.BufferBudget;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.craq.CraqNode;
 import dev.troupe.craq.MetaCraq;
 import dev.troupe.craq.memcached.Request.Access;
+import dev.troupe.net.port.BufferBudget;
 import dev.troupe.net.port.ClientLogin;
 import dev.troupe.net.port.ClientPort;
 import dev.troupe.net.users.Users;
@@ -44,7 +44,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private final Deque<Running<?>> running = new ArrayDeque<>();
   private Channel channel;
   private Admission admission;
-private BufferBudget.Share share;
+  private BufferBudget.Share share;
   private ClientLogin login;
   private Protocol protocol;
   private ByteBuf in = Unpooled.EMPTY_BUFFER;
@@ -62,7 +62,6 @@ private BufferBudget.Share share;
 
   private boolean advancing;
   private boolean advanceAgain;
-  
 
   Connection(MetaCraq craq, Users users, MemcachedSettings settings, Stats stats, Buffers buffers) {
     this.settings = settings;
@@ -71,8 +70,6 @@ private BufferBudget.Share share;
     this.stats = stats;
     this.buffers = buffers;
   }
-
-  
 
   private Object peer() {
     return channel.remoteAddress();
@@ -93,10 +90,11 @@ private BufferBudget.Share share;
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     channel = context.channel();
-share = buffers.all().open(peer(), this::abort);
-stats.add(Stats.Count.CURR_CONNECTIONS, 1);
-stats.add(Stats.Count.TOTAL_CONNECTIONS, 1);
-var unused = channel.closeFuture().addListener(end -> stats.add(Stats.Count.CURR_CONNECTIONS, -1));
+    share = buffers.all().open(peer(), this::abort);
+    stats.add(Stats.Count.CURR_CONNECTIONS, 1);
+    stats.add(Stats.Count.TOTAL_CONNECTIONS, 1);
+    var unused =
+        channel.closeFuture().addListener(end -> stats.add(Stats.Count.CURR_CONNECTIONS, -1));
     login = new ClientLogin(users, CraqNode.ROLE, Optional.empty(), channel);
     if (settings.demandsCertificates()) { // no byte arrives without one
       login.byOwnSecret();
@@ -114,8 +112,6 @@ var unused = channel.closeFuture().addListener(end -> stats.add(Stats.Count.CURR
     LOG.warn("closing {}: its value does not arrive, and other clients wait for room", peer());
     abort();
   }
-
-  
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {

@@ -1,8 +1,8 @@
 package dev.troupe.frangipani.sftp;
 
-import dev.troupe.net.CheckedConfig;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.net.CheckedConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,11 +24,13 @@ public record SftpSettings(
    */
   public static SftpSettings of(Config config) {
     CheckedConfig own = new CheckedConfig(config, "troupe.frangipani.sftp");
-return new SftpSettings(
+    return new SftpSettings(
         file(config, "authorized-keys"),
         file(config, "password-file"),
         config.getBoolean(PATH + "sync"),
-        own.count("max-sessions", 1, Integer.MAX_VALUE), own.count("max-handles", 1, Integer.MAX_VALUE), own.timer("login-time-limit"));
+        own.count("max-sessions", 1, Integer.MAX_VALUE),
+        own.count("max-handles", 1, Integer.MAX_VALUE),
+        own.timer("login-time-limit"));
   }
 
   /** Whether a client needs a key or the password, on loopback too. */
@@ -39,6 +41,4 @@ return new SftpSettings(
   private static Optional<Path> file(Config config, String key) {
     return Optional.of(config.getString(PATH + key)).filter(text -> !text.isEmpty()).map(Path::of);
   }
-
-  
 }

@@ -126,7 +126,9 @@ final class LaneSockets {
       listening.close().awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
     }
     open.close().awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
-    loops.group().shutdownGracefully(0, 1, TimeUnit.SECONDS)
+    loops
+        .group()
+        .shutdownGracefully(0, 1, TimeUnit.SECONDS)
         .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
   }
 }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the memory of a port's clients. Beyond the limit the one that holds most pays, not the one that
- * happens to come last.
+ * Bounds the memory of a port's clients. Beyond the limit the one that holds most pays, not the one
+ * that happens to come last.
  */
 @InternalApi
 public final class BufferBudget {
@@ -19,9 +19,10 @@ public final class BufferBudget {
   private final Set<Share> shares = new HashSet<>();
   private final long limit;
   private final String section;
-private volatile long total;
+  private volatile long total;
 
-  public BufferBudget(String section, long limit) { this.section = section;
+  public BufferBudget(String section, long limit) {
+    this.section = section;
     this.limit = limit;
   }
 
@@ -40,8 +41,6 @@ private volatile long total;
     return total;
   }
 
-  
-
   /** One client's part. */
   @InternalApi
   public final class Share {
@@ -55,8 +54,10 @@ private volatile long total;
     }
 
     /** Says how much the client holds now. */
-    public void hold(long bytes) { if (bytes == held) { return; // most requests take no lock
-}
+    public void hold(long bytes) {
+      if (bytes == held) {
+        return; // most requests take no lock
+      }
       synchronized (BufferBudget.this) {
         if (!shares.contains(this)) {
           return;
@@ -65,8 +66,7 @@ private volatile long total;
         held = bytes;
         while (total > limit) {
           Share largest = Collections.max(shares, Comparator.comparingLong(it -> it.held));
-          LOG.warn(
-              "closing {}: {}.max-buffer-bytes is reached", largest.client, section);
+          LOG.warn("closing {}: {}.max-buffer-bytes is reached", largest.client, section);
           largest.close();
           largest.abort.run();
         }

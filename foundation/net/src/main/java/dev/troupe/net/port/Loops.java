@@ -1,15 +1,14 @@
 package dev.troupe.net.port;
 
-import io.netty.channel.nio.NioEventLoopGroup;
-import io.netty.util.concurrent.DefaultThreadFactory;
-
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +28,11 @@ public record Loops(
     boolean own) {
 
   /** Daemon threads that end with their port. */
-@SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 selects, has only this group.
-public static Loops nio(String name, int threads) {
-  EventLoopGroup group = new NioEventLoopGroup(threads, new DefaultThreadFactory(name, true));
-  return new Loops(group, group, NioServerSocketChannel.class, true);
-}
+  @SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 selects, has only this group.
+  public static Loops nio(String name, int threads) {
+    EventLoopGroup group = new NioEventLoopGroup(threads, new DefaultThreadFactory(name, true));
+    return new Loops(group, group, NioServerSocketChannel.class, true);
+  }
 
   /** Prepares a server, which hands each connection to {@code serve} before it reads from it. */
   public ServerBootstrap server(Consumer<Channel> serve) {
