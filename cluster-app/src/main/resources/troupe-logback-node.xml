@@ -12,7 +12,8 @@
       <maxFileSize>${troupe.log.file.bytes}</maxFileSize>
     </triggeringPolicy>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{36} [%thread] - %msg%n</pattern>
+      <!-- Pekko's warnings quote URLs, which may have a token of WebHDFS. -->
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{36} [%thread] - %replace(%msg){'delegation=[A-Za-z0-9_-]+', 'delegation=...'}%n</pattern>
     </encoder>
   </appender>
   <!-- These two report the unsent answers of each SFTP client that leaves during a download. -->
