@@ -91,6 +91,7 @@ final class WarmUpCommand implements Callable<Integer> {
       useFrangipani(file);
       useZooKeeper(file);
       WarmUp.run(); // child JVMs use the archive of their node
+      WarmUp.tables();
       return ExitCode.OK;
     } finally {
       // The node still runs, and could make a file in a folder that is just being emptied.

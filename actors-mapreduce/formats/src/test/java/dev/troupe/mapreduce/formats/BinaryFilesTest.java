@@ -19,6 +19,7 @@ import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.LocalFiles;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.TaskFailure;
+import dev.troupe.mapreduce.task.child.WarmUp;
 import dev.troupe.mapreduce.task.files.FileList;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.Column;
@@ -182,6 +183,11 @@ class BinaryFilesTest {
               () -> jobs.run(new Ids(), file, "job.split-bytes=3000", "job.skip-bad-records=true"))
           .hasMessageContainingAll(file.toString(), "cut short");
     }
+  }
+
+  @Test
+  void theRehearsalRuns() throws Exception {
+    WarmUp.tables();
   }
 
   @Test

@@ -5,12 +5,15 @@ import static dev.troupe.mapreduce.formats.TableJobs.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.mapreduce.api.Chain;
 import dev.troupe.mapreduce.api.Decimal;
 import dev.troupe.mapreduce.api.Job;
 import dev.troupe.mapreduce.api.JobBuilder;
 import dev.troupe.mapreduce.api.Join;
 import dev.troupe.mapreduce.jobs.Same;
+import dev.troupe.mapreduce.jobs.WordCount;
 import dev.troupe.mapreduce.streaming.StreamingJob;
+import dev.troupe.mapreduce.task.LocalRunner;
 import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.ByteSource;
 import dev.troupe.mapreduce.task.type.Codec;
@@ -171,6 +174,27 @@ class TablesTest {
 
     assertThatThrownBy(() -> jobs.run(new Orders(), table, "job.skip-bad-records=true"))
         .hasMessageContainingAll("part-m-00000.parquet", "row 1", "column day", "[orderId, total]");
+  }
+
+  @Test
+  void aBadFirstLineDoesNotMakeCsvOfJson() throws Exception {
+    Path file = jobs.file("in", "# exported, today\n" + ROWS.get(0));
+
+    assertThat(lines(jobs.run(new AllRows(), file, "job.skip-bad-records=true")))
+        .containsExactly(ROWS.get(0));
+  }
+
+  @Test
+  void noStepOfAChainReadsATableAsText() throws Exception {
+    Chain twice =
+        steps -> steps.run(new WordCount(), steps.run(new WordCount(), steps.inputs(), Map.of()));
+    String input = jobs.file("in", "word").toString();
+
+    assertThatThrownBy(
+            () ->
+                LocalRunner.run(
+                    twice, List.of(input), input + "-out", Map.of("output.kind", "csv")))
+        .hasMessageContaining("as text");
   }
 
   @Test

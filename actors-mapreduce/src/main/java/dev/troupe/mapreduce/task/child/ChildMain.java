@@ -3,7 +3,6 @@ package dev.troupe.mapreduce.task.child;
 import dev.troupe.mapreduce.api.InvalidJobException;
 import dev.troupe.mapreduce.api.JobSpec;
 import dev.troupe.mapreduce.task.AttemptId;
-import dev.troupe.mapreduce.task.EngineSettings;
 import dev.troupe.mapreduce.task.Fault;
 import dev.troupe.mapreduce.task.JobClassLoader;
 import dev.troupe.mapreduce.task.JobClasses;
@@ -80,7 +79,7 @@ final class ChildMain {
       while (true) {
         ChildOrder order = orders.take();
         if (order.isRehearsal()) {
-          rehearse(order.settings());
+          rehearse(order);
           continue;
         }
         ChildAnswer answer = answer(order);
@@ -102,12 +101,16 @@ final class ChildMain {
     System.gc();
   }
 
-  private void rehearse(EngineSettings settings) {
-    Rehearsal.touchHeap(settings);
+  private void rehearse(ChildOrder order) {
+    Rehearsal.touchHeap(order.settings());
     try {
-      Rehearsal.run(orders::isEmpty);
+      if (order.tables()) {
+        TableRehearsal.run(orders::isEmpty);
+      } else {
+        Rehearsal.run(orders::isEmpty);
+      }
     } catch (IOException | TaskFailure e) {
-      // As in the warm-up.
+      // As in the warm-up; or the application has no Parquet.
     }
     if (orders.isEmpty()) {
       System.gc();

@@ -13,16 +13,19 @@ import java.util.Optional;
  * @param reduce a reduce task to run
  * @param giveUp says instead that the task that runs has taken too long, and how
  * @param classPathJobs whether a job without a jar sees the JVM's whole class path
+ * @param tables whether the job that runs, or is to be rehearsed, reads or writes tables
  */
 record ChildOrder(
     Optional<MapTask> map,
     Optional<ReduceTask> reduce,
     Optional<String> giveUp,
     EngineSettings settings,
-    boolean classPathJobs) {
+    boolean classPathJobs,
+    boolean tables) {
 
-  static ChildOrder toRehearse(EngineSettings settings) {
-    return new ChildOrder(Optional.empty(), Optional.empty(), Optional.empty(), settings, false);
+  static ChildOrder toRehearse(EngineSettings settings, boolean tables) {
+    return new ChildOrder(
+        Optional.empty(), Optional.empty(), Optional.empty(), settings, false, tables);
   }
 
   boolean isRehearsal() {
@@ -41,6 +44,6 @@ record ChildOrder(
   /** The order to end this task. */
   ChildOrder toGiveUp(String why) {
     return new ChildOrder(
-        Optional.empty(), Optional.empty(), Optional.of(why), settings, classPathJobs);
+        Optional.empty(), Optional.empty(), Optional.of(why), settings, classPathJobs, tables);
   }
 }

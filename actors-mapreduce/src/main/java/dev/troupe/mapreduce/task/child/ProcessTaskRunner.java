@@ -11,6 +11,7 @@ import dev.troupe.mapreduce.task.ReduceTask;
 import dev.troupe.mapreduce.task.TaskFailure;
 import dev.troupe.mapreduce.task.TaskProgress;
 import dev.troupe.mapreduce.task.TaskRunner;
+import dev.troupe.mapreduce.task.table.TableParameters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -56,6 +57,7 @@ public final class ProcessTaskRunner implements TaskRunner {
   private final boolean classPathJobs;
   private final Logs logs;
   private final Children children;
+  private volatile boolean lastHadTables;
   private final Map<AttemptId, Attempt> attempts = new ConcurrentHashMap<>();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> daemon(task, "troupe-task"));
@@ -138,7 +140,10 @@ public final class ProcessTaskRunner implements TaskRunner {
   }
 
   private ChildOrder order(Optional<MapTask> map, Optional<ReduceTask> reduce) {
-    return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs);
+    boolean tables =
+        TableParameters.areUsed(map.map(MapTask::job).orElseGet(() -> reduce.orElseThrow().job()));
+    lastHadTables = tables;
+    return new ChildOrder(map, reduce, Optional.empty(), settings.engine(), classPathJobs, tables);
   }
 
   private <T> CompletionStage<T> start(
@@ -223,7 +228,7 @@ public final class ProcessTaskRunner implements TaskRunner {
     try {
       attempts.values().forEach(attempt -> attempt.check(now));
       children.endExpired(now);
-      children.rehearseIfIdle(ChildOrder.toRehearse(settings.engine()), now);
+      children.rehearseIfIdle(ChildOrder.toRehearse(settings.engine(), lastHadTables), now);
     } catch (RuntimeException e) {
       // Whatever it was, the other attempts are looked after the next time.
       LOG.warn("Child JVMs could not be looked after", e);

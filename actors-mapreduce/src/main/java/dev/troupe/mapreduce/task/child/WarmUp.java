@@ -21,6 +21,11 @@ public final class WarmUp {
 
   private WarmUp() {}
 
+  /** Loads the classes of jobs on Parquet, for the archive. */
+  public static void tables() throws IOException, TaskFailure {
+    TableRehearsal.run(1, 1_000, () -> true);
+  }
+
   /** Runs a job that is too small to mislead the JIT compiler about the job that follows. */
   public static void run() throws IOException, TaskFailure {
     Codecs.of(ChildOrder.class);

@@ -151,6 +151,7 @@ public final class SplitPlan {
     List<Split> shared = null;
     long sharedBytes = 0;
     for (Entry file : files) {
+      TableInput.checkStep(job, file.path());
       if (file.length() == 0) {
         TableInput.checkMark(job, file.path(), new byte[0]); // no task would see it
       }

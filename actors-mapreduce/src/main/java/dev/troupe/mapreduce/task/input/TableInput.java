@@ -8,6 +8,7 @@ import dev.troupe.mapreduce.task.FaultException;
 import dev.troupe.mapreduce.task.MapTask;
 import dev.troupe.mapreduce.task.Split;
 import dev.troupe.mapreduce.task.files.FileList;
+import dev.troupe.mapreduce.task.packing.OutputPacking;
 import dev.troupe.mapreduce.task.packing.Packing;
 import dev.troupe.mapreduce.task.table.BinaryFormat;
 import dev.troupe.mapreduce.task.table.RandomInput;
@@ -26,7 +27,13 @@ import org.apache.pekko.annotation.InternalApi;
 /** Tells a table's format by the first bytes of each file, and opens its rows. */
 @InternalApi
 public final class TableInput {
-  private static final Pattern JSON = Pattern.compile("[\ufeff\\s]*+\\[?\\s*+\\{\\s*+[\"}]");
+  /**
+   * An object at the start, or at the start of a line behind some that are no JSON. CSV would
+   * double its quotes.
+   */
+  private static final Pattern JSON =
+      Pattern.compile("[\ufeff\\s]*+\\[?\\s*+\\{\\s*+[\"}]|[^\t|]*?\n\\{\\s*+\"[^\"]++\"\\s*+:");
+
   private static final int BUFFER = 256 << 10;
 
   private TableInput() {}
@@ -58,6 +65,21 @@ public final class TableInput {
         && BinaryFormat.nameOf(head).isEmpty()) {
       throw new InvalidJobException(
           path + " does not begin as Parquet or Avro does: it is damaged or cut short");
+    }
+  }
+
+  /**
+   * A chain passes {@code output.kind} to all its steps, also to one whose text the next step
+   * parses.
+   */
+  public static void checkStep(JobSpec job, String path) {
+    if (OutputPacking.isForTable(job)
+        && InputKinds.of(job) == InputKind.TEXT
+        && path.matches(".*/_temporary-.*/part-.-\\d+\\.(csv|jsonl).*")) {
+      throw new InvalidJobException(
+          "a step of the chain would read the table "
+              + path
+              + " as text; choose the output in the last job, and not with -D output.kind");
     }
   }
 

@@ -14,7 +14,7 @@ final class RecordRowReader extends RowReader {
   private final List<Column> fields;
   private final RecordAccess access;
   private final Conversion ofFolders = new Conversion(ofFolders(), true);
-  private final Object[] components;
+  private final Object[] constants;
 
   /** For each component its column in the file; -1 if it is the same in all rows. */
   private final int[] sources;
@@ -32,7 +32,7 @@ final class RecordRowReader extends RowReader {
     super(rows, path, parameters, bad);
     fields = record.children();
     access = RecordAccess.of(record.declared());
-    components = new Object[fields.size()];
+    constants = new Object[fields.size()];
     sources = new int[fields.size()];
     ready =
         fields.stream()
@@ -48,7 +48,7 @@ final class RecordRowReader extends RowReader {
     for (int i = 0; i < sources.length; i++) {
       sources[i] = ColumnNames.find(names, fields.get(i).name());
       if (sources[i] < 0) {
-        components[i] = fromFolder(fields.get(i), names);
+        constants[i] = fromFolder(fields.get(i), names);
       } else {
         unseen.remove(fields.get(i).name());
       }
@@ -70,17 +70,20 @@ final class RecordRowReader extends RowReader {
 
   @Override
   Object make(Object[] values) {
+    Object[] row = new Object[sources.length]; // stores into a new array need no checks
     for (int i = 0; i < sources.length; i++) {
-      if (sources[i] >= 0) {
+      if (sources[i] < 0) {
+        row[i] = constants[i];
+      } else {
         Object value = values[sources[i]];
-        components[i] =
+        row[i] =
             value != null && value.getClass() == ready[i]
                 ? value
                 : conversion.field(value, fields.get(i));
       }
     }
     count++;
-    return Conversion.make(access, components);
+    return Conversion.make(access, row);
   }
 
   /** A misspelled Optional would otherwise be empty without a word. */

@@ -29,7 +29,7 @@ public abstract class RowReader implements RecordReader<Long, Object> {
   }
 
   /**
-   * For a mapper that takes a record, an {@link AnyRow}, a {@link JsonValue}, or a string of JSON.
+   * For a mapper that takes a record, an {@link AnyRow}, a {@code JsonValue}, or a string of JSON.
    */
   public static RowReader of(
       Type type, Rows rows, String path, Parameters parameters, BadInput bad) {
@@ -56,7 +56,12 @@ public abstract class RowReader implements RecordReader<Long, Object> {
       } catch (BadValue e) {
         // A column that a whole file lacks is no bad record.
         if (bound == null && rows.syntax() != Rows.Syntax.JSON) {
-          throw bad.failure(rows.where(), e.getMessage());
+          throw bad.failure(
+              rows.where(),
+              e.getMessage()
+                  + (rows.syntax().isCsv()
+                      ? "; -D csv.skip-lines=N passes over lines above the header"
+                      : ""));
         }
         bad.found(rows.where(), e.getMessage());
       }

@@ -33,7 +33,7 @@ public record TableHead(List<Column> columns, List<Map<String, Object>> rows) {
   }
 
   /**
-   * Throws a {@code FaultException} if the file is no table, and an {@link InvalidJobException} for
+   * Throws a {@code FaultException} if the file is no table, and an {@code InvalidJobException} for
    * a wrong parameter.
    */
   public static TableHead of(

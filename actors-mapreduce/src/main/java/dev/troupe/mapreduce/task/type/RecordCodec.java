@@ -7,11 +7,14 @@ final class RecordCodec implements Codec<Object> {
 
   private final Class<?> type;
   private final RecordAccess access;
-  private final List<Codec<Object>> codecs;
 
+  /** An array saves a cast to an interface for each component. */
+  private final Codec<Object>[] codecs;
+
+  @SuppressWarnings("unchecked") // The array has the elements of the list.
   RecordCodec(Class<?> type, List<Codec<Object>> codecs) {
     this.type = type;
-    this.codecs = codecs;
+    this.codecs = (Codec<Object>[]) codecs.toArray(new Codec<?>[0]);
     access = RecordAccess.of(type);
   }
 
@@ -27,9 +30,9 @@ final class RecordCodec implements Codec<Object> {
 
   @Override
   public void write(Object value, ByteSink out) {
-    for (int i = 0; i < codecs.size(); i++) {
+    for (int i = 0; i < codecs.length; i++) {
       try {
-        codecs.get(i).writePart(access.get(value, i), out);
+        codecs[i].writePart(access.get(value, i), out);
       } catch (NullPointerException e) {
         throw named(e, value, i);
       }
@@ -38,9 +41,9 @@ final class RecordCodec implements Codec<Object> {
 
   @Override
   public Object read(ByteSource in) {
-    Object[] values = new Object[codecs.size()];
+    Object[] values = new Object[codecs.length];
     for (int i = 0; i < values.length; i++) {
-      values[i] = codecs.get(i).readPart(in);
+      values[i] = codecs[i].readPart(in);
     }
     return access.make(values);
   }
@@ -48,12 +51,12 @@ final class RecordCodec implements Codec<Object> {
   /** The components, separated by spaces. */
   @Override
   public void writeText(Object value, ByteSink out) {
-    for (int i = 0; i < codecs.size(); i++) {
+    for (int i = 0; i < codecs.length; i++) {
       if (i > 0) {
         out.put(' ');
       }
       try {
-        codecs.get(i).writeText(access.get(value, i), out);
+        codecs[i].writeText(access.get(value, i), out);
       } catch (NullPointerException e) {
         throw named(e, value, i);
       }
@@ -62,7 +65,7 @@ final class RecordCodec implements Codec<Object> {
 
   @Override
   public List<Codec<Object>> components() {
-    return codecs;
+    return List.of(codecs);
   }
 
   @Override

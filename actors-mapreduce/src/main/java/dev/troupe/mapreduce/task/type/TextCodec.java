@@ -18,6 +18,12 @@ final class TextCodec implements Codec<String> {
 
   @Override
   public void writePart(String value, ByteSink out) {
+    if (value.indexOf(0) < 0) { // nothing to escape
+      Utf8.write(value, out);
+      out.put(0);
+      out.put(0);
+      return;
+    }
     whole.clear();
     Utf8.write(value, whole);
     BytesCodec.escape(whole.array(), whole.length(), out);

@@ -179,7 +179,7 @@ class WarmChildrenTest {
     start(LONG);
     Path parent = folder.resolve("children");
     Children children = new Children(parent, new ChildCommand(List.of()), LONG, LONG);
-    ChildOrder order = ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false));
+    ChildOrder order = ChildOrder.toRehearse(new EngineSettings(1 << 20, 2, false), false);
     ChildProcess busy = children.take(Optional.of("job"), 32);
     try {
       children.endJob("another");

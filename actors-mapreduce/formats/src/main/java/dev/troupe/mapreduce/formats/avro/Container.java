@@ -40,7 +40,7 @@ final class Container {
   private final Range header;
   private long position = DataFileConstants.MAGIC.length;
 
-  /** Throws an {@link EOFException} if the header is not all there. */
+  /** Throws an {@code EOFException} if the header is not all there. */
   Container(RandomInput file) throws IOException {
     this.file = file;
     for (long count = number(); count != 0; count = number()) {

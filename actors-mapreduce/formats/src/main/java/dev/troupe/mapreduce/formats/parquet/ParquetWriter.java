@@ -37,7 +37,7 @@ final class ParquetWriter implements RowWriter {
   private static final int ROWS_BETWEEN_CHECKS = 16;
 
   /** For the open pages of all columns. A dictionary takes ten times its size in the heap. */
-  private static final int ALL_PAGES = 16 << 20;
+  private static final int ALL_PAGES = 2 << 20;
 
   private final List<Column> columns;
   private final CompressionCodec codec;
@@ -105,11 +105,11 @@ final class ParquetWriter implements RowWriter {
                 chunks.put(
                     leaves.get(leaf.index()),
                     new ChunkWriter(leaves.get(leaf.index()), leaf.element().type, codec)));
-    int page = Math.max(1 << 10, Math.min(1 << 20, ALL_PAGES / leaves.size()));
+    int page = Math.max(1 << 10, Math.min(128 << 10, ALL_PAGES / leaves.size()));
     store =
         ParquetProperties.builder()
             .withPageSize(page)
-            .withDictionaryPageSize(page / 8)
+            .withDictionaryPageSize(page)
             .withMinRowCountForPageSizeCheck(1)
             .withMaxRowCountForPageSizeCheck(100)
             .withSizeStatisticsEnabled(false)
