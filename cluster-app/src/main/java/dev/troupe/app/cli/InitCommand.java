@@ -25,8 +25,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Writes the settings, certificates and secrets for a cluster on several machines.",
-      "Each host gets a folder, and so does the administrator. The command contacts no machine."
+      "Prepares a secured cluster on several machines.",
+      "Each host, and the administrator, gets a folder of settings, certificates and secrets. "
+          + "The command contacts no machine."
     },
     synopsisSubcommandLabel = "[SUBCOMMAND]",
     footer = {"", "docs/operate/cluster.md describes the setup."})

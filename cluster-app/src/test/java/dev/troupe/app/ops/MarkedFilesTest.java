@@ -29,7 +29,7 @@ class MarkedFilesTest {
     write("b.conf", "b = 2\ninclude \"c\"", "UTF-8");
     Path first = write("a.conf", "a = 1\r\ninclude \"b.conf\"\r\ninclude \"none\"", charset);
     assertThat(ConfigFiles.parse(first).root().unwrapped())
-        .isEqualTo(Map.of("a", 1, "b", 2, "c", 3, "d", "é"));
+        .isEqualTo(Map.of("a", 1, "b", 2, "c", 3, "d", "é", "config-folder", folder.toString()));
     Path circle = write("e.conf", "include \"e.conf\"", charset);
     assertThatThrownBy(() -> ConfigFiles.parse(circle)).isInstanceOf(ConfigException.class);
   }
