@@ -15,6 +15,7 @@ import dev.troupe.gfs.FileChunk;
 import dev.troupe.gfs.FileStatus;
 import dev.troupe.gfs.WriteOptions;
 import dev.troupe.mapreduce.JobPhase;
+import dev.troupe.mapreduce.JobRefusedException;
 import dev.troupe.mapreduce.JobStatus;
 import dev.troupe.mapreduce.jobs.WordCount;
 import java.io.IOException;
@@ -139,7 +140,15 @@ final class JobCount {
       if (System.nanoTime() - began > LIMIT.toNanos() || !Waits.pause(TICK)) {
         throw new CommandFailure(ExitCode.FAILED, job.job() + " is not done within " + LIMIT);
       }
-      job = answer(connection.jobs().status(job.job()).toCompletableFuture(), kill);
+      boolean restarting = back != null && !back.isDone();
+      try {
+        job = answer(connection.jobs().status(job.job()).toCompletableFuture(), kill);
+      } catch (JobRefusedException unanswered) {
+        // Two killed nodes leave no majority, and a restart may outlast a request.
+        if (!restarting) {
+          throw unanswered;
+        }
+      }
       show(job);
       String when = at(job);
       // On a fast machine the rest of the map phase may pass between two looks.
