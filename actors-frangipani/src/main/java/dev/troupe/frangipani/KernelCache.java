@@ -75,18 +75,15 @@ final class KernelCache {
         () -> {
           sentByLock.put(inode.block, sent);
           if (nanos > 0) {
-            afterReply.add(() -> invalidateUnlessTrusted(inode.block, nanos));
+            afterReply.add(() -> invalidateUnlessTrusted(sent.node(), nanos));
           }
         });
     return nanos;
   }
 
-  /** A lifetime begins with the reply, before which this process may have stood still. */
-  private void invalidateUnlessTrusted(long lock, long nanos) {
-    if (mount.trustedNanos() < nanos) {
-      invalidate(lock);
-    }
-  }
+  /** A lifetime begins with the reply. Before it, the call may have given up a revoked lock, or this process may have stood still. */
+private void invalidateUnlessTrusted(long node, long nanos) {
+if (!sentByLock.containsKey(NodeId.lock(node)) || mount.trustedNanos() < nanos) { invalidateAttributes.accept(node); } }
 
   long nameNanos(Transaction tx, long parent, String name, Inode child) {
     if (!child.isDirectory() || names.isContended(parent)) {
@@ -94,8 +91,9 @@ final class KernelCache {
     }
     long nanos = Math.min(MOST_NAME_NANOS, leaseNanos() / 20);
     // Twice, as the kernel counts from when the calling thread runs again.
-    tx.onCommit(
-        () -> afterReply.add(() -> names.add(parent, name, child.number(), now() + 2 * nanos)));
+    Runnable remember = () -> names.add(parent, name, child.number(), now() + 2 * nanos);
+tx.onCommit(remember); // a revoke may come before the reply
+tx.onCommit(() -> afterReply.add(remember));
     return nanos;
   }
 

@@ -16,7 +16,7 @@ class VfsSimulationTest {
   @Test
   void kernelsStayCoherentAndLocksExcludeThroughFaults() {
     Counts all =
-        LongStream.concat(LongStream.rangeClosed(1, 4), SimSeeds.upTo(4))
+        LongStream.concat(SimSeeds.upTo(4), LongStream.rangeClosed(1, 4))
             .distinct()
             .mapToObj(seed -> SIMULATION.run(seed).exercised())
             .reduce(Counts.NONE, Counts::plus);
@@ -30,7 +30,9 @@ class VfsSimulationTest {
             "logs recovered");
   }
 
-  @Test
+  @Test void aNameIsCheckedIfItsLookupHasGivenUpTheLock() { assertThat(SIMULATION.run(66024).exercised().byName()).containsKey("stale names held back"); }
+
+@Test
   void eachMutantStillHasItsPlaceInTheSources() throws IOException {
     for (Mutant mutant : VfsMutantHunt.MISTAKES.read()) {
       assertThat(mutant.source()).contains(mutant.instead());

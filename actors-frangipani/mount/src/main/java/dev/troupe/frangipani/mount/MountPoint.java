@@ -161,7 +161,11 @@ public final class MountPoint {
 
   private boolean isDead() {
     FuseDevice.user(); // loads the native code outside the time limit
-    return CompletableFuture.supplyAsync(() -> FuseDevice.isDisconnected(folder))
+    CompletableFuture<Boolean> dead = new CompletableFuture<>();
+Thread probe = new Thread(() -> dead.complete(FuseDevice.isDisconnected(folder)), "fuse-probe");
+probe.setDaemon(true); // a frozen mount never answers it
+probe.start();
+return dead
         .completeOnTimeout(false, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS)
         .join();
   }
