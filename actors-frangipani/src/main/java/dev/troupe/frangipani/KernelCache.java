@@ -81,9 +81,15 @@ final class KernelCache {
     return nanos;
   }
 
-  /** A lifetime begins with the reply. Before it, the call may have given up a revoked lock, or this process may have stood still. */
-private void invalidateUnlessTrusted(long node, long nanos) {
-if (!sentByLock.containsKey(NodeId.lock(node)) || mount.trustedNanos() < nanos) { invalidateAttributes.accept(node); } }
+  /**
+   * A lifetime begins with the reply. Before it, the call may have given up a revoked lock, or this
+   * process may have stood still.
+   */
+  private void invalidateUnlessTrusted(long node, long nanos) {
+    if (!sentByLock.containsKey(NodeId.lock(node)) || mount.trustedNanos() < nanos) {
+      invalidateAttributes.accept(node);
+    }
+  }
 
   long nameNanos(Transaction tx, long parent, String name, Inode child) {
     if (!child.isDirectory() || names.isContended(parent)) {
@@ -92,8 +98,8 @@ if (!sentByLock.containsKey(NodeId.lock(node)) || mount.trustedNanos() < nanos) 
     long nanos = Math.min(MOST_NAME_NANOS, leaseNanos() / 20);
     // Twice, as the kernel counts from when the calling thread runs again.
     Runnable remember = () -> names.add(parent, name, child.number(), now() + 2 * nanos);
-tx.onCommit(remember); // a revoke may come before the reply
-tx.onCommit(() -> afterReply.add(remember));
+    tx.onCommit(remember); // a revoke may come before the reply
+    tx.onCommit(() -> afterReply.add(remember));
     return nanos;
   }
 

@@ -30,9 +30,12 @@ class VfsSimulationTest {
             "logs recovered");
   }
 
-  @Test void aNameIsCheckedIfItsLookupHasGivenUpTheLock() { assertThat(SIMULATION.run(66024).exercised().byName()).containsKey("stale names held back"); }
+  @Test
+  void aNameIsCheckedIfItsLookupHasGivenUpTheLock() {
+    assertThat(SIMULATION.run(66024).exercised().byName()).containsKey("stale names held back");
+  }
 
-@Test
+  @Test
   void eachMutantStillHasItsPlaceInTheSources() throws IOException {
     for (Mutant mutant : VfsMutantHunt.MISTAKES.read()) {
       assertThat(mutant.source()).contains(mutant.instead());

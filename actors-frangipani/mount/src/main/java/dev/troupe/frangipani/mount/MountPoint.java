@@ -162,12 +162,10 @@ public final class MountPoint {
   private boolean isDead() {
     FuseDevice.user(); // loads the native code outside the time limit
     CompletableFuture<Boolean> dead = new CompletableFuture<>();
-Thread probe = new Thread(() -> dead.complete(FuseDevice.isDisconnected(folder)), "fuse-probe");
-probe.setDaemon(true); // a frozen mount never answers it
-probe.start();
-return dead
-        .completeOnTimeout(false, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS)
-        .join();
+    Thread probe = new Thread(() -> dead.complete(FuseDevice.isDisconnected(folder)), "fuse-probe");
+    probe.setDaemon(true); // a frozen mount never answers it
+    probe.start();
+    return dead.completeOnTimeout(false, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   private void run(Duration limit, String... command) throws IOException {
