@@ -131,6 +131,8 @@ final class LockOwners {
   private Holder holder(OpenFile open, ByteLock lock) {
     return holders(open.mount, open)
         .filter(holder -> holder.owner() == lock.owner())
+        // The kernel may reuse a closed file's number before it has reported the close.
+        .filter(holder -> lock.from() != ByteLock.FLOCK || holder.file().equals(open))
         .findFirst()
         .orElseGet(() -> new Holder(open.mount.nextHandle(), lock.owner(), lock.pid(), open));
   }

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -20,6 +19,9 @@ import java.util.function.Supplier;
 
 /** Runs the calls of requests, and sends the kernel exactly one reply to each. */
 final class Replies {
+  /** A signalled call outlasts so many checks, so that a healthy cluster can still answer it. */
+  static final int GRACE_CHECKS = 5;
+
   private static final int HEADER = 16;
   private static final int NOTIFY_INVAL_INODE = 2;
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -29,7 +31,7 @@ final class Replies {
   private final Consumer<ByteBuffer> kernel;
   private final Consumer<String> log;
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
-  private final Set<Long> signalled = ConcurrentHashMap.newKeySet();
+  private final Map<Long, Integer> checksSinceSignal = new ConcurrentHashMap<>();
 
   /** Only the workstation's actor uses it. */
   private final ByteBuffer results =
@@ -126,7 +128,7 @@ final class Replies {
     if (waiting != null && waiting.request().opcode() == Opcode.SETLKW) {
       waiting.call().interrupt();
     } else if (waiting != null) {
-      signalled.add(unique);
+      checksSinceSignal.putIfAbsent(unique, 0);
     }
   }
 
@@ -135,11 +137,12 @@ final class Replies {
    * reports only the first signal, so this has to be repeated.
    */
   void interruptWhere(IntPredicate isToldToEnd) {
-    for (long unique : List.copyOf(signalled)) {
+    for (long unique : List.copyOf(checksSinceSignal.keySet())) {
       Pending waiting = pending.get(unique);
       if (waiting == null) {
-        signalled.remove(unique);
-      } else if (isToldToEnd.test(waiting.request().thread())) {
+        checksSinceSignal.remove(unique);
+      } else if (checksSinceSignal.merge(unique, 1, Integer::sum) > GRACE_CHECKS
+          && isToldToEnd.test(waiting.request().thread())) {
         waiting.call().interrupt();
       }
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Reads a thread's pending signals, which FUSE does not name. */
@@ -17,12 +18,24 @@ final class Signals {
   /** True also for a thread that this process cannot see. */
   static boolean isToldToEnd(int thread) {
     try {
-      return Files.readAllLines(Path.of("/proc/" + thread + "/status"), StandardCharsets.ISO_8859_1)
-          .stream()
-          .filter(line -> line.startsWith("SigPnd:") || line.startsWith("ShdPnd:"))
-          .anyMatch(line -> (Long.parseLong(line.substring(line.length() - 8), 16) & ENDING) != 0);
+      return isToldToEnd(
+          Files.readAllLines(Path.of("/proc/" + thread + "/status"), StandardCharsets.ISO_8859_1));
     } catch (IOException hidden) {
       return true;
     }
+  }
+
+  /** A program blocks a signal to finish its work first. */
+  static boolean isToldToEnd(List<String> status) {
+    long pending = mask(status, "SigPnd:") | mask(status, "ShdPnd:");
+    return (pending & ~mask(status, "SigBlk:") & ENDING) != 0;
+  }
+
+  private static long mask(List<String> status, String field) {
+    return status.stream()
+        .filter(line -> line.startsWith(field))
+        .mapToLong(line -> Long.parseLong(line.substring(line.length() - 8), 16))
+        .findFirst()
+        .orElse(0);
   }
 }

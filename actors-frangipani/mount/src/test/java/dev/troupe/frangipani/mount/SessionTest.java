@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SessionTest {
   private static final String PATIENT =
       "troupe.frangipani { lock.lease = 5 m, petal { partitions = 1, heartbeat = 50 ms, down-after = 1 m } }";
+  private static final int READ_LOCK = 0;
   private static final int WRITE_LOCK = 1;
+  private static final int FLOCK = 1;
 
   private static TestVolume volume;
   private static FakeKernel one;
@@ -157,6 +159,16 @@ class SessionTest {
   }
 
   @Test
+  void aLateReleaseLeavesTheFlockOfTheNextFileWithThatOwner() {
+    long closed = one.create(top, "f");
+    one.ask(Opcode.SETLK, 0, closed, 1L, 0L, Long.MAX_VALUE, READ_LOCK, 42, FLOCK);
+    one.ask(Opcode.SETLK, 0, one.create(top, "f"), 1L, 0L, Long.MAX_VALUE, READ_LOCK, 42, FLOCK);
+    one.ask(Opcode.RELEASE, 0, closed);
+    Object[] wanted = {one.create(top, "f"), 2L, 0L, Long.MAX_VALUE, WRITE_LOCK, 43, FLOCK};
+    assertThat(one.errno(Opcode.SETLK, 0, wanted)).isEqualTo(11);
+  }
+
+  @Test
   void withoutAClusterOnlyASignalToEndInterruptsACall() {
     try (DataLane lane = DataLane.open(volume.system(), LaneSettings.client("alone"))) {
       FrangipaniClient client =
@@ -164,6 +176,9 @@ class SessionTest {
       FakeKernel alone = new FakeKernel(client, new Vfs.User(0, 0));
       var waiting = alone.send(Opcode.LOOKUP, Vfs.ROOT, "f");
       alone.ask(Opcode.INTERRUPT, 0, alone.unique);
+      for (int check = 0; check < Replies.GRACE_CHECKS; check++) {
+        alone.session.interruptWhere(thread -> true);
+      }
       alone.session.interruptWhere(thread -> false);
       client.await(FrangipaniClient::status);
       assertThat(waiting).isNotDone();
