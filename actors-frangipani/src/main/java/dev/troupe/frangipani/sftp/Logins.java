@@ -100,7 +100,8 @@ final class Logins implements SessionListener {
   }
 
   private boolean admit(Session session, Optional<Login> user, boolean ownCredential) {
-    BooleanSupplier isValid = () -> user.map(Login::isValid).orElse(ownCredential || isOpen());
+    BooleanSupplier isValid =
+        () -> user.map(it -> it.maySee("frangipani", "/")).orElse(ownCredential || isOpen());
     session.setAttribute(ADMITTED, new Admitted(user, isValid));
     return isValid.getAsBoolean();
   }

@@ -117,6 +117,14 @@ class SftpUsersTest {
   }
 
   @Test
+  void aUserOfOtherSystemsHasNoSession() throws Exception {
+    ClientSession session = loginWith(HOME).getSession();
+    grant(Right.parse("gfs", true));
+    TestPort.await("the session ends", session::isClosed);
+    assertThatThrownBy(() -> port.login(key)).hasMessageContaining("No more authentication");
+  }
+
+  @Test
   void changesHoldForOpenFilesAndSessions() throws Exception {
     port.users.update(List.of());
     ClientSession anonymous = port.login();

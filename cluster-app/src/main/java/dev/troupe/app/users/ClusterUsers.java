@@ -65,7 +65,12 @@ public final class ClusterUsers {
   }
 
   /** The answers to one message to several nodes. */
-  private record Round(UserList list, List<Member> answered, long voters, List<String> missing) {}
+  private record Round(
+      List<UserList> lists, List<Member> answered, long voters, List<String> missing) {
+    UserList list() {
+      return lists.stream().reduce(UserList.EMPTY, UserList::merge);
+    }
+  }
 
   private final Replicas replicas;
 
@@ -130,9 +135,7 @@ public final class ClusterUsers {
     Copy copy = new Copy(next.text(), true, "");
     Round write = ask(read.answered(), address -> replicas.exchange(address, copy, false));
     requireMajority(nodes, write, "; the change may still take effect");
-    if (!write.list().entries().containsAll(written.entries())) {
-      throw new IllegalStateException("another change of " + names + " has overtaken this one");
-    }
+    write.lists().forEach(former -> UserRules.requireNoRace(read.list(), written, former));
     List<String> missing = new ArrayList<>(read.missing());
     missing.addAll(write.missing());
     return new Changed(names, first, missing);
@@ -141,14 +144,14 @@ public final class ClusterUsers {
   private static Round ask(List<Member> nodes, Function<String, CompletionStage<Copy>> question) {
     Map<Member, CompletableFuture<Copy>> asked = new LinkedHashMap<>();
     nodes.forEach(node -> asked.put(node, question.apply(node.address()).toCompletableFuture()));
-    UserList list = UserList.EMPTY;
+    List<UserList> lists = new ArrayList<>();
     List<Member> answered = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     long voters = 0;
     for (Member node : nodes) {
       Copy copy =
           asked.get(node).exceptionally(silent -> new Copy("", false, "does not answer")).join();
-      list = list.merge(UserList.parse(copy.list()));
+      lists.add(UserList.parse(copy.list()));
       if (copy.problem().isEmpty()) {
         answered.add(node);
         voters += node.votes() && copy.known() ? 1 : 0;
@@ -156,7 +159,7 @@ public final class ClusterUsers {
         missing.add(node.name() + " " + copy.problem());
       }
     }
-    return new Round(list, answered, voters, missing);
+    return new Round(lists, answered, voters, missing);
   }
 
   private static void requireMajority(List<Member> nodes, Round round, String effect) {

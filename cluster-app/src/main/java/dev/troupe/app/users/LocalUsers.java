@@ -61,6 +61,9 @@ final class LocalUsers {
     if (list.demandsLogin() || ports.areAlwaysRequired()) {
       if (own == null) {
         own = User.administrator(UserFiles.NODE_USER, files.renewCredential().secret());
+        if (list.entries().isEmpty()) {
+          save(known); // a credential without a list's file would mean that the list is lost
+        }
       }
       all.add(own);
     } else if (known) {

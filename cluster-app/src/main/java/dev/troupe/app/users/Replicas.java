@@ -18,8 +18,8 @@ import org.apache.pekko.pattern.Patterns;
 record Replicas(ActorSystem<?> system) {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** Releases since fd3f04f6 have this actor, and a node starts it after the replica. */
-  private static final String STARTED_LATER = "status-exchange";
+  /** All releases have this actor, and a node starts it after the replica. */
+  private static final String STARTED_LATER = "raft-watcher";
 
   /** The first user needs all nodes, so a cluster with such a node has none. */
   private static final Copy OF_EARLIER_RELEASE = new Copy("", true, "is not upgraded yet");

@@ -33,7 +33,7 @@ record UserFiles(Path data) {
   UserList read() throws IOException {
     return Files.exists(list())
         ? read(list(), "; if you delete it, the node takes the other nodes' users")
-        : UserList.EMPTY;
+        : hasHadUsers() ? UserList.lost() : UserList.EMPTY;
   }
 
   static UserList read(Path file, String remedy) throws IOException {

@@ -40,6 +40,11 @@ record UserList(List<Entry> entries) {
     entries = List.copyOf(latest.values());
   }
 
+  /** Replaces a list that is gone. It has no user, but demands a login. */
+  static UserList lost() {
+    return new UserList(List.of(new Entry("_lost", 0, null, false)));
+  }
+
   /** Every change wins over it. */
   static UserList seed(User first) {
     return new UserList(List.of(new Entry(first.name(), 0, first, false)));
@@ -50,7 +55,7 @@ record UserList(List<Entry> entries) {
   }
 
   Optional<User> find(String name) {
-    return users().stream().filter(user -> user.name().equals(name)).findAny();
+    return entry(name).map(Entry::user);
   }
 
   /** Two concurrent removals may leave no user. That opens nothing. */
@@ -62,15 +67,26 @@ record UserList(List<Entry> entries) {
     return new UserList(Stream.concat(entries.stream(), other.entries.stream()).toList());
   }
 
-  /** The change that adds or replaces these users. */
+  /**
+   * The change that adds or replaces these users. Each counts from its own version, or the removal
+   * of another user would lift it past its own removal.
+   */
   UserList putting(Collection<User> users) {
-    long next = version() + 1;
-    return new UserList(users.stream().map(it -> new Entry(it.name(), next, it, false)).toList());
+    return new UserList(
+        users.stream().map(it -> new Entry(it.name(), version(it.name()) + 1, it, false)).toList());
   }
 
   /** The change that removes a user. */
   UserList removing(String name, boolean opens) {
     return new UserList(List.of(new Entry(name, version() + REMOVAL_STEP, null, opens)));
+  }
+
+  Optional<Entry> entry(String name) {
+    return entries.stream().filter(it -> it.name().equals(name)).findAny();
+  }
+
+  private long version(String name) {
+    return entry(name).map(Entry::version).orElse(0L);
   }
 
   private long version() {

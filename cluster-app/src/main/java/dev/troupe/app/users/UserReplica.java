@@ -46,7 +46,7 @@ final class UserReplica extends AbstractBehavior<UserReplica.Command> {
     }
   }
 
-  /** Merges a copy, and answers with the result once that is on disk. */
+  /** Merges a copy. Once that is on disk, answers with the former list, which shows a race. */
   @Growing
   record Exchange(Copy copy, boolean beforeFirstUser, ActorRef<Copy> replyTo)
       implements Command, KryoMessage {}
@@ -110,17 +110,18 @@ final class UserReplica extends AbstractBehavior<UserReplica.Command> {
   }
 
   private Behavior<Command> onExchange(Exchange exchange) {
+    UserList former = local.list();
     onCopy(exchange.copy());
     if (exchange.beforeFirstUser() && !local.list().demandsLogin()) {
       local.expectFirstUser();
     }
-    exchange.replyTo().tell(copy());
+    exchange.replyTo().tell(copy(former));
     return this;
   }
 
   private Behavior<Command> onDigest(Digest digest) {
     if (!digest.hash().equals(hash())) {
-      digest.from().tell(new Exchange(copy(), false, getContext().getSelf().narrow()));
+      digest.from().tell(new Exchange(copy(local.list()), false, getContext().getSelf().narrow()));
     }
     return this;
   }
@@ -164,9 +165,9 @@ final class UserReplica extends AbstractBehavior<UserReplica.Command> {
     return this;
   }
 
-  private Copy copy() {
+  private Copy copy(UserList list) {
     String problem = local.unsaved().map(why -> "cannot store the users: " + why).orElse("");
-    return new Copy(local.list().text(), local.isKnown(), problem);
+    return new Copy(list.text(), local.isKnown(), problem);
   }
 
   private String hash() {

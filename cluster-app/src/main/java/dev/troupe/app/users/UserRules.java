@@ -46,6 +46,26 @@ final class UserRules {
     return list.putting(List.of(changed(user, kind, given)));
   }
 
+  /**
+   * Refuses to acknowledge a change that has met another one of the same user, since one replaces
+   * the other. A removal that prevails loses nothing.
+   *
+   * @param read the list on which the change was decided
+   * @param former what a node had when the change arrived
+   */
+  static void requireNoRace(UserList read, UserList written, UserList former) {
+    UserList before = read.merge(former);
+    UserList after = before.merge(written);
+    for (UserList.Entry own : written.entries()) {
+      String name = own.name();
+      require(
+          own.user() == null
+              ? after.find(name).isEmpty()
+              : before.entry(name).equals(read.entry(name)) || before.entries().contains(own),
+          "two changes of " + name + " ran at once, and only one holds; see `users list`");
+    }
+  }
+
   private static User changed(User user, UserChange.Kind kind, User given) {
     List<Verifier> secrets = user.secrets();
     if (kind == UserChange.Kind.NEW_SECRET) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,6 +88,41 @@ class UsersNodeTest {
     assertThat(status("GET /")).isEqualTo(401);
     assertThat(status("GET /tree", basic(renewed))).isEqualTo(200);
     assertThat(troupe.run(0, "users", "list", "--json")).contains("[\"zookeeper\",\"gfs:/ann\"]");
+  }
+
+  @Test
+  @Tag("soak")
+  void newRightsAndKeysHoldAtOnce() throws Exception {
+    up(1, "store, gfs, craq, vm");
+    String[] ann = basic(secret("add ann --read store"));
+    List<String> reads = List.of("POST /vm/list", "GET /chains", "GET /items");
+    List<String> writes = List.of("POST /vm/rm", "POST /items");
+    assertRefused(reads, ann, true);
+    troupe.run(0, "users", "set", "ann", "--read", "craq,vm");
+    assertRefused(reads, ann, false);
+    assertRefused(writes, ann, true);
+    troupe.run(0, "users", "set", "ann", "--write", "craq,vm");
+    assertRefused(writes, ann, false);
+    assertRefused(List.of("POST /chains/abandon-lost"), ann, true);
+
+    Path key =
+        Files.writeString(
+            data.resolve("ann.pub"),
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOZ+x8iSFkfL1qbQjIQ/cxDl2sqL1QK/7itdlZaq5TEP ann\n");
+    String fingerprint = "SHA256:jDfXqGVJ5BknvDgmIZUUGnJR+Y/SiOzgzNYY3CD6/9M"; // by ssh-keygen -l
+    troupe.run(0, "users", "set-keys", "ann", key.toString());
+    assertThat(users(0).bySshKey("ann", fingerprint).orElseThrow().mayWrite("vm")).isTrue();
+    troupe.run(0, "users", "set-keys", "ann", "none");
+    assertThat(users(0).bySshKey("ann", fingerprint)).isEmpty();
+  }
+
+  private void assertRefused(List<String> routes, String[] user, boolean refused) throws Exception {
+    for (String route : routes) {
+      assertThat(status(route, user))
+          .as(route)
+          .isNotIn(401, 404)
+          .matches(it -> (it == 403) == refused);
+    }
   }
 
   @Test

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.app.users.UserChange.Kind;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UserRulesTest {
   private static final User ANN = User.administrator("ann", "first");
@@ -27,6 +30,34 @@ class UserRulesTest {
     UserList all = after(BOTH, Kind.REMOVE, ANN).merge(changed).merge(UserList.seed(ANN));
     assertThat(all.users()).containsExactly(BOB);
     assertThat(after(all, Kind.ADD, ANN).users()).containsExactly(ANN, BOB);
+  }
+
+  @Test
+  void anotherUsersRemovalDoesNotBringARemovedOneBack() {
+    UserList elsewhere = after(after(BOTH, Kind.REMOVE, BOB), Kind.SET_RIGHTS, ANN);
+    assertThat(after(BOTH, Kind.REMOVE, ANN).merge(elsewhere).find("ann")).isEmpty();
+  }
+
+  @Test
+  void theLaterOfTwoRacingChangesFailsWhicheverPrevails() {
+    UserList one = BOTH.putting(List.of(User.of("bob", "one")));
+    UserList other = BOTH.putting(List.of(User.of("bob", "other")));
+    assertThatThrownBy(() -> UserRules.requireNoRace(BOTH, one, other)).hasMessageContaining("bob");
+    assertThatThrownBy(() -> UserRules.requireNoRace(BOTH, other, one)).hasMessageContaining("bob");
+    for (UserList former : List.of(UserList.EMPTY, BOTH, one, after(BOTH, Kind.REMOVE, ANN))) {
+      UserRules.requireNoRace(BOTH, one, former);
+      UserRules.requireNoRace(BOTH, BOTH.removing("bob", false), former);
+    }
+  }
+
+  @Test
+  void aLostListOpensNothing(@TempDir Path data) throws IOException {
+    UserFiles files = new UserFiles(data);
+    assertThat(files.read().demandsLogin()).isFalse();
+    files.renewCredential();
+    assertThat(files.read().demandsLogin()).isTrue();
+    UserList opened = after(UserList.seed(ANN), Kind.REMOVE_AND_OPEN, ANN);
+    assertThat(files.read().merge(opened).demandsLogin()).isFalse();
   }
 
   @Test
