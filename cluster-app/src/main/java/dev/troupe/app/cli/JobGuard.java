@@ -1,5 +1,6 @@
 package dev.troupe.app.cli;
 
+import dev.troupe.app.OwnThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,8 @@ final class JobGuard implements AutoCloseable {
     ending = true;
     try {
       accepted.get(ACCEPT_LIMIT_SECONDS, TimeUnit.SECONDS);
-      CompletableFuture.runAsync(() -> kill.accept(job)).get(KILL_LIMIT_SECONDS, TimeUnit.SECONDS);
+      CompletableFuture.runAsync(() -> kill.accept(job), OwnThread::execute)
+          .get(KILL_LIMIT_SECONDS, TimeUnit.SECONDS);
       say.accept("\ntroupe: the job " + job + " was ended");
     } catch (ExecutionException | TimeoutException | InterruptedException e) {
       say.accept("\ntroupe: the job " + job + " may go on: troupe mr status " + job);

@@ -2,6 +2,7 @@ package dev.troupe.app.demo;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.Screen;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.mapreduce.JobStart;
@@ -154,10 +155,10 @@ final class JobCount {
       // On a fast machine the rest of the map phase may pass between two looks.
       if (!mapKilled && !job.phase().isLast() && job.maps().done() * 3 >= job.maps().total()) {
         mapKilled = true;
-        back = CompletableFuture.runAsync(() -> kill.masters(when));
+        back = CompletableFuture.runAsync(() -> kill.masters(when), OwnThread::execute);
       } else if (!reduceKilled && job.phase() == JobPhase.REDUCING) {
         reduceKilled = true;
-        back = both(back, CompletableFuture.runAsync(() -> kill.another(when)));
+        back = both(back, CompletableFuture.runAsync(() -> kill.another(when), OwnThread::execute));
       }
     }
     screen.clear();

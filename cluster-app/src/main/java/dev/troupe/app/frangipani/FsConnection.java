@@ -2,6 +2,7 @@ package dev.troupe.app.frangipani;
 
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.CommandFailure;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.ops.CommandLane;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.frangipani.FrangipaniClient;
@@ -84,7 +85,7 @@ public final class FsConnection implements AutoCloseable {
 
   private void abort() {
     aborted = true;
-    CompletableFuture.runAsync(drafts::close)
+    CompletableFuture.runAsync(drafts::close, OwnThread::execute)
         .exceptionally(draftStays -> null)
         .thenCompose(tidied -> client().unmount())
         .orTimeout(CTRL_C_LIMIT.toMillis(), TimeUnit.MILLISECONDS)

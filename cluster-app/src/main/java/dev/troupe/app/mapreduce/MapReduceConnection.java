@@ -2,6 +2,7 @@ package dev.troupe.app.mapreduce;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.OwnThread;
 import dev.troupe.app.gfs.GfsConnection;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodePort;
@@ -63,7 +64,7 @@ public final class MapReduceConnection implements AutoCloseable {
    */
   public static MapReduceConnection open(KnownCluster cluster) {
     CompletableFuture<List<NodeView>> nodes =
-        CompletableFuture.supplyAsync(() -> new StatusClient().ask(cluster));
+        CompletableFuture.supplyAsync(() -> new StatusClient().ask(cluster), OwnThread::execute);
     GfsConnection files = GfsConnection.open(cluster);
     try {
       return new MapReduceConnection(

@@ -2,6 +2,7 @@ package dev.troupe.app.zk;
 
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.OwnThread;
 import dev.troupe.zookeeper.client.ClientSettings;
 import dev.troupe.zookeeper.client.SessionState;
 import dev.troupe.zookeeper.client.ZooKeeperClient;
@@ -95,7 +96,8 @@ public final class ZkConnection implements AutoCloseable {
             () -> transport.probe().obstacle(servers).ifPresent(connected::completeExceptionally),
             "zk-probe");
     probe.setDaemon(true);
-    CompletableFuture.delayedExecutor(PROBE_AFTER.toMillis(), TimeUnit.MILLISECONDS)
+    CompletableFuture.delayedExecutor(
+            PROBE_AFTER.toMillis(), TimeUnit.MILLISECONDS, OwnThread::execute)
         .execute(
             () -> {
               if (!connected.isDone()) {
