@@ -23,7 +23,7 @@ public final class RangePartitioner<K> implements Partitioner<K> {
 
   private final ByteSink bytes = new ByteSink(Integer.MAX_VALUE - 8);
   private byte[][] bounds = {};
-  private Codec<K> codec;
+  private Codec<Object> codec;
 
   /** The parameter's value for these bounds, which are sorted beginnings of keys, as bytes. */
   public static String parameter(List<byte[]> bounds) {
@@ -43,7 +43,7 @@ public final class RangePartitioner<K> implements Partitioner<K> {
   @Override
   public int partition(K key, int partitions) {
     if (codec == null) {
-      codec = Codecs.of(key.getClass());
+      codec = Codecs.ofKey(key.getClass());
     }
     bytes.clear();
     codec.write(key, bytes);

@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The classes of a job, and how the pairs between them become bytes. Which types of keys and values
@@ -225,8 +226,12 @@ public final class JobClasses {
   }
 
   private static Codec<Object> codec(TypeArguments arguments, String name, int index) {
+    return codec(arguments.get(index), name, index % 2 == 0 ? Codecs::ofKey : Codecs::of);
+  }
+
+  private static Codec<Object> codec(Type type, String name, Function<Type, Codec<Object>> find) {
     try {
-      return index % 2 == 0 ? Codecs.ofKey(arguments.get(index)) : Codecs.of(arguments.get(index));
+      return find.apply(type);
     } catch (UnknownTypeException e) {
       throw new InvalidJobException(name + ": " + e.getMessage(), e);
     }
@@ -331,7 +336,13 @@ public final class JobClasses {
 
   /** Of the pairs between mapper and reducer. */
   Codec<Object> keys() {
-    return join == null ? codec(mapper, job.mapper(), 2) : join.keys();
+    if (join != null) {
+      return join.keys();
+    }
+    return codec(
+        mapper.get(2),
+        job.mapper(),
+        TableParameters.readsTable(job) ? Codecs::ofTableKey : Codecs::ofKey);
   }
 
   Codec<Object> values() {

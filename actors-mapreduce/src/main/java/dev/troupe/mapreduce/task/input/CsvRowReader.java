@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Rows of CSV (RFC 4180), which FastCSV parses. Rows without any content are no records. */
+/** Rows of CSV (RFC 4180), which FastCSV parses. Only a table has rows without any content. */
 final class CsvRowReader implements RecordReader<Long, CsvRow> {
 
   private static final int MOST_FIELDS = 100_000;
@@ -41,6 +41,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
 
   private List<String> fields;
   private CsvRow row;
+  private boolean keepsEmptyRows;
 
   /**
    * Makes a reader.
@@ -126,7 +127,7 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
   /** False if the row that has begun is no record. */
   private boolean readRow() {
     Optional<String> problem = parse(layout.separator());
-    if (problem.isEmpty() && isEmptyRow()) {
+    if (problem.isEmpty() && !(keepsEmptyRows && fields.size() == layout.width()) && isEmptyRow()) {
       return false;
     }
     problem = problem.or(this::wrongWidth);
@@ -236,12 +237,18 @@ final class CsvRowReader implements RecordReader<Long, CsvRow> {
                 CsvOptions.SKIP_LINES));
   }
 
+  /** In a table, a row of empty fields is one whose values are all missing. */
+  void keepEmptyRows() {
+    keepsEmptyRows = true;
+  }
+
   char separator() {
     return layout.separator();
   }
 
   private boolean isBlank() {
-    return lines.text().isBlank();
+    return lines.text().isBlank()
+        && !(keepsEmptyRows && layout != null && lines.text().indexOf(layout.separator()) >= 0);
   }
 
   /** Counts the row if it is. */

@@ -63,6 +63,7 @@ abstract class TextRows implements Rows {
     Csv(CsvRowReader csv, JobSpec job) {
       super(csv);
       this.csv = csv;
+      csv.keepEmptyRows();
       components = TableParameters.components(job).orElse(List.of());
       missing = TableParameters.names(job.parameters().getOrDefault("csv.null", ""));
     }

@@ -119,7 +119,7 @@ public final class JoinTypes {
       components = side.key();
       codecs =
           IntStream.of(components)
-              .mapToObj(i -> Codecs.ofKey(side.record().child(i).scalarClass()))
+              .mapToObj(i -> Codecs.ofTableKey(side.record().child(i).scalarClass()))
               .toList();
     }
 

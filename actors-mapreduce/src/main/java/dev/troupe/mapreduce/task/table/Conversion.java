@@ -60,9 +60,21 @@ record Conversion(Scalars scalars, boolean toRecords) {
           value instanceof String json ? parsed(json, column) : nested(value, column);
       default ->
           column.declared() == null
-              ? scalars.convert(value, column.kind())
+              ? scalar(value, column.kind())
               : constant(value, column.declared());
     };
+  }
+
+  /** A double may round only where the user has chosen that type. */
+  private Object scalar(Object value, Kind kind) {
+    Object converted = scalars.convert(value, kind);
+    if (!toRecords && converted instanceof Double rounded && !scalars.keepsDigits(rounded, value)) {
+      throw BadValue.of(
+          value,
+          "would lose digits in the double that the column's other values need;"
+              + " a job of your own can choose the type");
+    }
+    return converted;
   }
 
   private Object parsed(String json, Column column) {
@@ -82,6 +94,9 @@ record Conversion(Scalars scalars, boolean toRecords) {
       Map<Object, Object> map = new LinkedHashMap<>();
       entries.forEach(
           (key, one) -> map.put(convert(key, column.child(0)), convert(one, column.child(1))));
+      if (map.size() < entries.size()) {
+        throw BadValue.of(value, "has keys that are equal as " + column.child(0).typeName());
+      }
       return Collections.unmodifiableMap(map);
     } else if (column.kind() == Kind.RECORD && value instanceof Map<?, ?> fields) {
       return toRecords ? record(fields, column) : plainRecord(fields, column);

@@ -1,12 +1,14 @@
 package dev.troupe.mapreduce.task.table;
 
 import dev.troupe.mapreduce.api.Parameters;
+import dev.troupe.mapreduce.task.Counters;
 import dev.troupe.mapreduce.task.input.BadInput;
 import dev.troupe.mapreduce.task.input.RecordReader;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /** Makes a mapper's values of a file's rows. It names the file and row of what does not fit. */
@@ -63,10 +65,21 @@ public abstract class RowReader implements RecordReader<Long, Object> {
                       ? "; -D csv.skip-lines=N passes over lines above the header"
                       : ""));
         }
-        bad.found(rows.where(), e.getMessage());
+        if (isEmptyCsvRow()) {
+          bad.count(Counters.EMPTY_ROWS, 1);
+        } else {
+          bad.found(rows.where(), e.getMessage());
+        }
       }
     }
     return false;
+  }
+
+  /** Spreadsheets save such rows below their data. */
+  private boolean isEmptyCsvRow() {
+    return rows.syntax().isCsv()
+        && Stream.of(rows.value())
+            .allMatch(field -> field instanceof String text && text.isBlank());
   }
 
   private void rebind() {

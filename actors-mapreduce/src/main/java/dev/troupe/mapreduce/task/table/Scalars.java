@@ -67,6 +67,15 @@ final class Scalars {
     return converted;
   }
 
+  /** Whether the value is this double, printed with any number of digits. */
+  boolean keepsDigits(double rounded, Object value) {
+    Object number = value instanceof String text ? numbers.parse(trimmed(text), false) : value;
+    if (!(number instanceof BigDecimal exact) || exact.compareTo(decimal(rounded)) == 0) {
+      return true;
+    }
+    return new BigDecimal(rounded).subtract(exact).abs().compareTo(exact.ulp()) < 0;
+  }
+
   static String trimmed(String text) {
     return text.replace('\u00a0', ' ').strip();
   }

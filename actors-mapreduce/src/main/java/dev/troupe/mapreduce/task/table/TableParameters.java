@@ -10,6 +10,7 @@ import dev.troupe.mapreduce.task.input.InputParameters;
 import dev.troupe.mapreduce.task.packing.OutputPacking;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -51,9 +52,17 @@ public final class TableParameters {
 
   /** Whether the job reads or writes a table. */
   public static boolean areUsed(JobSpec job) {
-    return OutputPacking.isForTable(job)
+    return OutputPacking.isForTable(job) || readsTable(job);
+  }
+
+  /** Whether any input is a table. The tasks of the job's other inputs get the same answer. */
+  public static boolean readsTable(JobSpec job) {
+    return job.input() == InputKind.TABLE
         || "table".equals(job.parameters().get(InputKinds.KIND))
-        || MapperInputs.of(job).stream().anyMatch(input -> input.input() == InputKind.TABLE);
+        || Stream.iterate(0, input -> input + 1)
+            .map(input -> job.parameters().get(MapperInputs.kind(input)))
+            .takeWhile(Objects::nonNull)
+            .anyMatch(InputKind.TABLE.name()::equals);
   }
 
   public static List<String> folders(JobSpec job) {

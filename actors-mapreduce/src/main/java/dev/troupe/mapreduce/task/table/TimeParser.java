@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads dates and times from text: in the job's own formats, or with the year first. */
 final class TimeParser {
@@ -90,7 +91,17 @@ final class TimeParser {
       // A pattern with hh but without AM or PM leaves the hour open.
       return parsed.isSupported(ChronoField.HOUR_OF_AMPM) ? null : date;
     }
-    return date == null ? time : date.atTime(time);
+    if (date == null) {
+      return hasPartOfDate(parsed) ? null : time;
+    }
+    return date.atTime(time);
+  }
+
+  /** A pattern without the year, or with YYYY for yyyy, leaves the date open. */
+  private static boolean hasPartOfDate(TemporalAccessor parsed) {
+    return Stream.of(ChronoField.values())
+        .filter(field -> field.isDateBased() && field != ChronoField.ERA)
+        .anyMatch(parsed::isSupported);
   }
 
   Object parse(String text, Column.Kind wanted) {

@@ -32,10 +32,16 @@ public final class Codecs {
 
   private final Deque<Class<?>> within = new ArrayDeque<>();
 
-  private final boolean ordered;
+  private enum Use {
+    VALUE,
+    KEY,
+    TABLE_KEY
+  }
 
-  private Codecs(boolean ordered) {
-    this.ordered = ordered;
+  private final Use use;
+
+  private Codecs(Use use) {
+    this.use = use;
   }
 
   /**
@@ -45,13 +51,19 @@ public final class Codecs {
    */
   @SuppressWarnings("unchecked") // The codec of a type writes and reads that type.
   public static <T> Codec<T> of(Type type) {
-    return (Codec<T>) new Codecs(false).find(type, Map.of());
+    return (Codec<T>) new Codecs(Use.VALUE).find(type, Map.of());
   }
 
   /** The same for keys, in which decimals of equal value have equal bytes. */
   @InternalApi
   public static Codec<Object> ofKey(Type type) {
-    return new Codecs(true).find(type, Map.of());
+    return new Codecs(Use.KEY).find(type, Map.of());
+  }
+
+  /** Also makes one key of 0.0 and -0.0, as SQL does. Released jobs keep them apart. */
+  @InternalApi
+  public static Codec<Object> ofTableKey(Type type) {
+    return new Codecs(Use.TABLE_KEY).find(type, Map.of());
   }
 
   @SuppressWarnings("unchecked") // Likewise.
@@ -77,7 +89,7 @@ public final class Codecs {
     } else if (type == Integer.class || type == int.class) {
       return new ScalarCodecs.OfInteger();
     } else if (type == Double.class || type == double.class) {
-      return new ScalarCodecs.OfDouble();
+      return new ScalarCodecs.OfDouble(use == Use.TABLE_KEY);
     } else if (type == Boolean.class || type == boolean.class) {
       return new ScalarCodecs.OfBoolean();
     } else if (type == byte[].class) {
@@ -85,9 +97,9 @@ public final class Codecs {
     } else if (type == Duration.class) {
       return new ScalarCodecs.OfDuration();
     } else if (type == Float.class || type == float.class) {
-      return new ScalarCodecs.OfFloat();
+      return new ScalarCodecs.OfFloat(use == Use.TABLE_KEY);
     } else if (type == BigDecimal.class) {
-      return ordered ? new DecimalCodec.Ordered() : new DecimalCodec();
+      return use != Use.VALUE ? new DecimalCodec.Ordered() : new DecimalCodec();
     } else if (type == LocalDate.class) {
       return new TimeCodecs.OfDate();
     } else if (type == LocalTime.class) {

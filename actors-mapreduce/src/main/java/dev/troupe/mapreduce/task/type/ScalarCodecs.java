@@ -53,9 +53,15 @@ final class ScalarCodecs {
 
   /** {@code Double}, ordered as {@link Double#compareTo} has it. */
   static final class OfDouble implements Codec<Double> {
+    private final boolean oneZero;
+
+    OfDouble(boolean oneZero) {
+      this.oneZero = oneZero;
+    }
+
     @Override
     public void write(Double value, ByteSink out) {
-      long bits = Double.doubleToLongBits(value);
+      long bits = Double.doubleToLongBits(oneZero && value == 0 ? 0.0 : value);
       // Negative ones are turned round, as their bits grow where they get smaller.
       out.putLong(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
     }
@@ -74,7 +80,11 @@ final class ScalarCodecs {
 
   /** {@code Float}, as the double of the same value. */
   static final class OfFloat implements Codec<Float> {
-    private final OfDouble wide = new OfDouble();
+    private final OfDouble wide;
+
+    OfFloat(boolean oneZero) {
+      wide = new OfDouble(oneZero);
+    }
 
     @Override
     public void write(Float value, ByteSink out) {
