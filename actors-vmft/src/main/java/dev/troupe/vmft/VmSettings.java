@@ -43,7 +43,8 @@ public record VmSettings(
       throw config.bad("gateway.timeout", "must be at least twice failure-timeout");
     }
     PortAccess access = PortAccess.of(whole, "troupe.vm.gateway");
-    if (!config.has("gateway.host") && access.networks().isEmpty()) { // no login protects a guest
+    // No login protects a guest, so the settings of the other ports must not expose it.
+    if (!config.has("gateway.host")) {
       access = access.at("127.0.0.1");
     }
     access.demandBeyondLoopback(!access.networks().isEmpty(), "troupe.vm.gateway.allowed-networks");
