@@ -35,13 +35,16 @@ class VmSettingsTest {
 
   @Test
   void theDefaultsOfClientPortsExposeNoGuest() {
-    var secured = ConfigFactory.parseString("""
+    var secured =
+        ConfigFactory.parseString(
+            """
         troupe.clients {
           host = "0.0.0.0", allowed-networks = ["10.0.0.0/8"]
           login-required = on, certificate = pom.xml, key = pom.xml # any readable file
         }
         """);
-    assertThat(VmSettings.of(secured.withFallback(ConfigFactory.load())).access().host()).isEqualTo("127.0.0.1");
+    assertThat(VmSettings.of(secured.withFallback(ConfigFactory.load())).access().host())
+        .isEqualTo("127.0.0.1");
   }
 
   @Test

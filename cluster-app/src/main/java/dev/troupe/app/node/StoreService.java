@@ -143,7 +143,7 @@ public final class StoreService implements DeclaredService {
       }
       if (store.isFull()) {
         status.degrade(
-            "the keys fill troupe.kv.max-bytes; delete keys, or give all nodes more heap");
+            "the keys fill troupe.kv.max-bytes; delete keys, or raise it or the heap on all nodes");
       }
       shards.tell(status.details());
       return CompletableFuture.completedFuture(status);

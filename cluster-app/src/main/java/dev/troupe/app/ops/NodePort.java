@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * What a node listens for. Part of the contract: node i of a cluster that {@code up} has made has
  * them at base port + 10 i, and the next ones, in this order. New ones come last, at the offsets
- * 10,000 to 10,009.
+ * 10,003 to 10,009; {@code init} gives 10,002 to the admin port.
  */
 public enum NodePort {
   /** The Redis protocol. */

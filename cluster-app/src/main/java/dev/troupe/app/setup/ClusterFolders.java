@@ -80,6 +80,11 @@ public record ClusterFolders(Path top, Path authority, Duration life) {
   public String add(String host, boolean votes) throws IOException, GeneralSecurityException {
     Authority ca = readAuthority();
     ClusterPlan before = plan();
+    if (before.voters().values().stream().anyMatch(host::equalsIgnoreCase)) {
+      throw CommandFailure.usage(
+          "%s has a node already. If you have removed that, delete it from %s"
+              .formatted(host, authority.resolve(PLAN)));
+    }
     ClusterPlan.checkHosts(
         Stream.concat(before.voters().values().stream(), Stream.of(host)).toList());
     String name = nextName(before);

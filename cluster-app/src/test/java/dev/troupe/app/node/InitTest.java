@@ -49,6 +49,7 @@ class InitTest {
     Config config = NodeConfig.load(top.resolve(folder).resolve("node.conf"));
     NodeSettings settings = NodeSettings.of(config);
     NodeConfig.checkParts(NodeConfig.complete(config, settings));
+    assertThat(AdminPort.number(config, settings).isPresent()).isEqualTo(settings.votes());
     return settings;
   }
 
@@ -88,7 +89,7 @@ class InitTest {
     Disk.deleteTree(top.resolve("n1"));
     init(0, "add 192.0.2.2 --no-vote");
     assertThat(init(0, "add 192.0.2.3")).contains("members add n3 192.0.2.3:8412");
-    assertThat(init(2, "add 192.0.2.3")).contains("has a node already");
+    assertThat(init(2, "add 192.0.2.3")).contains("has a node already", "cluster.conf");
     assertThat(node("n2").votes()).isFalse();
     NodeSettings n3 = node("n3");
     assertThat(n3.joins()).isTrue();
