@@ -16,6 +16,7 @@ import dev.troupe.mapreduce.task.type.ByteSink;
 import dev.troupe.mapreduce.task.type.Codecs;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,6 +28,10 @@ class ExactValuesTest {
   record Point(double x, float y) {}
 
   record Tagged(Map<Long, String> tags) {}
+
+  record Event(Instant at) {}
+
+  static class Events extends TableJobs.Copy<Event> {}
 
   static class Points extends TableJobs.Copy<Point> {}
 
@@ -96,6 +101,19 @@ class ExactValuesTest {
     for (Path table : List.of(csv, jobs.file("tabs", "x\ty\n1\t2\n\t\n\n"))) {
       assertThat(lines(jobs.convert(table, "output.kind=json-lines"))).containsExactly(rows);
       assertThat(lines(jobs.run(new Points(), table))).hasSize(1);
+    }
+  }
+
+  @Test
+  void aTimeThatTheClocksSkipOrRepeatIsNotGuessed() throws Exception {
+    for (String day : List.of("2026-03-29", "2026-10-25")) {
+      Path table = jobs.file(day, "at,n\n" + day + " 02:30:00,1\n");
+      assertThatThrownBy(() -> jobs.run(new Events(), table, "input.time-zone=Europe/Berlin"))
+          .hasMessageContainingAll("column at", "change of the clocks");
+      assertThat(lines(jobs.run(new Events(), table, "input.time-zone=+01:00")))
+          .singleElement()
+          .asString()
+          .contains(day, "01:30");
     }
   }
 

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.Base64;
 import java.util.Locale;
 
@@ -157,9 +158,19 @@ final class Scalars {
     } else if (value instanceof Instant instant) {
       return time(LocalDateTime.ofInstant(instant, times.zoneFor(value)), kind);
     } else if (value instanceof LocalDate date) {
-      return time(date.atStartOfDay(), kind);
+      return kind == Kind.INSTANT
+          ? date.atStartOfDay(times.zoneFor(value)).toInstant()
+          : time(date.atStartOfDay(), kind);
     } else if (value instanceof LocalDateTime local && kind == Kind.INSTANT) {
-      return local.atZone(times.zoneFor(value)).toInstant();
+      ZoneId zone = times.zoneFor(value);
+      if (zone.getRules().getValidOffsets(local).size() != 1) {
+        throw BadValue.of(
+            value,
+            "falls into a change of the clocks in "
+                + zone
+                + "; name an offset, as in -D input.time-zone=+01:00, or declare the column as LocalDateTime");
+      }
+      return local.atZone(zone).toInstant();
     }
     return value instanceof LocalDateTime local && local.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? local.toLocalDate()
