@@ -23,6 +23,7 @@ import org.apache.pekko.annotation.InternalApi;
     role = CraqNode.ROLE,
     onDemand = "memcached",
     needs = GfsNode.ROLE,
+    heapMegabytes = 256,
     settings = "craq",
     commands = "dev.troupe.app.cli.ChainsCommand",
     simulations = "dev.troupe.app.cli.SimCraqCommand",

@@ -27,7 +27,7 @@ import org.apache.pekko.annotation.InternalApi;
     role = VmNode.ROLE,
     onDemand = "guests",
     needs = GfsNode.ROLE,
-    heapMegabytes = 768,
+    heapMegabytes = VmService.HEAP_MEGABYTES,
     javaOptions = {HugeMethods.COMPILE, HugeMethods.METASPACE},
     portOffsetSetting = "troupe.vm.gateway.port-offset",
     settings = {"vmft", "troupe-vm-wasm.conf"},
@@ -35,13 +35,15 @@ import org.apache.pekko.annotation.InternalApi;
     simulations = "dev.troupe.app.cli.SimVmCommand",
     withoutBackup = "its guests are in no backup")
 public final class VmService implements DeclaredService {
+  static final int HEAP_MEGABYTES = 768;
   private static final String HEAP_PERCENT = "troupe.vm.wasm.heap-percent";
 
   /** The library's default would leave the node's other services too little. */
   @Override
   public Config complete(Config config, NodeSettings node) {
     boolean isSet = config.getValue(HEAP_PERCENT).origin().resource() == null;
-    long large = ServiceSpecs.of(node.roles()).filter(it -> it.heapMegabytes() > 0).count();
+    long large =
+        ServiceSpecs.of(node.roles()).filter(it -> it.heapMegabytes() >= HEAP_MEGABYTES).count();
     int percent = large > 1 ? 25 : 35;
     return isSet ? config : config.withValue(HEAP_PERCENT, ConfigValueFactory.fromAnyRef(percent));
   }

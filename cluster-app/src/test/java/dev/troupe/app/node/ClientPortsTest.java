@@ -16,6 +16,7 @@ import dev.troupe.aurora.SqlSession;
 import dev.troupe.aurora.session.WriteGuard;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,8 @@ class ClientPortsTest {
   private static final String HERE = "127.0.0.1";
   private static final String ALLOWED = "127.0.0.2";
   private static final String STRANGER = "127.0.0.3";
+  private static final String SECOND_ADDRESS = "127.0.0.4";
+  private static final int MOST_CONNECTIONS = 32;
   private static final String SYSTEMS = "store,zookeeper,craq,aurora";
   private static final String OWN_SECRET = "of-the-settings";
   private static final String SETTINGS =
@@ -65,7 +69,7 @@ class ClientPortsTest {
       troupe.node.with = [craq, aurora]
       troupe.clients {
         certificate = "%1$s/localhost.pem", key = "%1$s/ec.key"
-        allowed-networks = ["127.0.0.2"], login-required = on
+        host = "0.0.0.0", allowed-networks = ["127.0.0.2"], login-required = on
       }
       troupe.aurora.clients { certificate = "%1$s/expired.pem", key = "%1$s/ec.key", password-file = "%2$s" }
       troupe.craq { chains = 1, call-timeout = 60s }
@@ -105,7 +109,14 @@ class ClientPortsTest {
     assumeTrue(System.getProperty("os.name").equals("Linux"), "needs the address " + ALLOWED);
     Path password =
         Files.writeString(data.resolve("password"), OWN_SECRET + "\r\n", StandardCharsets.UTF_16);
-    NodesInThisJvm.configure(data, SETTINGS.formatted(PEM, password));
+    StringBuilder settings = new StringBuilder(SETTINGS.formatted(PEM, password));
+    limited()
+        .forEach(
+            port ->
+                settings.append(
+                    "%s.max-connections = %s\n"
+                        .formatted(AllServices.ports().get(port), MOST_CONNECTIONS)));
+    NodesInThisJvm.configure(data, settings.toString());
     node = new NodesInThisJvm(data, 1, AllServices::start);
     node.remember();
     troupe = new Commands(data);
@@ -124,6 +135,42 @@ class ClientPortsTest {
 
   static Set<NodePort> declared() {
     return AllServices.ports().keySet();
+  }
+
+  /** WebHDFS lets further clients wait, and SFTP limits its sessions. */
+  static Stream<NodePort> limited() {
+    return declared().stream().filter(it -> it != NodePort.WEBHDFS && it != NodePort.SFTP);
+  }
+
+  @ParameterizedTest
+  @MethodSource("limited")
+  void aFullPortRefusesClientsUntilOthersLeave(NodePort port) throws IOException {
+    List<Socket> idle = new ArrayList<>();
+    try {
+      // The count is not exact, since the port's threads admit and release clients in any order.
+      while (idle.size() < 2 * MOST_CONNECTIONS && answers(port, Probe.of(port), HERE, false)) {
+        idle.add(new Socket(InetAddress.getLoopbackAddress(), ports.get(port)));
+      }
+      assertThat(idle).hasSizeBetween(1, 2 * MOST_CONNECTIONS - 1);
+    } finally {
+      for (Socket socket : idle) {
+        socket.close();
+      }
+    }
+    NodesInThisJvm.await(() -> answers(port, Probe.of(port), HERE, false));
+  }
+
+  @ParameterizedTest
+  @MethodSource("declared")
+  void allButTheRedisPortsListenAtTheCommonHost(NodePort port) throws IOException {
+    InetAddress from = InetAddress.getAllByName(STRANGER)[0];
+    boolean listens;
+    try (Socket socket = new Socket(SECOND_ADDRESS, ports.get(port), from, 0)) {
+      listens = socket.isConnected();
+    } catch (ConnectException refused) {
+      listens = false;
+    }
+    assertThat(listens).isEqualTo(port != NodePort.REDIS && port != NodePort.SLOTS);
   }
 
   @Test

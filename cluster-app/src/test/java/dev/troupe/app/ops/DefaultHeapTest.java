@@ -47,6 +47,7 @@ class DefaultHeapTest {
     "3, gfs, 768",
     "64, craq, 1024",
     "8, vm, 1280",
+    "2, craq, 768",
     "8, aurora vm, 2048",
     "2, aurora vm, 1024",
     "1, aurora, 512"
