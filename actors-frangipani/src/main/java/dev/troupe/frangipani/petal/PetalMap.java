@@ -1,8 +1,11 @@
 package dev.troupe.frangipani.petal;
 
 import dev.troupe.net.Address;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Who serves what: the paper's global state. Each message between clients and servers names the
@@ -70,6 +73,15 @@ public record PetalMap(
                 partition ->
                     !serves(partition) || !partition.replicas().equals(partition.targets()))
             .count();
+  }
+
+  /** How many partitions these servers have, or are to get. */
+  @InternalApi
+  public long partitionsOn(Predicate<Server> chosen) {
+    List<Long> disks = servers.stream().filter(chosen).map(Server::disk).toList();
+    return partitions.stream()
+        .filter(it -> !Collections.disjoint(disks, it.replicas()) || !Collections.disjoint(disks, it.targets()))
+        .count();
   }
 
   /** No later map than this one can have been adopted by the server of a disk. */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.app.node.Handover;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodeView;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,15 +16,11 @@ final class PetalHandover {
   private PetalHandover() {}
 
   static Handover of(String node, ClusterView cluster) {
-    List<NodeView> servers = cluster.nodes().stream().filter(it -> petal(it).isObject()).toList();
+    List<NodeView> servers = PetalRemoval.servers(cluster.nodes());
     if (servers.isEmpty()) {
       return Handover.waiting("no Petal server answers");
     }
-    JsonNode map =
-        servers.stream()
-            .map(PetalHandover::petal)
-            .max(Comparator.comparingLong(petal -> petal.path("epoch").asLong()))
-            .orElseThrow();
+    JsonNode map = PetalRemoval.latestMap(servers);
     if (map.path("epoch").asLong() == 0) {
       return Handover.waiting("Petal has no map");
     }
@@ -53,7 +48,7 @@ final class PetalHandover {
     long elsewhere =
         servers.stream()
             .filter(it -> !it.place().name().equals(node))
-            .mapToLong(it -> petal(it).path("usedBytes").asLong())
+            .mapToLong(it -> PetalRemoval.petal(it).path("usedBytes").asLong())
             .sum();
     String words =
         String.format(
@@ -75,9 +70,5 @@ final class PetalHandover {
 
   private static JsonNode voters(ClusterView cluster) {
     return cluster.leaderStatus(ClusterView.STORE).orElse(MissingNode.getInstance()).path("voters");
-  }
-
-  private static JsonNode petal(NodeView node) {
-    return node.services().path(FrangipaniService.NAME);
   }
 }

@@ -23,7 +23,7 @@ public record PetalRemoval(
    *     earlier
    */
   public static PetalRemoval of(String name, JsonNode voters, List<NodeView> nodes) {
-    List<NodeView> servers = nodes.stream().filter(node -> petal(node).isObject()).toList();
+    List<NodeView> servers = servers(nodes);
     List<String> staying =
         servers.stream()
             .filter(
@@ -43,22 +43,26 @@ public record PetalRemoval(
         !staying.isEmpty());
   }
 
-  /** By the latest map that any of them has. */
   private static List<List<String>> replicaSets(List<NodeView> servers) {
     List<List<String>> sets = new ArrayList<>();
-    servers.stream()
-        .map(PetalRemoval::petal)
-        .max(Comparator.comparingLong(petal -> petal.path("epoch").asLong()))
-        .ifPresent(
-            petal ->
-                petal
-                    .path("replicaSets")
-                    .forEach(
-                        set -> sets.add(List.of(Json.MAPPER.convertValue(set, String[].class)))));
+    for (JsonNode set : latestMap(servers).path("replicaSets")) {
+      sets.add(List.of(Json.MAPPER.convertValue(set, String[].class)));
+    }
     return sets;
   }
 
-  private static JsonNode petal(NodeView node) {
+  static List<NodeView> servers(List<NodeView> nodes) {
+    return nodes.stream().filter(node -> petal(node).isObject()).toList();
+  }
+
+  static JsonNode latestMap(List<NodeView> servers) {
+    return servers.stream()
+        .map(PetalRemoval::petal)
+        .max(Comparator.comparingLong(petal -> petal.path("epoch").asLong()))
+        .orElse(Json.MAPPER.missingNode());
+  }
+
+  static JsonNode petal(NodeView node) {
     return node.services().path(FrangipaniService.NAME);
   }
 

@@ -48,15 +48,8 @@ final class PetalReport {
     ObjectNode byNode = details.putObject("partitionsByNode");
     map.servers().stream()
         .filter(Server::up)
-        .forEach(server -> byNode.put(server.address().node(), partitions(map, server.disk())));
+        .forEach(server -> byNode.put(server.address().node(), map.partitionsOn(server::equals)));
     return new ServiceStatus(problem(petal, inState, manager), details);
-  }
-
-  /** Those that a server has, or is to get. */
-  private static long partitions(PetalMap map, long disk) {
-    return map.partitions().stream()
-        .filter(it -> it.replicas().contains(disk) || it.targets().contains(disk))
-        .count();
   }
 
   private static Optional<String> problem(

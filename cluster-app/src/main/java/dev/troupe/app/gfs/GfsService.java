@@ -1,5 +1,6 @@
 package dev.troupe.app.gfs;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.Handover;
@@ -9,15 +10,23 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.gfs.ChunkServerSettings;
 import dev.troupe.gfs.ClientSettings;
+import dev.troupe.gfs.Gfs;
+import dev.troupe.gfs.GfsActors;
 import dev.troupe.gfs.GfsSettings;
 import dev.troupe.gfs.Retirement;
+import dev.troupe.gfs.cluster.ChunkHandover;
 import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
+import dev.troupe.net.Address;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The file system: a chunkserver on each node that plays it, and the master on one of them. */
@@ -82,11 +91,37 @@ public final class GfsService implements DeclaredService {
 
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
-    return GfsHandover.retire(here, leaving, cluster);
+    return hasPinnedMasters(leaving, cluster)
+        ? CompletableFuture.completedFuture(Handover.refused("the masters are pinned to " + leaving + ", and no file opens without them"))
+        : DeclaredService.super.retire(here, leaving, cluster);
+  }
+
+  /** Fails while no chunkserver is up, since the master would go on retiring the node. */
+  @Override
+  public CompletionStage<?> keep(NodeContext here, String staying) {
+    return holder(here).orElseThrow().keep(staying);
   }
 
   @Override
-  public CompletionStage<?> keep(NodeContext here, String staying) {
-    return GfsHandover.keep(here, staying);
+  public Optional<DataHolder> holder(NodeContext here) {
+    return Optional.of(new ChunkHandover(() -> connect(here)));
+  }
+
+  private static boolean hasPinnedMasters(String node, ClusterView cluster) {
+    List<JsonNode> services =
+        cluster.nodes().stream().filter(NodeView::votes).<JsonNode>map(NodeView::services).toList();
+    return services.stream()
+        .anyMatch(one -> !one.has("masters") && one.at("/gfs/master").asText().equals(node));
+  }
+
+  private static Gfs connect(NodeContext here) {
+    List<Address> nodes =
+        here.cluster().playing(NAME).stream()
+            .map(node -> node.address(GfsActors.CHUNK_SERVER))
+            .toList();
+    if (nodes.isEmpty()) {
+      throw new IllegalStateException("no node with the role is up");
+    }
+    return Gfs.connect(here.system(), here.network(), nodes);
   }
 }

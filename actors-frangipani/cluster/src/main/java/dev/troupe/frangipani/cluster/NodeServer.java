@@ -161,18 +161,7 @@ final class NodeServer implements DataHolder {
                 map.leastCopies());
   }
 
-  /** Those that a node has, or is to get. */
   private static long partitions(PetalMap map, String name) {
-    List<Long> own =
-        map.servers().stream()
-            .filter(server -> server.address().node().equals(name))
-            .map(Server::disk)
-            .toList();
-    return map.partitions().stream()
-        .filter(
-            it ->
-                own.stream()
-                    .anyMatch(disk -> it.replicas().contains(disk) || it.targets().contains(disk)))
-        .count();
+    return map.partitionsOn(server -> server.address().node().equals(name));
   }
 }
