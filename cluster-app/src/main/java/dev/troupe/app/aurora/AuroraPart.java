@@ -60,20 +60,24 @@ final class AuroraPart implements NodeService.Running {
 
   private ServiceStatus status(Optional<VolumeStatus> volume) {
     meters.ifPresent(it -> it.show(self, volume));
-    Optional<String> problem = volume.flatMap(VolumeStatus::problem);
     ServiceStatus status =
         aurora.isReady()
             ? ServiceStatus.ready()
             : ServiceStatus.unready(
                 lastProblem.orElse("is neither a writer with a quorum nor a replica that follows"));
-    problem.filter(it -> status.problem().isEmpty()).ifPresent(status::degrade);
-    if (volume.filter(it -> it.writerState() == VolumeStatus.WriterState.READ_ONLY).isPresent()
-        && status.problem().isEmpty()) {
-      status.degrade("the writer has no write quorum; start the nodes that are away, or add room");
+    if (status.problem().isEmpty()) {
+      volume.ifPresent(it -> noteDamage(it, status));
     }
     status.details().put("manager", aurora.managerNode().orElse(null));
     volume.ifPresent(it -> describe(it, status.details()));
     return status;
+  }
+
+  static void noteDamage(VolumeStatus volume, ServiceStatus status) {
+    volume.problem().ifPresent(status::degrade);
+    if (volume.writerState() == VolumeStatus.WriterState.READ_ONLY) {
+      status.degrade("the writer has no write quorum; start the nodes that are away, or add room");
+    }
   }
 
   private void describe(VolumeStatus volume, ObjectNode json) {

@@ -5,12 +5,14 @@ import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.Panel;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
+import dev.troupe.mapreduce.RegistryStatus;
 import dev.troupe.mapreduce.WorkerStatus;
 import dev.troupe.mapreduce.cluster.MapReduceNode;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -28,13 +30,16 @@ record MapReducePart(String name, MapReduceNode node, JobSocket socket, int most
     details.put("registry", registry);
     if (registry.equals(name)) {
       details.set("coordinates", Json.MAPPER.valueToTree(node.registryStatus()));
-      if (node.registryStatus().waiting() >= mostWaiting) {
-        status.degrade(
-            "new jobs are refused; `troupe mr kill` some, or raise troupe.mapreduce.waiting-jobs");
-      }
+      damage(node.registryStatus(), mostWaiting).ifPresent(status::degrade);
     }
     status.details().setAll(details);
     return CompletableFuture.completedFuture(status);
+  }
+
+  static Optional<String> damage(RegistryStatus jobs, int mostWaiting) {
+    return jobs.waiting() < mostWaiting
+        ? Optional.empty()
+        : Optional.of("new jobs are refused; `troupe mr kill` some, or raise troupe.mapreduce.waiting-jobs");
   }
 
   @Override

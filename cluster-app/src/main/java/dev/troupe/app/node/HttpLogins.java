@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.Json;
+import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.Credential;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
@@ -84,7 +85,7 @@ public final class HttpLogins {
 
   private CompletionStage<HttpResponse> check(HttpRequest request, NodeService.Route route) {
     if (!users.areKnown()) {
-      return refuse(request, 503, "this node is new, and has not reached another node yet");
+      return refuse(request, 503, ClusterUsers.UNKNOWN);
     } else if (!users.areRequired()) {
       return route
           .answer(request)

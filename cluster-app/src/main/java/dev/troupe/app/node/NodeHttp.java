@@ -221,7 +221,7 @@ final class NodeHttp {
   }
 
   private static HttpResponse health(boolean ready, Stream<String> problems) {
-    String text = ready ? "ready" : problems.collect(Collectors.joining("\n"));
+    String text = ready ? "ready" : problems.distinct().collect(Collectors.joining("\n"));
     return HttpResponse.create()
         .withStatus(ready ? StatusCodes.OK : StatusCodes.SERVICE_UNAVAILABLE)
         .withEntity(ContentTypes.TEXT_PLAIN_UTF8, text + "\n");

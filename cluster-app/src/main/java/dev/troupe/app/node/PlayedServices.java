@@ -13,6 +13,7 @@ import dev.troupe.journal.TroupeJournal;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.DataLane;
 import dev.troupe.net.LaneSettings;
+import dev.troupe.net.users.Users;
 import dev.troupe.raft.Raft;
 import dev.troupe.raft.RaftStatus;
 import dev.troupe.shards.StoreNode;
@@ -34,9 +35,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The services that a node plays on one ActorSystem, and what they share. */
 final class PlayedServices implements NodeServices {
-  /** The time for a new node to hear where the masters are. */
-  private static final long FINDING_SECONDS = 30;
-
   private final ActorSystem<?> system;
   private final ClusterNode member;
   private final DataLane lane;
@@ -189,27 +187,29 @@ final class PlayedServices implements NodeServices {
               SortedMap<String, ServiceStatus> services = new TreeMap<>();
               asked.forEach(
                   (name, status) -> services.put(name, disks.correct(name, status.join())));
-              ServiceSpecs.of(services.keySet())
-                  .filter(it -> services.get(it.role()).isReady())
-                  .forEach(it -> lackOfMaster(it).ifPresent(services.get(it.role())::degrade));
+              noteWhatIsLacking(services);
               return new NodeStatus(
                   withoutRoleGroups(groups), services, parts.allLive() && ready(services));
             });
   }
 
-  /** A node's own part may be well while the master that it needs is away. */
-  private Optional<String> lackOfMaster(ServiceSpec service) {
-    if (service.pinSetting().isEmpty() || system.uptime() < FINDING_SECONDS) {
-      return Optional.empty();
+  private void noteWhatIsLacking(Map<String, ServiceStatus> services) {
+    Duration uptime = Duration.ofSeconds(system.uptime());
+    if (!Users.get(system).areKnown()) {
+      services.replaceAll((name, told) -> HealthRules.withoutUsers(told, uptime));
     }
-    Optional<String> home = member.masters().node(service.role());
-    if (home.isEmpty()) {
-      return Optional.of("no node has its master; start a majority of the voters");
+    for (ServiceSpec service : ServiceSpecs.of(services.keySet()).toList()) {
+      ServiceStatus status = services.get(service.role());
+      if (status.isReady() && !service.pinSetting().isEmpty()) {
+        HealthRules.lackOfMaster(member.masters().node(service.role()), this::isPinnedAndAway, uptime)
+            .ifPresent(status::degrade);
+      }
     }
-    Directory.Node seen = member.directory().nodes().get(home.get());
-    return masterGroup.isPresent() || (seen != null && seen.reachable())
-        ? Optional.empty()
-        : Optional.of("its master is on " + home.get() + ", which is away; start that node");
+  }
+
+  private boolean isPinnedAndAway(String home) {
+    Directory.Node seen = member.directory().nodes().get(home);
+    return masterGroup.isEmpty() && (seen == null || !seen.reachable());
   }
 
   private CompletableFuture<ServiceStatus> status(

@@ -5,6 +5,7 @@ import dev.troupe.net.users.User;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,11 +17,19 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts a node's replica, and reads and changes the list at a majority. Both of those block. */
 @InternalApi
 public final class ClusterUsers {
+  /** Why a node serves no client, and the remedy. */
+  public static final String UNKNOWN =
+      "clients wait until this node has the list of users; start a majority of the voters, and check that it reaches their cluster ports";
+
+  /** An ordinary start finds the other nodes within this time. */
+  public static final Duration USUAL_WAIT = Duration.ofSeconds(30);
+
   private static final String SEED_FILE = "troupe.users.seed-file";
 
   /** What the replica needs of its node. Other nodes are named by their addresses. */
@@ -92,12 +101,22 @@ public final class ClusterUsers {
     if (waits) {
       LoggerFactory.getLogger(ClusterUsers.class)
           .info("clients wait until another node has told this one of the users");
+      system.scheduler().scheduleOnce(USUAL_WAIT, () -> warnIfUnknown(system), system.executionContext());
     }
     LocalUsers local = new LocalUsers(files, Users.get(system), list, known, waits);
     Replicas replicas = new Replicas(system);
     system.systemActorOf(
         UserReplica.create(local, node, replicas), UserReplica.NAME, DispatcherSelector.blocking());
     return new ClusterUsers(replicas);
+  }
+
+  private static void warnIfUnknown(ActorSystem<?> system) {
+    Users users = Users.get(system);
+    if (!users.areKnown()) {
+      Logger log = LoggerFactory.getLogger(ClusterUsers.class);
+      log.warn(UNKNOWN);
+      var unused = users.whenKnown().thenRun(() -> log.info("this node has the list of users now"));
+    }
   }
 
   /**

@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.ops.Place;
+import dev.troupe.journal.budget.DiskAccount;
+import dev.troupe.journal.budget.DiskBudget;
+import dev.troupe.net.users.Users;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A full service says so with its remedy, and its node stays ready. */
+/** A service that refuses work says so with its remedy. */
 @Tag("slow")
 class DegradedTest {
   @TempDir static Path data;
@@ -64,6 +69,36 @@ class DegradedTest {
       run(delete + " /a");
       await(() -> !isDegraded(service));
     }
+  }
+
+  @Test
+  void aQuorumWithoutRoomDegradesANodeThatHasRoom() {
+    DiskBudget budget = DiskBudget.of(nodes.system(0));
+    DiskAccount account = budget.forLogged("replicated", () -> 0);
+    DiskReport report = new DiskReport(budget);
+    assertThat(report.correct("replicated", ServiceStatus.ready()).illness()).isEmpty();
+
+    account.dependsOn(() -> Optional.of("n2 and n3 are full"));
+    ServiceStatus status = report.correct("replicated", ServiceStatus.ready());
+    assertThat(status.isReady()).isTrue();
+    assertThat(status.illness().orElseThrow()).contains("n2 and n3", "add room");
+  }
+
+  @Test
+  void aNodeThatHoldsItsClientsIsNotReady() throws Exception {
+    Users users = Users.get(nodes.system(0));
+    users.update(List.of(), false);
+    try {
+      for (String route : List.of("/health", "/health/gfs")) {
+        var answer = Commands.send(node, "GET", route);
+        assertThat(answer.statusCode()).isEqualTo(503);
+        assertThat(answer.body()).contains("list of users", "start a majority");
+      }
+      assertThat(new Commands(data).run(ExitCode.DEGRADED, "status")).contains("list of users");
+    } finally {
+      users.update(List.of());
+    }
+    assertThat(Commands.send(node, "GET", "/health").statusCode()).isEqualTo(200);
   }
 
   private static void run(String line) {

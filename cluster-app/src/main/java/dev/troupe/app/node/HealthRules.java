@@ -1,0 +1,32 @@
+package dev.troupe.app.node;
+
+import dev.troupe.app.users.ClusterUsers;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Decides a service's health when it lacks something from other nodes. */
+final class HealthRules {
+  /** The time for a new node to hear where the masters are. */
+  private static final Duration FINDING = Duration.ofSeconds(30);
+
+  private HealthRules() {}
+
+  /** A node's own part may be well while the master that it needs is away. */
+  static Optional<String> lackOfMaster(Optional<String> home, Predicate<String> isAway, Duration uptime) {
+    if (uptime.compareTo(FINDING) < 0) {
+      return Optional.empty();
+    }
+    return home.isEmpty()
+        ? Optional.of("no node has its master; start a majority of the voters")
+        : home.filter(isAway).map(it -> "its master is on " + it + ", which is away; start that node");
+  }
+
+  /** Not ready, rather than degraded: no client is served, and whoever starts the node must wait. */
+  static ServiceStatus withoutUsers(ServiceStatus told, Duration uptime) {
+    boolean isStarting = uptime.compareTo(ClusterUsers.USUAL_WAIT) < 0;
+    String problem =
+        told.problem().map(own -> isStarting ? own : own + "; " + ClusterUsers.UNKNOWN).orElse(ClusterUsers.UNKNOWN);
+    return new ServiceStatus(Optional.of(problem), told.details());
+  }
+}
