@@ -11,7 +11,8 @@ class LeaseDamageTest {
   @Test
   void aChainNeedsOneMemberThatRuns() {
     assertThat(withFull().damage(Set.of("b"))).isEmpty();
-    assertThat(withFull().damage(Set.of("a")).orElseThrow()).contains("1 chains", "start the nodes");
+    assertThat(withFull().damage(Set.of("a")).orElseThrow())
+        .contains("1 chains", "start the nodes");
   }
 
   @Test

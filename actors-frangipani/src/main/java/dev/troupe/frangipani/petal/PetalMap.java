@@ -80,7 +80,10 @@ public record PetalMap(
   public long partitionsOn(Predicate<Server> chosen) {
     List<Long> disks = servers.stream().filter(chosen).map(Server::disk).toList();
     return partitions.stream()
-        .filter(it -> !Collections.disjoint(disks, it.replicas()) || !Collections.disjoint(disks, it.targets()))
+        .filter(
+            it ->
+                !Collections.disjoint(disks, it.replicas())
+                    || !Collections.disjoint(disks, it.targets()))
         .count();
   }
 

@@ -92,7 +92,9 @@ public final class GfsService implements DeclaredService {
   @Override
   public CompletionStage<Handover> retire(NodeContext here, String leaving, ClusterView cluster) {
     return hasPinnedMasters(leaving, cluster)
-        ? CompletableFuture.completedFuture(Handover.refused("the masters are pinned to " + leaving + ", and no file opens without them"))
+        ? CompletableFuture.completedFuture(
+            Handover.refused(
+                "the masters are pinned to " + leaving + ", and no file opens without them"))
         : DeclaredService.super.retire(here, leaving, cluster);
   }
 

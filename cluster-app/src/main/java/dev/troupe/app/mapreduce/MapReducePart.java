@@ -39,7 +39,8 @@ record MapReducePart(String name, MapReduceNode node, JobSocket socket, int most
   static Optional<String> damage(RegistryStatus jobs, int mostWaiting) {
     return jobs.waiting() < mostWaiting
         ? Optional.empty()
-        : Optional.of("new jobs are refused; `troupe mr kill` some, or raise troupe.mapreduce.waiting-jobs");
+        : Optional.of(
+            "new jobs are refused; `troupe mr kill` some, or raise troupe.mapreduce.waiting-jobs");
   }
 
   @Override

@@ -13,20 +13,26 @@ final class HealthRules {
   private HealthRules() {}
 
   /** A node's own part may be well while the master that it needs is away. */
-  static Optional<String> lackOfMaster(Optional<String> home, Predicate<String> isAway, Duration uptime) {
+  static Optional<String> lackOfMaster(
+      Optional<String> home, Predicate<String> isAway, Duration uptime) {
     if (uptime.compareTo(FINDING) < 0) {
       return Optional.empty();
     }
     return home.isEmpty()
         ? Optional.of("no node has its master; start a majority of the voters")
-        : home.filter(isAway).map(it -> "its master is on " + it + ", which is away; start that node");
+        : home.filter(isAway)
+            .map(it -> "its master is on " + it + ", which is away; start that node");
   }
 
-  /** Not ready, rather than degraded: no client is served, and whoever starts the node must wait. */
+  /**
+   * Not ready, rather than degraded: no client is served, and whoever starts the node must wait.
+   */
   static ServiceStatus withoutUsers(ServiceStatus told, Duration uptime) {
     boolean isStarting = uptime.compareTo(ClusterUsers.USUAL_WAIT) < 0;
     String problem =
-        told.problem().map(own -> isStarting ? own : own + "; " + ClusterUsers.UNKNOWN).orElse(ClusterUsers.UNKNOWN);
+        told.problem()
+            .map(own -> isStarting ? own : own + "; " + ClusterUsers.UNKNOWN)
+            .orElse(ClusterUsers.UNKNOWN);
     return new ServiceStatus(Optional.of(problem), told.details());
   }
 }

@@ -151,10 +151,7 @@ final class PlayedServices implements NodeServices {
     try {
       return member.lane();
     } catch (IllegalStateException e) {
-      BindException failure =
-          new BindException("cannot listen at port %s (troupe.node.ports.data)".formatted(port));
-      failure.initCause(e);
-      throw failure;
+      throw NodePort.DATA.cannotListen(port, e);
     }
   }
 
@@ -201,7 +198,8 @@ final class PlayedServices implements NodeServices {
     for (ServiceSpec service : ServiceSpecs.of(services.keySet()).toList()) {
       ServiceStatus status = services.get(service.role());
       if (status.isReady() && !service.pinSetting().isEmpty()) {
-        HealthRules.lackOfMaster(member.masters().node(service.role()), this::isPinnedAndAway, uptime)
+        HealthRules.lackOfMaster(
+                member.masters().node(service.role()), this::isPinnedAndAway, uptime)
             .ifPresent(status::degrade);
       }
     }

@@ -93,12 +93,7 @@ public final class StoreService implements DeclaredService {
       return part;
     } catch (BindException e) {
       part.close();
-      BindException failure =
-          new BindException(
-              "cannot listen at port %s (troupe.node.ports.%s)"
-                  .formatted(settings.ports().get(opening), opening.key()));
-      failure.initCause(e.getCause());
-      throw failure;
+      throw opening.cannotListen(settings.ports().get(opening), e.getCause());
     } catch (Exception e) {
       part.close();
       throw e;

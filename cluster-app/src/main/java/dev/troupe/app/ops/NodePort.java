@@ -1,7 +1,9 @@
 package dev.troupe.app.ops;
 
+import java.net.BindException;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * What a node listens for. Part of the contract: node i of a cluster that {@code up} has made has
@@ -65,6 +67,13 @@ public enum NodePort {
   /** Its name in settings and in a node's status. */
   public String key() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** The failure to open it, which names its setting. */
+  @InternalApi
+  public BindException cannotListen(int number, Throwable cause) {
+    String why = "cannot listen at port %s (troupe.node.ports.%s)".formatted(number, key());
+    return (BindException) new BindException(why).initCause(cause);
   }
 
   /**

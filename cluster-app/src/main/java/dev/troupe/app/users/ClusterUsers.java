@@ -101,7 +101,9 @@ public final class ClusterUsers {
     if (waits) {
       LoggerFactory.getLogger(ClusterUsers.class)
           .info("clients wait until another node has told this one of the users");
-      system.scheduler().scheduleOnce(USUAL_WAIT, () -> warnIfUnknown(system), system.executionContext());
+      system
+          .scheduler()
+          .scheduleOnce(USUAL_WAIT, () -> warnIfUnknown(system), system.executionContext());
     }
     LocalUsers local = new LocalUsers(files, Users.get(system), list, known, waits);
     Replicas replicas = new Replicas(system);

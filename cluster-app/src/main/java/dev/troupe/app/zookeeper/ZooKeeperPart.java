@@ -18,7 +18,6 @@ import dev.troupe.zookeeper.port.ZooKeeperPort;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
-import java.net.BindException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,11 +57,7 @@ final class ZooKeeperPart implements NodeService.Running {
       port = own.listen(host, number, tls);
     } catch (IOException e) {
       group.close();
-      BindException failure =
-          new BindException(
-              "cannot listen at port %s (troupe.node.ports.zookeeper)".formatted(number));
-      failure.initCause(e);
-      throw failure;
+      throw NodePort.ZOOKEEPER.cannotListen(number, e);
     }
     routes = new CommandRoutes(node.system(), member, own.admin());
     tree = TreeRoutes.of(node.system(), Optional.of(member));

@@ -9,6 +9,7 @@ class MapReducePartTest {
   @Test
   void onlyAFullQueueDegrades() {
     assertThat(MapReducePart.damage(new RegistryStatus(4, 2), 3)).isEmpty();
-    assertThat(MapReducePart.damage(new RegistryStatus(1, 3), 3).orElseThrow()).contains("troupe mr kill", "waiting-jobs");
+    assertThat(MapReducePart.damage(new RegistryStatus(1, 3), 3).orElseThrow())
+        .contains("troupe mr kill", "waiting-jobs");
   }
 }

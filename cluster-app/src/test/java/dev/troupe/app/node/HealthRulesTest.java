@@ -21,7 +21,8 @@ class HealthRulesTest {
   void unknownUsersAddToAProblemOnlyAfterTheStart() {
     ServiceStatus told = ServiceStatus.unready("no leader");
     assertThat(HealthRules.withoutUsers(told, Duration.ZERO)).isEqualTo(told);
-    assertThat(HealthRules.withoutUsers(told, LATER).problem().orElseThrow()).contains("no leader", "list of users");
+    assertThat(HealthRules.withoutUsers(told, LATER).problem().orElseThrow())
+        .contains("no leader", "list of users");
   }
 
   private static String lackOfMaster(Optional<String> home, Duration uptime) {
