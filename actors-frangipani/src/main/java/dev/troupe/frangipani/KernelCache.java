@@ -12,7 +12,8 @@ import java.util.function.LongConsumer;
  *
  * <p>Attributes are cached under their inode's lock and within the lease, and invalidated before
  * the lock is released. Invalidating names or pages could deadlock with a call that waits for the
- * release. So pages and the names of files are not cached, and {@link CachedNames} expire.
+ * release. So pages are invalidated afterwards, the names of files are not cached, and {@link
+ * CachedNames} expire.
  */
 final class KernelCache {
   private static final long MOST_NAME_NANOS = 500_000_000;
@@ -25,6 +26,11 @@ final class KernelCache {
 
   final CachedNames names = new CachedNames();
   private final LongConsumer invalidateAttributes;
+  private final LongConsumer invalidatePages;
+
+  /** The nodes of which the kernel has pages. */
+  private final Map<Long, Long> pagedByLock = new HashMap<>();
+
   private final Map<Long, Sent> sentByLock = new HashMap<>();
 
   /** The oldest first. */
@@ -33,7 +39,8 @@ final class KernelCache {
   private final List<Runnable> afterReply = new ArrayList<>();
   private Mount mount;
 
-  KernelCache(LongConsumer invalidateAttributes) {
+  KernelCache(LongConsumer invalidateAttributes, LongConsumer invalidatePages) {
+    this.invalidatePages = invalidatePages;
     this.invalidateAttributes = invalidateAttributes;
   }
 
@@ -44,11 +51,25 @@ final class KernelCache {
       current.kernel = this;
       List.copyOf(sentByLock.keySet()).forEach(this::invalidate);
       names.doubtAll();
+      invalidateAllPages();
       pinsByLock.clear();
     }
   }
 
+  void onPagesRead(Inode file) {
+    pagedByLock.put(file.block, NodeId.of(file));
+  }
+
+  private void invalidateAllPages() {
+    pagedByLock.values().forEach(invalidatePages::accept);
+    pagedByLock.clear();
+  }
+
   void invalidate(long lock) {
+    Long paged = pagedByLock.remove(lock);
+    if (paged != null) {
+      invalidatePages.accept(paged);
+    }
     names.doubt(lock);
     Sent sent = sentByLock.remove(lock);
     if (sent != null && sent.cached()) {
@@ -138,6 +159,9 @@ final class KernelCache {
 
   void tick(long now) {
     names.expire(now);
+    if (!mount.isUsable()) {
+      invalidateAllPages();
+    }
     while (!pinsByLock.isEmpty() && now - oldestPin().until() > 0) {
       unpin(oldestPin().node());
     }

@@ -3,8 +3,8 @@ package dev.troupe.frangipani;
 import dev.troupe.frangipani.FrangipaniException.Reason;
 import dev.troupe.frangipani.lock.Mode;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -15,11 +15,18 @@ import java.util.Set;
 final class Parents {
   private record Link(long parent, String name, long lookups) {}
 
-  private final Map<Long, Link> byNode = new HashMap<>();
+  /** A rename that lacks a link answers ESTALE, and the kernel looks its path up again. */
+  private static final int MOST = 32_768;
+
+  /** The least recently used first. */
+  private final Map<Long, Link> byNode = new LinkedHashMap<>(64, 0.75f, true);
 
   void onLookup(long node, long parent, String name) {
     Link old = byNode.get(node);
     byNode.put(node, new Link(parent, name, old == null ? 1 : old.lookups() + 1));
+    if (byNode.size() > MOST) {
+      byNode.remove(byNode.keySet().iterator().next());
+    }
   }
 
   void onMoved(long node, long parent, String name) {

@@ -50,10 +50,12 @@ public final class Vfs {
 
   /**
    * @param invalidateAttributes makes the kernel drop those of a node, without blocking
+   * @param invalidatePages begins the same for its pages
    */
-  public Vfs(FrangipaniClient client, LongConsumer invalidateAttributes) {
+  public Vfs(
+      FrangipaniClient client, LongConsumer invalidateAttributes, LongConsumer invalidatePages) {
     this.client = client;
-    kernel = new KernelCache(invalidateAttributes);
+    kernel = new KernelCache(invalidateAttributes, invalidatePages);
   }
 
   public VfsCall<Entry> lookup(long parent, String name) {
@@ -216,17 +218,20 @@ public final class Vfs {
   }
 
   /**
-   * As {@link #read}, for a mapping. Two kernels would overwrite each other's pages, so only one at
-   * a time may map a file that it has open for writing.
+   * As {@link #read}, for a mapping. Two kernels would overwrite each other's pages, so with {@code
+   * sharedMappings} only one at a time may map a file that it has open for writing.
    */
-  public VfsCall<Void> readPages(OpenFile file, long position, Supplier<ByteBuffer> into) {
+  public VfsCall<Void> readPages(
+      OpenFile file, long position, Supplier<ByteBuffer> into, boolean sharedMappings) {
     ByteLock mapping =
         new ByteLock(
             file.number, 0, ByteLock.Type.EXCLUSIVE, ByteLock.MAPPING, ByteLock.MAPPING + 1);
     return change(
         file.path,
         tx -> {
-          if (file.writes && !locks.set(tx, file, mapping)) {
+          Inode inode = tx.inode(file, Mode.SHARED);
+          tx.onCommit(() -> kernel.onPagesRead(inode));
+          if (sharedMappings && file.writes && !locks.set(tx, file, mapping)) {
             throw Errno.EIO.at(file.path, "another mount has mapped the file for writing");
           }
           FileRules.read(tx, file, position, into.get());

@@ -144,6 +144,9 @@ final class Workstation {
     lost.cache.dirtyInodes().forEach(losses::add);
     mount = new LiveMount(settings, world, hints, self, losses);
     lost.cache.discard();
+    if (lost.kernel != null) {
+      lost.kernel.attachTo(mount);
+    }
     List.copyOf(waiting).forEach(call -> call.begin(mount));
     return settle();
   }

@@ -69,7 +69,7 @@ final class SimKernel {
         name,
         client -> {
           if (vfs == null) {
-            vfs = new Vfs(client, this::invalidate);
+            vfs = new Vfs(client, this::invalidate, paged -> {});
           }
           work.run();
           return CompletableFuture.completedFuture(null);

@@ -7,6 +7,7 @@ import dev.troupe.app.frangipani.FileErrors;
 import dev.troupe.app.frangipani.MountProcess;
 import dev.troupe.app.ops.Json;
 import dev.troupe.frangipani.FrangipaniException;
+import dev.troupe.frangipani.mount.FuseMount;
 import dev.troupe.frangipani.mount.MountPoint;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,6 +79,12 @@ final class FsMountCommands {
         description = "Admit other accounts, as a mount of root always does.")
     private boolean allowOther;
 
+    @Option(
+        names = "--shared-mmap",
+        description =
+            "Allow shared mappings. A changed page overwrites what other mounts write into it.")
+    private boolean sharedMmap;
+
     @Override
     void work(MountPoint point) throws IOException, InterruptedException {
       point.prepare();
@@ -90,7 +97,10 @@ final class FsMountCommands {
       } else {
         result.put("pid", ProcessHandle.current().pid());
         MountProcess.serve(
-            fs.connection(), point, readOnly, allowOther, () -> say("mounted " + point.folder()));
+            fs.connection(),
+            point,
+            new FuseMount.Options(readOnly, allowOther, sharedMmap),
+            () -> say("mounted " + point.folder()));
       }
     }
   }

@@ -77,18 +77,14 @@ public final class MountProcess {
 
   /** Serves until an unmount or a signal, writes all changes, and closes the connection. */
   public static void serve(
-      FsConnection connection,
-      MountPoint point,
-      boolean readOnly,
-      boolean allowOthers,
-      Runnable onMounted)
+      FsConnection connection, MountPoint point, FuseMount.Options options, Runnable onMounted)
       throws IOException {
     AtomicBoolean signalled = new AtomicBoolean();
     CompletableFuture<Integer> status = new CompletableFuture<>();
     try {
+      FuseMount mount;
       try (connection) {
-        FuseMount mount =
-            new FuseMount(connection.client(), point, readOnly, allowOthers, MountProcess::log);
+        mount = new FuseMount(connection.client(), point, options, MountProcess::log);
         connection.atSignal(
             () -> {
               signalled.set(true);
@@ -99,6 +95,7 @@ public final class MountProcess {
         }
         mount.serve(signalled::get);
       }
+      mount.confirmWritten();
       deleteEmptyLog();
       status.complete(ExitCode.OK);
     } catch (IOException | FrangipaniException e) {

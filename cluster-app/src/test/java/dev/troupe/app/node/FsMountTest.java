@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code troupe fs mount} with the real kernel: two processes, on a node in this JVM. */
-@Tag("slow")
+/** {@code troupe fs mount} with the real kernel, on a node in this JVM. */
 class FsMountTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Path CHECKS = Path.of("../scripts/mount-trial").toAbsolutePath();
@@ -53,6 +52,18 @@ class FsMountTest {
   }
 
   @Test
+  @Tag("slow")
+  void aMountAnswersAsTheLocalDiskDoesAndUnmounts() throws Exception {
+    try (JavaProcess a = mount("a")) {
+      a.awaitLine("mounted", LIMIT);
+      shell("mkdir disk && /usr/bin/python3 \"$0/differential.py\" 1 disk a");
+      fs(0, "unmount", here + "/a");
+      assertThat(a.awaitExit(LIMIT)).isZero();
+    }
+  }
+
+  @Test
+  @Tag("soak")
   void programsShareFilesAndEachWayToEndAMountKeepsThem() throws Exception {
     try (JavaProcess a = mount("a");
         JavaProcess b = mount("b")) {

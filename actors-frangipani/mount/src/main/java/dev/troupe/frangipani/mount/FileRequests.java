@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Serves the requests about open files, and keeps their handles. */
@@ -29,16 +28,20 @@ final class FileRequests {
   private static final int READ_LOCKOWNER = 1 << 1;
   private static final int WRITE_CACHE = 1;
   private static final int WRITE_KILL_SUIDGID = 1 << 2;
-  private static final int MOST_WAITING_BYTES = 32 << 20;
 
   private final Vfs vfs;
   private final Replies replies;
   private final Structs structs;
   private final Map<Long, OpenFile> byHandle = new ConcurrentHashMap<>();
   private final AtomicLong handles = new AtomicLong();
-  private final Semaphore roomForWrites = new Semaphore(MOST_WAITING_BYTES);
+  private final WriteBuffers buffers = new WriteBuffers();
+  private final PageInvalidator pages;
+  private final boolean sharedMappings;
 
-  FileRequests(Vfs vfs, Replies replies, Structs structs) {
+  FileRequests(
+      Vfs vfs, Replies replies, Structs structs, PageInvalidator pages, boolean sharedMappings) {
+    this.pages = pages;
+    this.sharedMappings = sharedMappings;
     this.vfs = vfs;
     this.replies = replies;
     this.structs = structs;
@@ -82,11 +85,16 @@ final class FileRequests {
     OpenFile file = of(in.int64());
     long offset = in.int64();
     int size = in.size();
-    boolean direct = has(in.int32(), READ_LOCKOWNER);
-    replies.answerInPlace(
-        in,
-        size,
-        into -> direct ? vfs.read(file, offset, into) : vfs.readPages(file, offset, into));
+    if (has(in.int32(), READ_LOCKOWNER)) {
+      replies.answerInPlace(in, size, into -> vfs.read(file, offset, into), () -> {});
+    } else {
+      pages.onRead(in.node());
+      replies.answerInPlace(
+          in,
+          size,
+          into -> vfs.readPages(file, offset, into, sharedMappings),
+          () -> pages.onReadAnswered(in.node()));
+    }
   }
 
   void write(Request in) {
@@ -100,12 +108,12 @@ final class FileRequests {
     // The kernel's idea of the file's end may be old.
     boolean appends = has(flags, O_APPEND) && !has(how, WRITE_CACHE);
     OptionalLong position = appends ? OptionalLong.empty() : OptionalLong.of(offset);
-    roomForWrites.acquireUninterruptibly(size);
+    ByteBuffer kept = buffers.keep(bytes);
     replies.start(
         in,
-        vfs.write(file, position, ByteBuffer.wrap(bytes), has(how, WRITE_KILL_SUIDGID)),
+        vfs.write(file, position, kept, has(how, WRITE_KILL_SUIDGID)),
         (end, failure) -> {
-          roomForWrites.release(size);
+          buffers.release(kept);
           if (failure == null && has(flags, O_DSYNC)) {
             syncWrite(in, file, size);
           } else {

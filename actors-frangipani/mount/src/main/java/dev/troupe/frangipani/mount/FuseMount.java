@@ -26,6 +26,10 @@ public final class FuseMount {
   private static final int REQUEST_BYTES = FrangipaniClient.MOST_BYTES + 4096;
   private static final long TICK_MILLIS = 200;
 
+  /** The options of {@code fs mount}. */
+  public record Options(boolean readOnly, boolean allowOthers, boolean sharedMappings) {}
+
+  private final ExitReport report = ExitReport.create();
   private final FrangipaniClient client;
   private final MountPoint point;
   private final FuseDevice device;
@@ -36,15 +40,9 @@ public final class FuseMount {
    * Mounts a folder that is {@linkplain MountPoint#prepare prepared}, once the cluster has
    * answered. Programs wait until {@link #serve}.
    *
-   * @param allowOthers admits other accounts, as a mount of root always does
    * @param log hears the causes of I/O errors
    */
-  public FuseMount(
-      FrangipaniClient client,
-      MountPoint point,
-      boolean readOnly,
-      boolean allowOthers,
-      Consumer<String> log)
+  public FuseMount(FrangipaniClient client, MountPoint point, Options wanted, Consumer<String> log)
       throws IOException {
     this.client = client;
     this.point = point;
@@ -54,13 +52,13 @@ public final class FuseMount {
     List<String> options =
         new ArrayList<>(List.of("default_permissions", "noatime", "subtype=troupe"));
     options.add("fsname=" + MountPoint.SOURCE + ProcessHandle.current().pid());
-    options.add(readOnly || client.isReadOnly() ? "ro" : "rw");
+    options.add(wanted.readOnly() || client.isReadOnly() ? "ro" : "rw");
     options.add("max_read=" + FrangipaniClient.MOST_BYTES);
-    if (allowOthers || user.uid() == 0) {
+    if (wanted.allowOthers() || user.uid() == 0) {
       options.add("allow_other");
     }
     device = FuseDevice.mount(point.folder(), options);
-    session = new Session(client, user, device::write, log);
+    session = new Session(client, user, wanted.sharedMappings(), device::write, log);
   }
 
   /**
@@ -82,6 +80,11 @@ public final class FuseMount {
     } finally {
       leave();
     }
+  }
+
+  /** Tells {@link MountPoint#unmount} that the workstation has unmounted without a loss. */
+  public void confirmWritten() throws IOException {
+    report.confirm();
   }
 
   private Void readRequests() throws IOException {

@@ -39,13 +39,14 @@ final class Handshake {
   private Handshake() {}
 
   /** A snapshot can store no locks, so there the kernel keeps them. */
-  static ByteBuffer answer(Request init, boolean snapshot) {
+  static ByteBuffer answer(Request init, boolean snapshot, boolean sharedMappings) {
     if (init.int32() != MAJOR || init.int32() < LEAST_MINOR) {
       throw init.refusal(Errno.EPROTO, "a mount needs Linux 4.2 or newer");
     }
     int readAhead = init.int32();
     int flags = init.int32() & (snapshot ? WANTED : WANTED | POSIX_LOCKS | FLOCK_LOCKS);
-    int moreFlags = Request.has(flags, INIT_EXT) ? init.int32() & DIRECT_IO_ALLOW_MMAP : 0;
+    int moreFlags =
+        sharedMappings && Request.has(flags, INIT_EXT) ? init.int32() & DIRECT_IO_ALLOW_MMAP : 0;
     ByteBuffer out = Replies.message(64);
     out.putInt(MAJOR).putInt(MINOR).putInt(readAhead).putInt(flags);
     out.putShort(MAX_BACKGROUND).putShort(MAX_BACKGROUND);

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -127,6 +126,14 @@ public final class MountPoint {
       detach();
       return false;
     }
+    try (ExitReport report = ExitReport.of(process)) {
+      syncAndUnmount(process, limit);
+      report.await(limit);
+    }
+    return true;
+  }
+
+  private void syncAndUnmount(long process, Duration limit) throws IOException {
     try {
       run(limit, "sync");
       run(limit, HELPER, "-u");
@@ -135,17 +142,6 @@ public final class MountPoint {
           "%s stays mounted: %s; `kill %s` ends the mount anyway"
               .formatted(folder, e.getMessage(), process),
           e);
-    }
-    awaitEnd(process);
-    return true;
-  }
-
-  /** The process goes on while another namespace has the mount. A zombie has no command. */
-  private static void awaitEnd(long process) {
-    long end = System.nanoTime() + PROBE_LIMIT.toNanos();
-    while (System.nanoTime() - end < 0
-        && ProcessHandle.of(process).flatMap(found -> found.info().command()).isPresent()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
     }
   }
 

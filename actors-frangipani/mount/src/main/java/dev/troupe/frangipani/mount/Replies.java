@@ -59,7 +59,10 @@ final class Replies {
 
   /** For a call that puts up to so many bytes into the reply itself. */
   void answerInPlace(
-      Request request, int size, Function<Supplier<ByteBuffer>, VfsCall<Void>> call) {
+      Request request,
+      int size,
+      Function<Supplier<ByteBuffer>, VfsCall<Void>> call,
+      Runnable onAnswered) {
     start(
         request,
         call.apply(() -> results.limit(HEADER + size).position(HEADER)),
@@ -69,6 +72,7 @@ final class Replies {
           } else {
             fail(request, failure);
           }
+          onAnswered.run();
         });
   }
 
@@ -116,6 +120,11 @@ final class Replies {
       lastCauseNanos = now;
       log.accept(failure.getMessage());
     }
+  }
+
+  /** Blocks while the kernel reads or writes those pages. */
+  void invalidatePages(long node) {
+    send(0, NOTIFY_INVAL_INODE, message(24).putLong(node).putLong(0).putLong(0));
   }
 
   /** The negative offset spares the pages, for which the kernel would wait. */

@@ -15,24 +15,28 @@ final class Session {
   private final AttributeRequests attributes;
   private final LockRequests locks;
   private final boolean snapshot;
+  private final boolean sharedMappings;
 
   /** {@code kernel} takes one message at a time from any thread, and does not keep the buffer. */
   Session(
       FrangipaniClient client,
       Vfs.User mounter,
+      boolean sharedMappings,
       Consumer<ByteBuffer> kernel,
       Consumer<String> log) {
     replies = new Replies(kernel, log);
-    Vfs vfs = new Vfs(client, replies::invalidateAttributes);
+    this.sharedMappings = sharedMappings;
+    PageInvalidator pages = new PageInvalidator(replies::invalidatePages);
+    Vfs vfs = new Vfs(client, replies::invalidateAttributes, pages::onStale);
     Structs structs = new Structs(mounter);
     names = new NameRequests(vfs, replies, structs);
-    files = new FileRequests(vfs, replies, structs);
+    files = new FileRequests(vfs, replies, structs, pages, sharedMappings);
     attributes = new AttributeRequests(vfs, replies, structs, files);
     locks = new LockRequests(vfs, replies, files);
     snapshot = client.isReadOnly();
   }
 
-  /** Does not wait for the cluster, unless too many bytes of writes do so already. */
+  /** Does not wait for the cluster. */
   void onMessage(ByteBuffer message) {
     Request request = Request.parse(message);
     replies.guard(request, () -> dispatch(request));
@@ -45,7 +49,7 @@ final class Session {
 
   private void dispatch(Request request) {
     switch (request.opcode()) {
-      case INIT -> replies.reply(request, 0, Handshake.answer(request, snapshot));
+      case INIT -> replies.reply(request, 0, Handshake.answer(request, snapshot, sharedMappings));
       case INTERRUPT -> replies.onSignal(request.int64());
       case LOOKUP -> names.lookup(request);
       case FORGET -> names.forget(request);

@@ -9,9 +9,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Sends a session the messages of {@code linux/fuse.h}, and checks the frame of each reply. */
@@ -21,11 +23,12 @@ final class FakeKernel {
   final Session session;
   final List<String> complaints = new CopyOnWriteArrayList<>();
   final List<Long> invalidated = new CopyOnWriteArrayList<>();
+  final BlockingQueue<Long> droppedPages = new LinkedBlockingQueue<>();
   long unique;
   private final Map<Long, CompletableFuture<Reply>> pending = new ConcurrentHashMap<>();
 
   FakeKernel(FrangipaniClient client, Vfs.User mounter) {
-    session = new Session(client, mounter, this::onMessage, complaints::add);
+    session = new Session(client, mounter, true, this::onMessage, complaints::add);
   }
 
   private void onMessage(ByteBuffer message) {
@@ -33,6 +36,8 @@ final class FakeKernel {
     CompletableFuture<Reply> waiting = pending.remove(message.getLong(8));
     if (message.getLong(8) == 0 && body.getLong(8) < 0) {
       invalidated.add(body.getLong(0));
+    } else if (message.getLong(8) == 0) {
+      droppedPages.add(body.getLong(0));
     } else if (waiting == null || message.getInt(0) != message.limit()) {
       complaints.add("a bad reply to " + message.getLong(8));
     } else {

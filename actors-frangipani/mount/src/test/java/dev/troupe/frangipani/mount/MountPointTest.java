@@ -3,7 +3,9 @@ package dev.troupe.frangipani.mount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +16,16 @@ class MountPointTest {
         .hasMessageContaining("package fuse3");
     assertThatThrownBy(() -> MountPoint.requireHelper("Mac OS X", ""))
         .hasMessageContaining("needs Linux");
+  }
+
+  @Test
+  void anUnmountSucceedsOnlyIfTheProcessConfirms() throws IOException {
+    try (ExitReport gone = new ExitReport(Integer.MAX_VALUE, WriteBuffers.unnamedFile("report"))) {
+      assertThatThrownBy(() -> gone.await(Duration.ofMinutes(1)))
+          .hasMessageContaining("may be lost");
+      gone.confirm();
+      gone.await(Duration.ZERO);
+    }
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -81,6 +82,29 @@ class SessionTest {
     other.create(top, "f");
     assertThat(one.invalidated).contains(top);
     assertThat(one.errno(Opcode.CREATE, top, 0302, 0644, 0L, "f")).isEqualTo(17);
+  }
+
+  @Test
+  void pagesAreDroppedAfterARevokeAndMappedForWritingOnce() throws InterruptedException {
+    long handle = one.create(top, "f");
+    long node = one.ask(Opcode.LOOKUP, top, "f").getLong(0);
+    one.ask(Opcode.READ, node, handle, 0L, 4096, 0);
+    long second = other.create(top, "f");
+    other.ask(Opcode.WRITE, node, second, 0L, 1, 0, 0L, 0L, new byte[1]);
+    assertThat(one.droppedPages.poll(2, TimeUnit.MINUTES)).isEqualTo(node);
+    assertThat(other.errno(Opcode.READ, node, second, 0L, 4096, 0)).isEqualTo(5);
+    assertThat(other.complaints.remove(0)).contains("another mount has mapped");
+  }
+
+  @Test
+  void aWriteBeyondTheHeapsShareIsKeptWithoutWaiting() {
+    WriteBuffers buffers = new WriteBuffers();
+    ByteBuffer all = buffers.keep(new byte[32 << 20]);
+    assertThat(buffers.keep(new byte[] {1, 2}))
+        .isEqualTo(ByteBuffer.wrap(new byte[] {1, 2}))
+        .matches(ByteBuffer::isDirect);
+    buffers.release(all);
+    assertThat(buffers.keep(new byte[1]).isDirect()).isFalse();
   }
 
   @Test
