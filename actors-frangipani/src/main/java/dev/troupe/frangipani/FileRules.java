@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /** The operations on open files, each as if it were alone with the disk. */
 final class FileRules {
   static final int MAX_RANGES = 1000;
-  private static final long READ_AHEAD_BYTES = 2 << 20;
 
   private FileRules() {}
 
@@ -66,7 +65,7 @@ final class FileRules {
       open.sequentialFrom = position;
       open.readAhead = position;
     }
-    long window = Math.min(READ_AHEAD_BYTES, 2 * (position - open.sequentialFrom));
+    long window = Math.min(tx.readAheadBytes(), 2 * (position - open.sequentialFrom));
     if (open.readAhead < end + window / 2) {
       for (long at = Math.max(position, open.readAhead);
           at < Math.min(size, end + window);

@@ -26,6 +26,8 @@ final class Transaction {
 
   record Need(long lock, Mode mode) {}
 
+  private static final long READ_AHEAD_BYTES = 2 << 20;
+
   private final Mount mount;
   private final String subject;
   private final Set<Long> acquired;
@@ -145,6 +147,11 @@ final class Transaction {
   /** Of an inode that was read. */
   void prefetch(long block) {
     mount.cache.get(block);
+  }
+
+  /** A mounted folder gets more: a node's workstation shares its cache among many clients. */
+  long readAheadBytes() {
+    return mount.kernel == null ? READ_AHEAD_BYTES : 2 * READ_AHEAD_BYTES;
   }
 
   private Content sound(long block) {

@@ -49,6 +49,12 @@ public final class Vfs {
   private final LockOwners locks = new LockOwners();
 
   /**
+   * The directory of the last create. The kernel asks for its attributes before the next one, and a
+   * shared lock for that would need an upgrade at once.
+   */
+  private long lastCreatedIn = -1;
+
+  /**
    * @param invalidateAttributes makes the kernel drop those of a node, without blocking
    * @param invalidatePages begins the same for its pages
    */
@@ -84,7 +90,8 @@ public final class Vfs {
   public VfsCall<Entry> getAttributes(long node) {
     Operation<Entry> unlessStale =
         tx -> {
-          Inode inode = NodeId.resolve(tx, node, Mode.SHARED);
+          Inode inode =
+              NodeId.resolve(tx, node, node == lastCreatedIn ? Mode.EXCLUSIVE : Mode.SHARED);
           return kernel.hasStaleNames(tx, inode) ? null : attributes(tx, inode, true);
         };
     return run("stat", unlessStale).repeatWhile(Objects::isNull, mount -> () -> false);
@@ -193,6 +200,7 @@ public final class Vfs {
               isNew
                   ? VfsRules.create(tx, place, FileKind.FILE, mode, user)
                   : truncated(tx, VfsRules.openedInstead(place, user), flags);
+          tx.onCommit(() -> lastCreatedIn = parent);
           return new Created(entry(tx, parent, name, file, false), tx.open(name, file, flags));
         });
   }

@@ -103,12 +103,10 @@ final class FileRequests {
     int size = in.size();
     int how = in.int32();
     int flags = in.skip(8).int32();
-    byte[] bytes = new byte[size];
-    in.skip(4).body().get(bytes);
     // The kernel's idea of the file's end may be old.
     boolean appends = has(flags, O_APPEND) && !has(how, WRITE_CACHE);
     OptionalLong position = appends ? OptionalLong.empty() : OptionalLong.of(offset);
-    ByteBuffer kept = buffers.keep(bytes);
+    ByteBuffer kept = buffers.keep(in.skip(4).bytes(size));
     replies.start(
         in,
         vfs.write(file, position, kept, has(how, WRITE_KILL_SUIDGID)),

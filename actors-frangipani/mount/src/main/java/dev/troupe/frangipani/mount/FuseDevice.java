@@ -24,6 +24,9 @@ import org.apache.pekko.annotation.InternalApi;
 final class FuseDevice {
   private static final int ENODEV = 19;
   private static final int OPERATIONS_BYTES = 128;
+  private static final int O_RDWR = 2;
+  private static final int STDOUT = 1;
+  private static final long FUSE_DEV_IOC_CLONE = 0x8004E500L;
 
   /** Public for the class that jnr-ffi generates. */
   @InternalApi
@@ -46,6 +49,16 @@ final class FuseDevice {
 
     @ssize_t
     long write(int descriptor, @In ByteBuffer from, @size_t long size);
+
+    int open(String path, int flags);
+
+    int ioctl(int descriptor, @size_t long request, @In int[] argument);
+
+    int dup(int descriptor);
+
+    int dup2(int descriptor, int as);
+
+    int close(int descriptor);
 
     Pointer opendir(String folder);
 
@@ -135,6 +148,28 @@ final class FuseDevice {
    */
   void write(ByteBuffer message) {
     LIBC.write(descriptor, message, message.limit());
+  }
+
+  /**
+   * Starts a program whose standard output is a second device of this connection. Java passes on
+   * only the standard descriptors, so ours is replaced for that moment.
+   */
+  Process startWithClone(ProcessBuilder program) throws IOException {
+    int output = LIBC.dup(STDOUT);
+    int clone = LIBC.open("/dev/fuse", O_RDWR);
+    try {
+      if (output < 0
+          || clone < 0
+          || LIBC.ioctl(clone, FUSE_DEV_IOC_CLONE, new int[] {descriptor}) < 0
+          || LIBC.dup2(clone, STDOUT) < 0) {
+        throw new IOException("cloning /dev/fuse has failed with errno " + errno());
+      }
+      return program.redirectOutput(ProcessBuilder.Redirect.INHERIT).start();
+    } finally {
+      LIBC.dup2(output, STDOUT);
+      LIBC.close(output);
+      LIBC.close(clone);
+    }
   }
 
   private static int errno() {

@@ -58,7 +58,9 @@ public final class FuseMount {
       options.add("allow_other");
     }
     device = FuseDevice.mount(point.folder(), options);
-    session = new Session(client, user, wanted.sharedMappings(), device::write, log);
+    Notifier notifier = new Notifier(device, log);
+    session =
+        new Session(client, user, wanted.sharedMappings(), device::write, notifier::send, log);
   }
 
   /**

@@ -22,7 +22,7 @@ final class Replies {
   /** A signalled call outlasts so many checks, so that a healthy cluster can still answer it. */
   static final int GRACE_CHECKS = 5;
 
-  private static final int HEADER = 16;
+  static final int HEADER = 16;
   private static final int NOTIFY_INVAL_INODE = 2;
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -122,9 +122,9 @@ final class Replies {
     }
   }
 
-  /** Blocks while the kernel reads or writes those pages. */
-  void invalidatePages(long node) {
-    send(0, NOTIFY_INVAL_INODE, message(24).putLong(node).putLong(0).putLong(0));
+  /** Sending it blocks while the kernel reads or writes those pages. */
+  static ByteBuffer pageInvalidation(long node) {
+    return framed(0, NOTIFY_INVAL_INODE, message(24).putLong(node).putLong(0).putLong(0));
   }
 
   /** The negative offset spares the pages, for which the kernel would wait. */
@@ -169,7 +169,11 @@ final class Replies {
   }
 
   private void send(long unique, int error, ByteBuffer message) {
+    kernel.accept(framed(unique, error, message));
+  }
+
+  private static ByteBuffer framed(long unique, int error, ByteBuffer message) {
     message.flip();
-    kernel.accept(message.putInt(0, message.limit()).putInt(4, error).putLong(8, unique));
+    return message.putInt(0, message.limit()).putInt(4, error).putLong(8, unique);
   }
 }

@@ -45,6 +45,12 @@ record Request(Opcode opcode, long unique, long node, Vfs.User user, int thread,
     return this;
   }
 
+  ByteBuffer bytes(int count) {
+    int start = body.position();
+    skip(count);
+    return body.slice(start, count);
+  }
+
   /** The size of a read or a write. */
   int size() {
     int size = int32();

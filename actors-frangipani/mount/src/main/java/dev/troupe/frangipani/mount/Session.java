@@ -17,16 +17,21 @@ final class Session {
   private final boolean snapshot;
   private final boolean sharedMappings;
 
-  /** {@code kernel} takes one message at a time from any thread, and does not keep the buffer. */
+  /**
+   * {@code kernel} takes one message at a time from any thread, and does not keep the buffer.
+   * {@code notifier} takes those that can block.
+   */
   Session(
       FrangipaniClient client,
       Vfs.User mounter,
       boolean sharedMappings,
       Consumer<ByteBuffer> kernel,
+      Consumer<ByteBuffer> notifier,
       Consumer<String> log) {
     replies = new Replies(kernel, log);
     this.sharedMappings = sharedMappings;
-    PageInvalidator pages = new PageInvalidator(replies::invalidatePages);
+    PageInvalidator pages =
+        new PageInvalidator(node -> notifier.accept(Replies.pageInvalidation(node)));
     Vfs vfs = new Vfs(client, replies::invalidateAttributes, pages::onStale);
     Structs structs = new Structs(mounter);
     names = new NameRequests(vfs, replies, structs);

@@ -28,7 +28,7 @@ final class FakeKernel {
   private final Map<Long, CompletableFuture<Reply>> pending = new ConcurrentHashMap<>();
 
   FakeKernel(FrangipaniClient client, Vfs.User mounter) {
-    session = new Session(client, mounter, true, this::onMessage, complaints::add);
+    session = new Session(client, mounter, true, this::onMessage, this::onMessage, complaints::add);
   }
 
   private void onMessage(ByteBuffer message) {

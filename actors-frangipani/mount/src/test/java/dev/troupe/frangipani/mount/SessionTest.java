@@ -99,12 +99,12 @@ class SessionTest {
   @Test
   void aWriteBeyondTheHeapsShareIsKeptWithoutWaiting() {
     WriteBuffers buffers = new WriteBuffers();
-    ByteBuffer all = buffers.keep(new byte[32 << 20]);
-    assertThat(buffers.keep(new byte[] {1, 2}))
+    ByteBuffer all = buffers.keep(ByteBuffer.allocate(32 << 20));
+    assertThat(buffers.keep(ByteBuffer.wrap(new byte[] {1, 2})))
         .isEqualTo(ByteBuffer.wrap(new byte[] {1, 2}))
         .matches(ByteBuffer::isDirect);
     buffers.release(all);
-    assertThat(buffers.keep(new byte[1]).isDirect()).isFalse();
+    assertThat(buffers.keep(ByteBuffer.allocate(1)).isDirect()).isFalse();
   }
 
   @Test
