@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code -Dsim.seeds=N} plays more orders, and {@code -Dsim.seed=S} begins with that one. */
+/**
+ * Checks that no order of starts founds two groups. {@code -Dsim.seeds=N} plays more orders, and
+ * {@code -Dsim.seed=S} begins with that one.
+ */
 @Tag("slow")
 class FoundingOrdersTest {
 

@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
-/** Programs lock a few bytes of one file and append to it. The judge knows who holds each byte. */
+/**
+ * Simulates programs that lock a few bytes of one file and append to it. The judge knows who holds
+ * each byte.
+ */
 final class LockLoad {
   private static final String EXCLUDES =
       "an advisory lock excludes others until its close or its lease's end";

@@ -12,7 +12,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
 /**
- * Programs fight over a few names. Each answer, and all that a kernel caches, must fit the model.
+ * Simulates programs that compete for a few names. Each answer, and all that a kernel caches, must
+ * fit the model.
  */
 final class NameLoad {
   private static final String ANSWERS = "each call answers as POSIX says";

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code mvn -Pmutants verify -pl actors-frangipani/sim -am}; {@link MutantList} has the options.
+ * Plants mistakes in the calls of mounts: {@code mvn -Pmutants verify -pl actors-frangipani/sim
+ * -am}; {@link MutantList} has the options.
  */
 class VfsMutantHunt {
   static final MutantList MISTAKES =

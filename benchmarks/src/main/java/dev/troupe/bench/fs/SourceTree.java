@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** tar, git and rm on a checkout of generated files. */
+/** Runs tar, git and rm on a checkout of generated files. */
 final class SourceTree {
   private static final Duration LIMIT = Duration.ofMinutes(30);
   private static final int FILES_PER_FOLDER = 20;
