@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -46,9 +47,10 @@ class TerminationTest {
       cluster.start("n1");
       RealNode node = cluster.node("n1");
       Map<String, String> members = Map.of("n1", node.address().toString());
-      Raft.get(node.system())
-          .start(new GroupSpec("g", "n1", members, Endless::new))
-          .submit(new FutureCall(Call.Kind.WRITE, "v".repeat(100_000)));
+      Raft raft = Raft.get(node.system());
+      GroupClient client = raft.start(new GroupSpec("g", "n1", members, Endless::new));
+      raft.whenServing("g", Duration.ofMinutes(1)).toCompletableFuture().get();
+      client.submit(new FutureCall(Call.Kind.WRITE, "v".repeat(100_000)));
       writing.await();
       assertThat(drafts()).hasSize(1);
       node.crash();
