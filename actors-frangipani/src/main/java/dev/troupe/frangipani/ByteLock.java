@@ -14,7 +14,7 @@ public record ByteLock(long owner, int pid, Type type, long from, long to) {
   static final long FLOCK = -2;
   static final long MAPPING = -4;
 
-  /** What the owner wants to hold. */
+  /** The kind of lock that the owner asks for. */
   public enum Type {
     SHARED,
     EXCLUSIVE,

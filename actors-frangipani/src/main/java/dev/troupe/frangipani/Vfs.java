@@ -40,7 +40,7 @@ public final class Vfs {
   /** An entry of a directory, and the offset at which the listing goes on. */
   public record Listed(DirectoryEntry entry, long offset) {}
 
-  /** What {@link #setAttributes} changes; {@code dropsPrivileges} clears setuid and setgid. */
+  /** Changes for {@link #setAttributes}; {@code dropsPrivileges} clears setuid and setgid. */
   public record Change(Attributes attributes, OptionalLong size, boolean dropsPrivileges) {}
 
   private final FrangipaniClient client;

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What POSIX asks for beyond {@link NameRules} and {@link FileRules}. */
+/** POSIX rules beyond {@link NameRules} and {@link FileRules}. */
 final class VfsRules {
   private static final int SET_UID = 04000;
   private static final int SET_GID = 02000;

@@ -23,7 +23,7 @@ final class Scram {
   private static final Pattern CLIENT_FINAL =
       Pattern.compile("(c=([^,]+),r=([^,]+)),p=([A-Za-z0-9+/]{43}=)");
 
-  /** What the server keeps of a password. */
+  /** The stored verifier of a password. */
   record Keys(byte[] salt, byte[] stored, byte[] server) {
     static Keys of(String password) {
       return of(password, random(16));
