@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
+import dev.troupe.app.ops.CommandUser;
 import dev.troupe.app.ops.Json;
 import dev.troupe.app.ops.TextTable;
 import dev.troupe.app.users.Credential;
@@ -11,6 +12,7 @@ import dev.troupe.app.users.SshKeys;
 import dev.troupe.app.users.UserChange;
 import dev.troupe.app.users.UserChange.Kind;
 import dev.troupe.app.users.UsersClient;
+import dev.troupe.net.users.AccessKey;
 import dev.troupe.net.users.Right;
 import dev.troupe.net.users.User;
 import dev.troupe.net.users.Verifier;
@@ -116,6 +118,18 @@ final class UsersCommand {
   void dropOldSecret(@Parameters(paramLabel = "NAME", description = NAME) String name)
       throws IOException {
     change(Kind.DROP_OLD_SECRET, named(name));
+  }
+
+  @Command(
+      name = "s3-key",
+      description = {
+        "Prints the access key for S3 that belongs to a secret.",
+        "It is valid as long as that secret. The command needs no cluster."
+      })
+  void s3Key(@Parameters(paramLabel = "FILE", description = "A file with NAME:SECRET.") Path file) {
+    Credential user = Credential.parse(CommandUser.read("s3-key", file)).orElseThrow();
+    AccessKey key = AccessKey.of(user.secret());
+    print("AWS_ACCESS_KEY_ID=" + key.id() + "\nAWS_SECRET_ACCESS_KEY=" + key.secret() + "\n");
   }
 
   private void change(Kind kind, User user) throws IOException {

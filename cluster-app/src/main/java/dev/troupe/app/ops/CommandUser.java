@@ -91,7 +91,8 @@ public final class CommandUser {
     }
   }
 
-  private static String read(String source, Path file) {
+  /** The line of a user's file; {@code source} tells an error who named the file. */
+  public static String read(String source, Path file) {
     try {
       String line = TextFiles.read(file).strip();
       if (!line.matches("[\\w.-]+:\\p{Graph}+")) {

@@ -38,12 +38,19 @@ public final class Users implements Extension {
         }
       };
 
-  private record View(boolean known, Map<String, User> byName, Map<String, String> nameByHash) {}
+  /** An access key and its user. The login counts only once the port has checked the signature. */
+  public record Signer(AccessKey key, Login login) {}
+
+  private record View(
+      boolean known,
+      Map<String, User> byName,
+      Map<String, String> nameByHash,
+      Map<String, Signer> signers) {}
 
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private final FailedLogins failures = new FailedLogins();
   private final boolean always;
-  private volatile View view = new View(true, Map.of(), Map.of());
+  private volatile View view = new View(true, Map.of(), Map.of(), Map.of());
 
   /** An empty list, for a port outside a node. */
   public Users() {
@@ -109,7 +116,16 @@ public final class Users implements Extension {
   public Optional<Login> byProof(String name, Predicate<Verifier> matches) {
     return find(name)
         .flatMap(user -> user.secrets().stream().filter(matches).findFirst())
-        .map(proved -> new Login(this, name, user -> user.secrets().contains(proved)));
+        .map(proved -> login(name, proved));
+  }
+
+  /** Finds an access key by its id. */
+  public Optional<Signer> byAccessKey(String id) {
+    return Optional.ofNullable(view.signers().get(id));
+  }
+
+  private Login login(String name, Verifier proved) {
+    return new Login(this, name, user -> user.secrets().contains(proved));
   }
 
   /** Checks that a key is the user's. The caller checks the signature. */
@@ -170,10 +186,14 @@ public final class Users implements Extension {
 
   /** The same, for a list that may not be {@link #areKnown known} yet. */
   public void update(Collection<User> all, boolean known) {
-    View next = new View(known, new HashMap<>(), new HashMap<>());
+    View next = new View(known, new HashMap<>(), new HashMap<>(), new HashMap<>());
     for (User user : all) {
       next.byName().put(user.name(), user);
-      user.secrets().forEach(secret -> next.nameByHash().put(secret.sha256(), user.name()));
+      for (Verifier secret : user.secrets()) {
+        next.nameByHash().put(secret.sha256(), user.name());
+        AccessKey key = new AccessKey(secret.s3Secret());
+        next.signers().put(key.id(), new Signer(key, login(user.name(), secret)));
+      }
     }
     view = next;
     for (Runnable listener : listeners) {

@@ -23,6 +23,7 @@ import org.apache.pekko.annotation.InternalApi;
  * @param scramServerKey its ServerKey
  * @param digestMd5 H(user:realm:secret) of DIGEST-MD5 (RFC 2831, §3.9)
  * @param delegationSha256 for the {@link #delegation} secret
+ * @param s3Secret the secret of its {@link AccessKey}
  */
 @InternalApi
 public record Verifier(
@@ -30,7 +31,8 @@ public record Verifier(
     String scramStoredKey,
     String scramServerKey,
     String digestMd5,
-    String delegationSha256) {
+    String delegationSha256,
+    String s3Secret) {
   /** The least that RFC 7677 allows. */
   public static final int SCRAM_ITERATIONS = 4096;
 
@@ -42,7 +44,8 @@ public record Verifier(
   /** Refuses a missing hash. */
   public Verifier {
     for (String hash :
-        Arrays.asList(sha256, scramStoredKey, scramServerKey, digestMd5, delegationSha256)) {
+        Arrays.asList(
+            sha256, scramStoredKey, scramServerKey, digestMd5, delegationSha256, s3Secret)) {
       var unused = HEX.parseHex(Objects.requireNonNull(hash, "a hash is missing"));
     }
   }
@@ -69,7 +72,8 @@ public record Verifier(
           HEX.formatHex(hash("SHA-256", mac.doFinal("Client Key".getBytes(UTF_8)))),
           HEX.formatHex(mac.doFinal("Server Key".getBytes(UTF_8))),
           HEX.formatHex(hash("MD5", String.join(":", user, DIGEST_REALM, secret).getBytes(UTF_8))),
-          sha256Of(delegation(secret)));
+          sha256Of(delegation(secret)),
+          AccessKey.of(secret).secret());
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

@@ -32,6 +32,25 @@ class UsersTest {
   }
 
   @Test
+  void anAccessKeyHasItsUsersRightsAndEndsWithItsSecret() {
+    Right home = Right.parse("gfs:/ann", true);
+    List<Verifier> both = List.of(Verifier.of("ann", "old"), Verifier.of("ann", "new"));
+    users.update(List.of(new User("ann", false, List.of(home), both, List.of())));
+    Users.Signer old = users.byAccessKey(AccessKey.of("old").id()).orElseThrow();
+    Users.Signer next = users.byAccessKey(AccessKey.of("new").id()).orElseThrow();
+    assertThat(old.key()).isEqualTo(AccessKey.of("old"));
+    assertThat(old.login().mayWrite("gfs", "/ann/a")).isTrue();
+    assertThat(old.login().mayRead("gfs", "/bob")).isFalse();
+    assertThat(old.toString()).doesNotContain(old.key().secret());
+    assertThat(users.byToken(old.key().secret())).isEmpty();
+
+    users.update(List.of(User.of("ann", "new", home)));
+    assertThat(users.byAccessKey(old.key().id())).isEmpty();
+    assertThat(old.login().isValid()).isFalse();
+    assertThat(next.login().isValid()).isTrue();
+  }
+
+  @Test
   void anUnknownListAdmitsNoStranger() {
     users.update(List.of(), false);
     var known = users.whenKnown();
