@@ -27,6 +27,12 @@
       <artifactId>pekko-remote_${scala.binary.version}</artifactId>
     </dependency>
     <dependency>
+      <!-- Only the package http needs it; a module with an HTTP port names it in its own POM. -->
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-http_${scala.binary.version}</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.net.IpNetworks;
+import dev.troupe.net.port.ConnectionLimit;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.port.SecretFile;
 import dev.troupe.net.users.Users;
@@ -43,6 +44,7 @@ public final class SftpServer implements AutoCloseable {
 
   private final SftpSettings settings;
   private final IpNetworks networks;
+  private final ConnectionLimit limit;
   private final Users users;
   private final Path folderForHostKey;
   private final SharedHostKeys sharedKeys;
@@ -67,6 +69,7 @@ public final class SftpServer implements AutoCloseable {
       throws IOException {
     this.settings = settings;
     this.networks = networks;
+    this.limit = new ConnectionLimit(SftpSettings.PATH + "max-sessions", settings.maxSessions());
     this.users = users;
     this.folderForHostKey = folderForHostKey;
     this.sharedKeys = sharedKeys;
@@ -160,7 +163,7 @@ public final class SftpServer implements AutoCloseable {
 
   /** The open connections, with those that have not logged in yet. */
   public int sessions() {
-    return ssh == null ? 0 : ssh.sessions();
+    return limit.open();
   }
 
   /** Null until the first connection. */
@@ -203,16 +206,13 @@ public final class SftpServer implements AutoCloseable {
     if (!listener.isOpen()
         || !networks.admit(socket.getRemoteAddress(), socket.getLocalAddress(), "SFTP")) {
       socket.close();
-    } else if (sessions() >= settings.maxSessions()) {
-      LOG.warn(
-          "An SFTP connection is refused: {}max-sessions is {}",
-          SftpSettings.PATH,
-          settings.maxSessions());
+    } else if (!limit.enter()) {
       refuse(socket, "Too many sessions");
     } else {
       try {
-        started().adopt(socket);
+        started().adopt(socket).addCloseFutureListener(closed -> limit.leave());
       } catch (Exception | LinkageError e) { // the latter if SSHD is not on the class path
+        limit.leave();
         LOG.error("The SFTP port {} cannot serve a connection: {}", port, e.toString());
         refuse(socket, "The server cannot serve SSH: see its log");
       }

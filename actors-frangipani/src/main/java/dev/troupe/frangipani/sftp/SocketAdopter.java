@@ -21,7 +21,7 @@ final class SocketAdopter extends Nio2Acceptor {
   @Override
   public void bind(Collection<? extends SocketAddress> addresses) {}
 
-  void adopt(AsynchronousSocketChannel socket) throws Exception {
+  Nio2Session adopt(AsynchronousSocketChannel socket) throws Exception {
     Nio2Session session =
         new Nio2Session(
             this,
@@ -29,7 +29,7 @@ final class SocketAdopter extends Nio2Acceptor {
             getIoHandler(),
             setSocketOptions(socket),
             socket.getLocalAddress());
-    mapSession(session); // first, so that each way of closing it frees its place
+    mapSession(session); // first, so that each way of closing it unmaps it
     try {
       getIoHandler().sessionCreated(session);
       session.startReading();
@@ -40,5 +40,6 @@ final class SocketAdopter extends Nio2Acceptor {
         throw e;
       }
     }
+    return session;
   }
 }

@@ -76,12 +76,8 @@ final class SshService extends SshServer {
     return ssh;
   }
 
-  void adopt(AsynchronousSocketChannel socket) throws Exception {
-    adopter.adopt(socket);
-  }
-
-  int sessions() {
-    return adopter.getManagedSessions().size();
+  IoSession adopt(AsynchronousSocketChannel socket) throws Exception {
+    return adopter.adopt(socket);
   }
 
   @Override

@@ -14,7 +14,6 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.webhdfs.WebHdfsServer;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.net.CheckedConfig;
-import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLEngine;
 import org.slf4j.LoggerFactory;
 
 /** A node's WebHDFS port, and what it knows of the other nodes' ports. */
@@ -47,11 +45,7 @@ final class WebHdfsPort {
     ClusterNode.get(node.system())
         .directory()
         .subscribe(all -> nodes = seenFrom(url, ownHost, all));
-    Optional<Supplier<SSLEngine>> tls = Optional.empty();
-    Optional<PemFiles> files = certificate(config, settings);
-    if (files.isPresent()) {
-      tls = Optional.of(ClientPortTls.askingForCertificates("WebHDFS", files.get(), true)::engine);
-    }
+    Optional<PemFiles> tls = certificate(config, settings);
     Supplier<Gfs> client = new Once<>(() -> gfs.connect(node.network(), settings.client()));
     var setup =
         new WebHdfsServer.Setup(

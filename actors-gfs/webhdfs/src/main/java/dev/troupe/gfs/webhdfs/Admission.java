@@ -57,15 +57,10 @@ final class Admission {
     }
   }
 
-  /** A browser shows its user's certificate for any page, so this holds with a login too. */
+  /** Older browsers give a page's GET away only by its Referer. */
   void refuseWebPages(HttpRequest http) {
-    if (BrowserGuard.TYPED_URLS.refuses(name -> http.getHeader(name).map(HttpHeader::value))
-        || http.getHeader("Referer").filter(from -> !isFirstStep(from.value(), http)).isPresent()) {
+    if (http.getHeader("Referer").filter(from -> !isFirstStep(from.value(), http)).isPresent()) {
       throw Kind.DENIED.because("this port takes no requests of web pages");
-    }
-    String host = http.getUri().getHost().address();
-    if (!settings.authenticates() && BrowserGuard.isForeign(host)) {
-      throw Kind.DENIED.because("this port answers only as localhost or 127.0.0.1, not as " + host);
     }
   }
 
@@ -81,7 +76,7 @@ final class Admission {
     }
     String own = http.getHeader("Host").map(HttpHeader::value).orElse("");
     return own.equalsIgnoreCase(url.group("authority"))
-        || ((!settings.host().isLoopbackAddress() || !BrowserGuard.isForeign(url.group("host")))
+        || ((!settings.host().isLoopbackAddress() || BrowserGuard.isLoopback(url.group("host")))
             && nodes.get().values().stream()
                 .flatMap(node -> node.url().stream())
                 .anyMatch(other -> Integer.toString(other.getPort()).equals(url.group("port"))));

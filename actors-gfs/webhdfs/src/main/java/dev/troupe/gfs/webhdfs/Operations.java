@@ -3,12 +3,13 @@ package dev.troupe.gfs.webhdfs;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.troupe.gfs.GfsSettings;
+import dev.troupe.net.http.HttpConnection;
+import dev.troupe.net.http.HttpProtocol;
 import dev.troupe.net.users.Users;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -18,7 +19,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.pattern.Patterns;
 
 /** Answers the requests of all connections. */
-final class Operations {
+final class Operations implements HttpProtocol {
 
   private final ActorSystem<?> system;
   private final WebHdfsServer.Setup setup;
@@ -38,31 +39,48 @@ final class Operations {
     return transfers.running();
   }
 
-  /**
-   * Never fails. A browser neither runs nor embeds the answer, whatever a file holds.
-   *
-   * @param admitted is called if the client is let in
-   */
-  CompletionStage<HttpResponse> answer(
-      HttpRequest http, InetAddress client, Consumer<Caller> admitted) {
-    return Users.get(system)
-        .whenKnown()
-        .thenCompose(known -> admit(http, client, admitted))
-        .exceptionally(
-            failure ->
-                Redirects.mayIgnoreStatus(http)
-                    ? RemoteException.of(failure).brokenResponse()
-                    : RemoteException.of(failure).response())
-        .thenApply(
-            response ->
-                response
-                    .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
-                    .addHeader(RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"))
-                    .addHeader(RawHeader.create("Cache-Control", "no-store")));
+  @Override
+  public CompletionStage<HttpResponse> answer(HttpRequest http, HttpConnection connection) {
+    return completedFuture(http)
+        .thenCompose(same -> admit(http, connection))
+        .handle(
+            (response, failure) ->
+                finished(http, failure == null ? response : error(http, failure)));
   }
 
-  private CompletionStage<HttpResponse> admit(
-      HttpRequest http, InetAddress client, Consumer<Caller> admitted) {
+  @Override
+  public HttpResponse forbidden(HttpRequest http, String why) {
+    return finished(http, error(http, RemoteException.Kind.DENIED.because(why)));
+  }
+
+  @Override
+  public boolean authenticates() {
+    return settings.authenticates();
+  }
+
+  @Override
+  public Class<MalformedRequests> malformed() {
+    return MalformedRequests.class;
+  }
+
+  private static HttpResponse error(HttpRequest http, Throwable failure) {
+    RemoteException error = RemoteException.of(failure);
+    return Redirects.mayIgnoreStatus(http) ? error.brokenResponse() : error.response();
+  }
+
+  /**
+   * A browser neither runs nor embeds the answer, whatever a file holds. A redirect leaves a body
+   * unread, so a body ends its connection.
+   */
+  private static HttpResponse finished(HttpRequest http, HttpResponse response) {
+    return (http.entity().isKnownEmpty() ? response : HttpConnection.closing(response))
+        .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
+        .addHeader(RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"))
+        .addHeader(RawHeader.create("Cache-Control", "no-store"));
+  }
+
+  private CompletionStage<HttpResponse> admit(HttpRequest http, HttpConnection connection) {
+    InetAddress client = connection.client();
     admission.refuseWebPages(http);
     // Pekko puts its own header first. Its parsed URI has lost ".." and bad UTF-8.
     String target = http.getHeader("Raw-Request-URI").orElseThrow().value();
@@ -74,7 +92,7 @@ final class Operations {
           system,
           () -> CompletableFuture.failedFuture(admission.refusal()));
     }
-    admitted.accept(caller.get());
+    connection.admit(caller.get()::mayContinue);
     return serve(http, client, caller.get());
   }
 

@@ -3,6 +3,7 @@ package dev.troupe.gfs.webhdfs;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.gfs.GfsException;
 import dev.troupe.gfs.Refusal;
+import dev.troupe.net.http.ChunkedBody;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.gfs.ClientSettings;
 import dev.troupe.gfs.GfsLimits;
 import dev.troupe.net.CheckedConfig;
+import dev.troupe.net.http.HttpPortSettings;
 import dev.troupe.net.port.PortAccess;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -21,17 +22,14 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public record WebHdfsSettings(
     boolean enabled,
-    PortAccess access,
+    HttpPortSettings http,
     InetAddress host,
     Optional<String> token,
     Optional<Path> clientCa,
     boolean checkPermissions,
     boolean redirectToOthers,
-    int maxConnections,
     int maxTransfers,
     Duration transferWait,
-    Duration requestWait,
-    Duration stallTimeout,
     ClientSettings client) {
 
   /** Where these settings are. */
@@ -49,27 +47,32 @@ public record WebHdfsSettings(
    */
   public static WebHdfsSettings of(Config application) {
     CheckedConfig config = new CheckedConfig(application, SECTION);
-    PortAccess access = PortAccess.of(application, SECTION);
+    HttpPortSettings http = HttpPortSettings.of(application, SECTION);
     WebHdfsSettings settings =
         new WebHdfsSettings(
             application.getBoolean(SECTION + ".enabled"),
-            access,
-            access.address(),
+            http,
+            http.access().address(),
             config.secret(
                 "token-file", "[A-Za-z0-9._~+/=-]{16,512}", "16 to 512 of A-Za-z0-9._~+/=-"),
             config.file("client-ca"),
             application.getBoolean(SECTION + ".check-permissions"),
             application.getBoolean(SECTION + ".redirect-to-others"),
-            config.count("max-connections", 1, 100_000),
             config.text("max-transfers").equals("auto")
                 ? (int) Math.max(8, Runtime.getRuntime().maxMemory() / 16 / TRANSFER_BYTES)
                 : config.count("max-transfers", 1, 100_000),
             config.timer("transfer-wait"),
-            config.timer("request-wait"),
-            config.timer("stall-timeout"),
             ClientSettings.of(ConfigFactory.parseString(WINDOWS).withFallback(application)));
-    access.demandBeyondLoopback(settings.authenticates(), "token-file or client-ca");
+    http.access().demandBeyondLoopback(settings.authenticates(), "token-file or client-ca");
     return settings;
+  }
+
+  public PortAccess access() {
+    return http.access();
+  }
+
+  int maxConnections() {
+    return access().maxConnections();
   }
 
   /** What the transfers of an open port may take. */
@@ -79,7 +82,7 @@ public record WebHdfsSettings(
 
   /** Whether each client must log in. */
   public boolean authenticates() {
-    return token.isPresent() || clientCa.isPresent() || access.loginRequired();
+    return token.isPresent() || clientCa.isPresent() || access().loginRequired();
   }
 
   /** Whether the port must not open without a certificate of its own. */

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.troupe.gfs.FileChunk;
-import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -246,9 +245,8 @@ class HadoopClientTest {
   private static URI securePort(String keys, Optional<java.nio.file.Path> clientCa)
       throws Exception {
     PemFiles files = new PemFiles(PEM.resolve("localhost.pem"), PEM.resolve("ec.key"), clientCa);
-    ClientPortTls tls = ClientPortTls.askingForCertificates("test", files, true);
-    return URI.create(
-        "swebhdfs://localhost:" + nodes.open("n1", keys, Optional.of(tls::engine)).port());
+
+    return URI.create("swebhdfs://localhost:" + nodes.open("n1", keys, Optional.of(files)).port());
   }
 
   private static String tokenFile() throws IOException {

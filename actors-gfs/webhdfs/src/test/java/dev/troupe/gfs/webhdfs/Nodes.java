@@ -5,6 +5,7 @@ import dev.troupe.cluster.ClusterNode;
 import dev.troupe.cluster.testkit.TroupeCluster;
 import dev.troupe.gfs.Gfs;
 import dev.troupe.gfs.cluster.GfsNode;
+import dev.troupe.net.tls.PemFiles;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** GFS in this JVM, with a WebHDFS port on each node. */
@@ -42,7 +41,7 @@ final class Nodes implements AutoCloseable {
   }
 
   /** A further port on a node, with these keys of {@code troupe.webhdfs}. */
-  WebHdfsServer open(String node, String keys, Optional<Supplier<SSLEngine>> tls) {
+  WebHdfsServer open(String node, String keys, Optional<PemFiles> tls) {
     ActorSystem<?> system = cluster.system(node);
     WebHdfsSettings settings =
         WebHdfsSettings.of(

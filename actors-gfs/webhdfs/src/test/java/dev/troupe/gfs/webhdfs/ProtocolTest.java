@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.gfs.WriteOptions;
-import dev.troupe.net.tls.ClientPortTls;
 import dev.troupe.net.tls.PemFiles;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -288,7 +287,7 @@ class ProtocolTest {
     Path pem = Path.of("../../foundation/net/src/test/resources/dev/troupe/net/tls");
     PemFiles files =
         new PemFiles(pem.resolve("localhost.pem"), pem.resolve("ec.key"), Optional.empty());
-    ClientPortTls tls = ClientPortTls.askingForCertificates("test", files, true);
+
     var trusting =
         SslContextBuilder.forClient()
             .sslProvider(SslProvider.JDK)
@@ -297,7 +296,7 @@ class ProtocolTest {
     Socket socket = ((JdkSslContext) trusting).context().getSocketFactory().createSocket();
     try (Nodes own = new Nodes(1)) {
       writeLarge(own);
-      WebHdfsServer strict = own.open("n1", "stall-timeout = 4s", Optional.of(tls::engine));
+      WebHdfsServer strict = own.open("n1", "stall-timeout = 4s", Optional.of(files));
       try (Wire reader = new Wire(strict, socket)) {
         reader.send(Wire.head("GET /large?op=OPEN&data=true")).answerHead();
         awaitThat(() -> strict.connections() == 0 && own.readBytes() > 0);

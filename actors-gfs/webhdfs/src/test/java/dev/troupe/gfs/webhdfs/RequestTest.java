@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
 /** Seeded properties of what the port parses itself. */
@@ -101,29 +100,6 @@ class RequestTest {
 
     assertThat(request.path()).isEqualTo("/a+b");
     assertThat(request.required("destination")).isEqualTo("/c d+");
-  }
-
-  @Test
-  void onlyRequestLinesAreEscapedHoweverTheBytesArrive() {
-    String plain =
-        "GET /é HTTP/1.1\r\nX: é\r\n\r\nPUT /世 HTTP/1.1\r\nContent-Length: 0\r\n\r\nPUT /é HTTP/1.1\r\n";
-    String escaped = plain.replace("/é", "/%C3%A9").replace("/世", "/%E4%B8%96");
-    List<String> framings =
-        List.of("Content-Length: 07", "content-length:\r\n 9", "Transfer-Encoding: gzip");
-    for (int seed = 0; seed < SEEDS; seed++) {
-      Random random = new Random(seed);
-      String rest =
-          framings.get(seed % 3) + "\r\n\r\n" + some(random, List.of("é", "\r\n", "GET /"), 9);
-      ByteString left = ByteString.fromString(plain + rest);
-      ByteString out = ByteString.emptyByteString();
-      RequestLines lines = new RequestLines();
-      while (!left.isEmpty()) {
-        int size = 1 + random.nextInt(40);
-        out = out.concat(lines.escaped(left.take(size)));
-        left = left.drop(size);
-      }
-      assertThat(out.utf8String()).as("seed %d", seed).isEqualTo(escaped + rest);
-    }
   }
 
   @Test

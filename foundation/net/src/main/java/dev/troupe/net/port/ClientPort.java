@@ -3,7 +3,6 @@ package dev.troupe.net.port;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.net.tls.ClientPortTls;
-import dev.troupe.net.tls.Complaints;
 import dev.troupe.net.tls.PemFiles;
 import dev.troupe.net.users.Users;
 import io.netty.bootstrap.ServerBootstrap;
@@ -19,7 +18,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.apache.pekko.annotation.InternalApi;
@@ -45,9 +44,8 @@ public final class ClientPort implements AutoCloseable {
   }
 
   private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-  private final AtomicInteger admitted = new AtomicInteger();
-  private final AtomicInteger spare = new AtomicInteger();
-  private final Complaints complaints = new Complaints();
+  private final Semaphore spare = new Semaphore(SPARE);
+  private final ConnectionLimit limit;
   private final String name;
   private final PortAccess access;
   private final Users users;
@@ -62,6 +60,7 @@ public final class ClientPort implements AutoCloseable {
     this.users = users;
     this.name = name;
     this.access = access;
+    this.limit = access.newLimit();
     this.loops = loops;
   }
 
@@ -122,25 +121,15 @@ public final class ClientPort implements AutoCloseable {
     channels.add(client); // closes it if the port has closed
     if (client.isOpen()
         && access.networks().admit(client.remoteAddress(), client.localAddress(), name)) {
-      boolean within = count(client, admitted, access.maxConnections());
-      if (!within && complaints.may("full")) {
-        LOG.warn(
-            "the {} port refuses connections beyond {}.max-connections", name, access.section());
-      }
-      if (within || count(client, spare, SPARE)) {
+      boolean within = limit.enter();
+      if (within || spare.tryAcquire()) {
+        Runnable leave = within ? limit::leave : spare::release;
+        var unused = client.closeFuture().addListener(closed -> leave.run());
         protocol.serve(client, within);
         return;
       }
     }
     var unused = client.close();
-  }
-
-  private static boolean count(Channel client, AtomicInteger count, int most) {
-    if (count.getAndUpdate(now -> Math.min(now + 1, most)) == most) {
-      return false;
-    }
-    var unused = client.closeFuture().addListener(closed -> count.decrementAndGet());
-    return true;
   }
 
   /** Tells a new connection why it ends. */
@@ -165,7 +154,7 @@ public final class ClientPort implements AutoCloseable {
 
   /** How many admitted clients are connected. */
   public int connections() {
-    return admitted.get();
+    return limit.open();
   }
 
   /** All open sockets, with those that listen. */

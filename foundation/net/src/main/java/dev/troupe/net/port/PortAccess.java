@@ -80,6 +80,17 @@ public record PortAccess(
     return with(other, networks, maxConnections);
   }
 
+  /** The same with another certificate, or with none. */
+  public PortAccess showing(Optional<PemFiles> other) {
+    return new PortAccess(
+        section, host, networks, other, tlsRequired, loginRequired, maxConnections);
+  }
+
+  /** A new count for one port. */
+  public ConnectionLimit newLimit() {
+    return new ConnectionLimit(section + ".max-connections", maxConnections);
+  }
+
   /** Looks the host up. */
   public InetAddress address() {
     return addressOf(section, host);

@@ -1,7 +1,10 @@
-package dev.troupe.gfs.webhdfs;
+package dev.troupe.net.http;
 
+import dev.troupe.net.tls.ClientPortTls;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -11,6 +14,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -39,7 +43,8 @@ import org.apache.pekko.util.ByteString;
  * <p>On a crowded port, those who do nothing must leave room for others. There a connection ends
  * with its answer, and soon if none of its requests has been let in.
  */
-final class ClientConnection {
+@InternalApi
+public final class HttpConnection {
 
   /** The part of {@code request-wait} that a crowded port gives a new connection. */
   private static final int CROWDED_PART = 10;
@@ -48,26 +53,33 @@ final class ClientConnection {
   private static final Attributes SHORT_QUEUES = Attributes.inputBuffer(2, 2);
 
   private final ActorSystem<?> system;
-  private final WebHdfsServer.Setup setup;
+  private final HttpPortSettings settings;
+  private final InetAddress client;
   private final BooleanSupplier crowded;
-  private final SharedKillSwitch drop = KillSwitches.shared("webhdfs-connection");
+  private final SharedKillSwitch drop = KillSwitches.shared("http-connection");
 
   // Guarded by this.
   private Cancellable timer = Cancellable.alreadyCancelled();
   private Cancellable untilAdmitted = Cancellable.alreadyCancelled();
   private int unanswered;
   private boolean ended;
-  private Caller caller;
+  private BooleanSupplier allowed = () -> true;
 
-  ClientConnection(ActorSystem<?> system, WebHdfsServer.Setup setup, BooleanSupplier crowded) {
+  HttpConnection(
+      ActorSystem<?> system,
+      HttpPortSettings settings,
+      InetAddress client,
+      BooleanSupplier crowded) {
     this.system = system;
-    this.setup = setup;
+    this.settings = settings;
+    this.client = client;
     this.crowded = crowded;
   }
 
   /** Completes when the connection has ended, and never fails: that would end the listening. */
   CompletionStage<Done> serve(
       Flow<ByteString, ByteString, ?> socket,
+      Optional<ClientPortTls> tls,
       BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http,
       Function<HttpRequest, CompletionStage<HttpResponse>> operations) {
     RequestLines lines = new RequestLines();
@@ -85,11 +97,11 @@ final class ClientConnection {
             .via(socket)
             .via(drop.<ByteString>flow())
             .watchTermination((sent, end) -> sent.thenCombine(quietly(end), (both, done) -> done));
-    awaitRequest(setup.settings().requestWait());
-    awaitAdmission(setup.settings().requestWait().dividedBy(CROWDED_PART).plusMillis(1));
+    awaitRequest(settings.requestWait());
+    awaitAdmission(settings.requestWait().dividedBy(CROWDED_PART).plusMillis(1));
     return Flow.of(HttpRequest.class)
         .mapAsync(1, request -> answer(request, operations))
-        .join(http.atop(escaping).atop(tls()))
+        .join(http.atop(escaping).atop(layer(tls)))
         .joinMat(watched, Keep.right())
         .addAttributes(SHORT_QUEUES)
         .run(system)
@@ -103,9 +115,10 @@ final class ClientConnection {
     return ended;
   }
 
-  private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> tls() {
-    return setup.tls().isPresent()
-        ? TLS.create(setup.tls().get(), IgnoreCancel$.MODULE$)
+  private static BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> layer(
+      Optional<ClientPortTls> tls) {
+    return tls.isPresent()
+        ? TLS.create(tls.get()::engine, IgnoreCancel$.MODULE$)
         : BidiFlow.<SslTlsOutbound, SslTlsOutbound, SessionBytes, SslTlsInbound>fromFunctions(
                 out -> out, in -> in)
             .atop(TLSPlacebo.getInstance());
@@ -117,26 +130,27 @@ final class ClientConnection {
     return operations
         .apply(request)
         .thenApply(this::watched)
-        .thenApply(
-            response ->
-                (request.entity().isKnownEmpty() && !crowded.getAsBoolean())
-                        || response.getHeader("Connection").isPresent()
-                    ? response
-                    : response.addHeader(Connection.create("close")));
+        .thenApply(response -> crowded.getAsBoolean() ? closing(response) : response);
+  }
+
+  /** The same answer as its connection's last. */
+  public static HttpResponse closing(HttpResponse response) {
+    return response.getHeader("Connection").isPresent()
+        ? response
+        : response.addHeader(Connection.create("close"));
   }
 
   private HttpResponse watched(HttpResponse response) {
     HttpEntity body = response.entity();
     if (body instanceof HttpEntity.Strict || body.isCloseDelimited()) {
-      answered(setup.settings().requestWait());
+      answered(settings.requestWait());
       return response;
     }
     // The end of a long answer waits in buffers for a slow reader, who must not be dropped sooner.
     Source<ByteString, ?> bytes =
         body.getDataBytes()
             .watchTermination(
-                (none, end) ->
-                    quietly(end).thenRun(() -> answered(setup.settings().stallTimeout())));
+                (none, end) -> quietly(end).thenRun(() -> answered(settings.stallTimeout())));
     OptionalLong length = body.getContentLengthOption();
     return length.isPresent()
         ? response.withEntity(HttpEntities.create(body.getContentType(), length.getAsLong(), bytes))
@@ -145,7 +159,7 @@ final class ClientConnection {
 
   private synchronized void begin() {
     if (unanswered++ == 0) {
-      caller = null;
+      allowed = () -> true;
     }
     timer.cancel();
   }
@@ -173,15 +187,19 @@ final class ClientConnection {
         system.scheduler().scheduleWithFixedDelay(wait, wait, makeRoom, system.executionContext());
   }
 
-  /** A request of this connection has been let in. */
-  synchronized void admit(Caller admitted) {
+  public InetAddress client() {
+    return client;
+  }
+
+  /** Notes that a request has been let in. It is asked again whenever the list of users changes. */
+  public synchronized void admit(BooleanSupplier mayContinue) {
     untilAdmitted.cancel();
-    caller = admitted;
+    allowed = mayContinue;
   }
 
   /** Ends a transfer whose client has lost the right to it. */
   synchronized void dropIfRevoked() {
-    if (unanswered > 0 && caller != null && !caller.mayContinue()) {
+    if (unanswered > 0 && !allowed.getAsBoolean()) {
       drop();
     }
   }
@@ -193,6 +211,6 @@ final class ClientConnection {
   }
 
   void drop() {
-    drop.abort(new IOException("the WebHDFS port has dropped the connection"));
+    drop.abort(new IOException("the port has dropped the connection"));
   }
 }

@@ -1,7 +1,8 @@
-package dev.troupe.gfs.webhdfs;
+package dev.troupe.net.http;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
@@ -9,7 +10,8 @@ import org.apache.pekko.util.ByteStringBuilder;
  * Frames a request's chunked body anew, as one HTTP chunk for the bytes that have just arrived.
  * Pekko keeps a chunk in memory until it is whole, and clients send each write as one, of any size.
  */
-final class ChunkedBody {
+@InternalApi
+public final class ChunkedBody {
 
   private enum State {
     SIZE,
@@ -28,7 +30,7 @@ final class ChunkedBody {
   private long lacking;
 
   /** Empty for no bytes, since a chunk without any would end the body. */
-  static ByteString chunk(ByteString data) {
+  public static ByteString chunk(ByteString data) {
     return data.isEmpty()
         ? data
         : ByteString.fromString(Integer.toHexString(data.size()) + CRLF)
@@ -36,7 +38,12 @@ final class ChunkedBody {
             .concat(ByteString.fromString(CRLF));
   }
 
-  ByteString reframed(ByteString bytes) {
+  boolean isOver() {
+    return state == State.OVER;
+  }
+
+  /** Returns how many of the bytes it has taken: all, unless it is over. */
+  int reframe(ByteString bytes, ByteStringBuilder out) {
     ByteStringBuilder data = new ByteStringBuilder();
     String end = "";
     int at = 0;
@@ -55,8 +62,8 @@ final class ChunkedBody {
         }
       }
     }
-    // Pekko's parser indexes the bytes, which is slow among many fragments.
-    return chunk(data.result()).concat(ByteString.fromString(end)).concat(bytes.drop(at)).compact();
+    out.append(chunk(data.result())).append(ByteString.fromString(end));
+    return at;
   }
 
   /** Returns the line that ends the body, or else nothing. */

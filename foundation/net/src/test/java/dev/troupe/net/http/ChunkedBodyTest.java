@@ -1,4 +1,4 @@
-package dev.troupe.gfs.webhdfs;
+package dev.troupe.net.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,11 +14,12 @@ class ChunkedBodyTest {
 
   /** The data of the new chunks, then a bar and what follows them. */
   private static String decoded(String sent, Random random) {
-    ChunkedBody body = new ChunkedBody();
+    RequestLines lines = new RequestLines();
+    lines.escaped(ByteString.fromString("PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"));
     StringBuilder out = new StringBuilder();
     for (ByteString left = ByteString.fromString(sent); !left.isEmpty(); ) {
       int size = random.nextInt(MOST_AT_ONCE + 1);
-      out.append(body.reframed(left.take(size)).utf8String());
+      out.append(lines.escaped(left.take(size)).utf8String());
       left = left.drop(size);
     }
     StringBuilder data = new StringBuilder();

@@ -1,0 +1,39 @@
+package dev.troupe.net.port;
+
+import dev.troupe.net.tls.Complaints;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.annotation.InternalApi;
+import org.slf4j.LoggerFactory;
+
+/** Counts a port's connections against its limit, whichever library has the sockets. */
+@InternalApi
+public final class ConnectionLimit {
+  private final Complaints complaints = new Complaints();
+  private final String setting;
+  private final int most;
+  private final Semaphore free;
+
+  public ConnectionLimit(String setting, int most) {
+    this.setting = setting;
+    this.most = most;
+    this.free = new Semaphore(most);
+  }
+
+  /** Counts a new connection, or returns false if the port is full. */
+  public boolean enter() {
+    boolean entered = free.tryAcquire();
+    if (open() == most && complaints.may("full")) {
+      LoggerFactory.getLogger(ConnectionLimit.class)
+          .warn("a port is full: {} is {}", setting, most);
+    }
+    return entered;
+  }
+
+  public void leave() {
+    free.release();
+  }
+
+  public int open() {
+    return most - free.availablePermits();
+  }
+}
