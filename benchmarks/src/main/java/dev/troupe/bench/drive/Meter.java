@@ -83,7 +83,8 @@ public final class Meter {
     return received(Files.readAllLines(INTERFACES));
   }
 
-  private static OptionalLong flushes() throws IOException {
+  /** How often the disks have flushed their caches so far. */
+  public static OptionalLong flushes() throws IOException {
     if (!Files.isReadable(DISKS)) {
       return OptionalLong.empty();
     }

@@ -19,12 +19,23 @@ public record Stint(
     Duration time,
     Duration processor,
     OptionalDouble p50Millis,
-    OptionalDouble p99Millis) {
+    OptionalDouble p99Millis,
+    Counts counts) {
 
   private static final double HALF = 50;
   private static final double NEARLY_ALL = 99;
   private static final double THOUSAND = 1000;
   private static final double NANOS = 1e9;
+
+  /** One whose messages and syncs were not counted. */
+  public Stint(
+      double amount,
+      Duration time,
+      Duration processor,
+      OptionalDouble p50Millis,
+      OptionalDouble p99Millis) {
+    this(amount, time, processor, p50Millis, p99Millis, Counts.UNKNOWN);
+  }
 
   /**
    * Does the arithmetic.
@@ -43,6 +54,25 @@ public record Stint(
 
   private static OptionalDouble millis(Histogram latencies, double percent) {
     return OptionalDouble.of(latencies.getValueAtPercentile(percent) / THOUSAND);
+  }
+
+  /** The same with these counts. */
+  public Stint with(Counts counted) {
+    return new Stint(amount, time, processor, p50Millis, p99Millis, counted);
+  }
+
+  /** Messages for each unit. */
+  public OptionalDouble messages() {
+    return forEachUnit(counts.messages());
+  }
+
+  /** Syncs for each unit. */
+  public OptionalDouble syncs() {
+    return forEachUnit(counts.syncs());
+  }
+
+  private OptionalDouble forEachUnit(double count) {
+    return Double.isNaN(count) ? OptionalDouble.empty() : OptionalDouble.of(count / amount);
   }
 
   /** How long it took. */
@@ -74,6 +104,8 @@ public record Stint(
     figures.put("processorSeconds", processorSeconds());
     p50Millis.ifPresent(millis -> figures.put("p50Millis", millis));
     p99Millis.ifPresent(millis -> figures.put("p99Millis", millis));
+    messages().ifPresent(count -> figures.put("messagesPerUnit", count));
+    syncs().ifPresent(count -> figures.put("syncsPerUnit", count));
     return figures;
   }
 }

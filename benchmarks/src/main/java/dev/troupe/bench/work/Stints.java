@@ -107,6 +107,8 @@ public final class Stints {
         "seconds",
         "cpu s",
         "cpu ms/unit",
+        "messages/unit",
+        "syncs/unit",
         "ratio",
         "least",
         "most");
@@ -121,11 +123,13 @@ public final class Stints {
         rate(rate.median()),
         rate(rate.least()),
         rate(rate.greatest()),
-        known(work, system, Stint::p50Millis),
-        known(work, system, Stint::p99Millis),
+        known(work, system, Stint::p50Millis, 2),
+        known(work, system, Stint::p99Millis, 2),
         median(work, system, Stint::seconds),
         median(work, system, Stint::processorSeconds),
         median(work, system, Stint::processorMillis),
+        known(work, system, Stint::messages, 2),
+        known(work, system, Stint::syncs, 3),
         ratio == null ? "" : ratio(ratio.median()),
         ratio == null ? "" : ratio(ratio.least()),
         ratio == null ? "" : ratio(ratio.greatest()));
@@ -144,14 +148,15 @@ public final class Stints {
     return TextTable.number(spread(work, system, figure).median(), 2);
   }
 
-  private String known(Work work, String system, Function<Stint, OptionalDouble> figure) {
+  private String known(
+      Work work, String system, Function<Stint, OptionalDouble> figure, int digits) {
     List<Double> known =
         of(work, system).stream()
             .map(figure)
             .filter(OptionalDouble::isPresent)
             .map(OptionalDouble::getAsDouble)
             .toList();
-    return known.isEmpty() ? "-" : TextTable.number(Spread.of(known).median(), 2);
+    return known.isEmpty() ? "-" : TextTable.number(Spread.of(known).median(), digits);
   }
 
   /** What the table says in short, for programs: names and values of JSON. */

@@ -52,12 +52,14 @@ public final class StopWatch {
   public Stint time(Counting counting) throws IOException, InterruptedException {
     Histogram latencies = latencies();
     Duration before = servers.used();
+    Counts countsBefore = Counts.now();
     Duration ownBefore = ProcessorTime.own(); // last, so that looking at the servers is not in it
     long begin = System.nanoTime();
     double amount = counting.run(latencies);
     Duration time = Duration.ofNanos(System.nanoTime() - begin);
     Duration own = ProcessorTime.own().minus(ownBefore);
-    return Stint.of(amount, time, servers.used().minus(before).plus(own), latencies);
+    Counts counts = Counts.now().since(countsBefore);
+    return Stint.of(amount, time, servers.used().minus(before).plus(own), latencies).with(counts);
   }
 
   /** An empty one, as works fill it. */

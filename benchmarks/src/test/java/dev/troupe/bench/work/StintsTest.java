@@ -23,6 +23,15 @@ class StintsTest {
   }
 
   @Test
+  void messagesAreFoundByTheirColumnsName() {
+    assertThat(
+            Counts.segments(
+                List.of("IpExt: A", "IpExt: 1", "TcpExt: B TCPOrigDataSent", "TcpExt: 2 3")))
+        .isEqualTo(3);
+    assertThat(Counts.segments(List.of("TcpExt: B", "TcpExt: 2"))).isNaN();
+  }
+
+  @Test
   void secondsForAGigabyteAreMillisForAMegabyte() {
     Stint stint = stint(500, 4, 3);
     assertThat(stint.perSecond()).isEqualTo(125);
@@ -62,7 +71,7 @@ class StintsTest {
   void theTableHasARowForEachWorkAndSystem() {
     Stints stints = new Stints("troupe", "plain");
     for (Work work : List.of(WRITE, APPEND)) {
-      stints.add(work, "troupe", stint(3_000, 1, 6));
+      stints.add(work, "troupe", stint(3_000, 1, 6).with(new Counts(9_000, Double.NaN)));
       stints.add(work, "plain", stint(4_000, 1, 1));
     }
     assertThat(stints.table(List.of(WRITE, APPEND)).lines().map(line -> line.split(" +")))
@@ -71,7 +80,7 @@ class StintsTest {
         .isEqualTo(
             new String[] {
               "write", "troupe", "MB", "3,000", "3,000", "3,000", "-", "-", "1.00", "6.00", "2.00",
-              "0.75", "0.75", "0.75"
+              "3.00", "-", "0.75", "0.75", "0.75"
             });
   }
 }
