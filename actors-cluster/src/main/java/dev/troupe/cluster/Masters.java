@@ -5,8 +5,10 @@ import dev.troupe.replicated.Activation;
 import dev.troupe.replicated.ReplicatedGroup;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * Runs the participants of which a cluster has one, such as the master of GFS. They run on the
@@ -46,6 +48,12 @@ public interface Masters {
    */
   default boolean areVotersUpgraded() {
     return false;
+  }
+
+  /** The nodes that read the participants' journal and may take over; known only where they run. */
+  @InternalApi
+  default Set<String> candidates() {
+    return Set.of();
   }
 
   /** Calls back when {@link #node} may have changed; the listener must not block. */

@@ -7,6 +7,7 @@ import dev.troupe.replicated.ReplicatedGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -72,6 +73,11 @@ final class ReplicatedMasters implements Masters {
   @Override
   public boolean areVotersUpgraded() {
     return member.filter(ReplicatedGroup::areMembersUpgraded).isPresent();
+  }
+
+  @Override
+  public Set<String> candidates() {
+    return member.map(ReplicatedGroup::membersIfLeader).orElse(Set.of());
   }
 
   @Override

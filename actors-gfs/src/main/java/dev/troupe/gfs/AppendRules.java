@@ -87,7 +87,7 @@ final class AppendRules {
         : MasterDecision.done(ask.id());
   }
 
-  private static boolean hasPath(MasterFile file) {
+  static boolean hasPath(MasterFile file) {
     return file != null && file.path() != null && !file.isHidden() && !file.isDeleted();
   }
 

@@ -27,6 +27,7 @@ final class Bundles {
         message instanceof GfsMessage.Done
             || message instanceof GfsMessage.Status
             || message instanceof GfsMessage.Leased
+            || (message instanceof GfsMessage.ObjectFound found && found.chunks().size() <= 1)
             || (message instanceof GfsMessage.Places places && places.chunks().size() <= 1);
     return small && to.actor().startsWith(CLIENT);
   }

@@ -106,7 +106,7 @@ record Checkpoint(
                     .filter(piece -> piece.table() == table)
                     .flatMap(piece -> piece.pages().stream())
                     .toList(),
-                rows.get(table)));
+                table < rows.size() ? rows.get(table) : 0));
     Namespace names = new Namespace(new MasterTables(List.of(tables), nodes));
     return new MasterState(
         names,

@@ -20,6 +20,16 @@ final class FileChunks {
     }
   }
 
+  /** Adds all chunks of other files to a draft. */
+  static void adopt(NamespaceEditor edit, long draftId, List<Long> fileIds) {
+    for (long fileId : fileIds) {
+      for (long handle : edit.names().file(fileId).chunks()) {
+        FileRow draft = edit.names().file(draftId).row();
+        putShared(edit, draft, draft.chunks(), handle);
+      }
+    }
+  }
+
   private static void put(NamespaceEditor edit, FileRow file, int index, long handle) {
     if (index < file.chunks()) {
       release(edit, file, index);

@@ -1,6 +1,7 @@
 package dev.troupe.gfs;
 
 import dev.troupe.gfs.disk.LocalReplica;
+import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.net.Address;
 import dev.troupe.net.Network;
 import dev.troupe.net.NodeClock;
@@ -381,6 +382,12 @@ public interface Gfs extends AutoCloseable {
   @InternalApi
   default CompletionStage<Balancing> balance(int percent) {
     return unsupported("balance");
+  }
+
+  /** The same files as the objects of S3. */
+  @InternalApi
+  default ObjectStore objects() {
+    throw new UnsupportedOperationException("objects");
   }
 
   /** Ends what is under way with a failure; the ActorSystem and the network stay. */

@@ -73,6 +73,9 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
    */
   record BeginAppend(long session, String path, long fileId) implements Command {}
 
+  /** As {@link BeginWrite}, but {@link EndWrite} leaves the draft unpublished. */
+  record BeginDraft(long session, String path, long chunkSize) implements Command {}
+
   /** The next bytes, at most {@link GfsLimits#PIECE}; answered when all replicas have them. */
   public record WritePiece(long session, byte[] bytes, ActorRef<StatusReply<Done>> replyTo)
       implements Command {}
@@ -192,6 +195,7 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         .onMessage(ForgetPlace.class, this::onForgetPlace)
         .onMessage(AskOwnReplica.class, this::onAskOwnReplica)
         .onMessage(BeginWrite.class, this::onBeginWrite)
+        .onMessage(BeginDraft.class, this::onBeginDraft)
         .onMessage(BeginAppend.class, this::onBeginAppend)
         .onMessage(Truncate.class, this::onTruncate)
         .onMessage(EndWrite.class, this::onEndWrite)
@@ -233,6 +237,8 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         answer -> {
           if (answer instanceof GfsMessage.Places found && found.file().kind() == FileKind.PLAIN) {
             reader.learn(found);
+          } else if (answer instanceof GfsMessage.ObjectFound object) {
+            reader.learn(new GfsMessage.Places(object.id(), object.file(), object.chunks()));
           }
           replyTo.accept(StatusReply.success(answer));
         },
@@ -276,6 +282,14 @@ public final class GfsClient extends AbstractBehavior<GfsClient.Command> {
         new WriteSession(world, calls, master, data, begin.path(), begin.options());
     writes.put(begin.session(), session);
     session.begin();
+    return this;
+  }
+
+  private Behavior<Command> onBeginDraft(BeginDraft begin) {
+    WriteOptions options = WriteOptions.replace().withChunkSize(begin.chunkSize());
+    WriteSession session = new WriteSession(world, calls, master, data, begin.path(), options);
+    writes.put(begin.session(), session);
+    session.beginDraft();
     return this;
   }
 

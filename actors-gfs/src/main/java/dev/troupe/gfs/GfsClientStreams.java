@@ -3,6 +3,8 @@ package dev.troupe.gfs;
 import dev.troupe.gfs.GfsMessage.Answer;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.disk.LocalReplica;
+import dev.troupe.gfs.objects.ObjectClient;
+import dev.troupe.gfs.objects.ObjectStore;
 import dev.troupe.net.Address;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -33,12 +35,19 @@ final class GfsClientStreams extends GfsClientNames {
   private final GfsClientAsks client;
   private final GfsClientReads reads;
   private final GfsClientWrites writes;
+  private final ObjectStore objects;
 
   GfsClientStreams(ActorSystem<?> system, GfsClientWorld world) {
     this.system = system;
     this.client = new GfsClientAsks(system, world);
     this.reads = new GfsClientReads(client);
     this.writes = new GfsClientWrites(client);
+    this.objects = new ObjectClient(system, this, writes, world.settings().renewDraft());
+  }
+
+  @Override
+  public ObjectStore objects() {
+    return objects;
   }
 
   @Override

@@ -1,7 +1,11 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.objects.ObjectClient;
+import dev.troupe.net.Address;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.javadsl.Keep;
@@ -9,7 +13,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 
 /** The sinks of {@link Gfs}: each is one {@link WriteSession}, with a window of pieces. */
-final class GfsClientWrites {
+final class GfsClientWrites implements ObjectClient.Calls {
   private final GfsClientAsks client;
   private final AtomicLong sessions = new AtomicLong();
 
@@ -32,6 +36,26 @@ final class GfsClientWrites {
                   .mapMaterializedValue(written -> publish(session, client.plain(written)));
             })
         .mapMaterializedValue(status -> client.plain(status).thenCompose(file -> file));
+  }
+
+  @Override
+  public CompletionStage<GfsMessage.Answer> ask(
+      String path, BiFunction<Address, Long, GfsMessage.MasterRequest> request) {
+    return client.call(path, replyTo -> new GfsClient.AskForCaller(path, request, replyTo));
+  }
+
+  @Override
+  public Sink<ByteString, CompletionStage<FileStatus>> draft(String path, long chunkSize) {
+    return sink(session -> new GfsClient.BeginDraft(session, path, chunkSize));
+  }
+
+  @Override
+  public CompletionStage<FileStatus> draft(String path, byte[] piece) {
+    long session = sessions.incrementAndGet();
+    client.tell(new GfsClient.BeginDraft(session, path, 0));
+    // The end waits for the piece, and fails with it.
+    client.tell(new GfsClient.WritePiece(session, piece, client.system.ignoreRef()));
+    return publish(session, CompletableFuture.completedFuture(Done.getInstance()));
   }
 
   private CompletionStage<FileStatus> publish(long session, CompletionStage<Done> written) {

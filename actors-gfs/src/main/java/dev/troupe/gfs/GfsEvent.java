@@ -48,7 +48,7 @@ public sealed interface GfsEvent extends KryoMessage {
   /** A draft got its path, in place of a file that may have had it. */
   record Published(long fileId, String path, long length) implements GfsEvent {}
 
-  /** A draft was given up. */
+  /** A draft was given up, or a deleted file is still being read: it is garbage from now on. */
   record DraftDropped(long fileId) implements GfsEvent {}
 
   /** A path is gone, with all below it. */
@@ -173,6 +173,17 @@ public sealed interface GfsEvent extends KryoMessage {
   /** The file that a draft continues has its chunks and this length, and the draft is gone. */
   @InternalApi
   record Appended(long draftId, long length) implements Sharing {}
+
+  /** An empty draft shares all chunks of these plain files. 08f2418d cannot read this event. */
+  @InternalApi
+  record Adopted(long draftId, List<Long> fileIds) implements Sharing {}
+
+  /**
+   * A file or folder has an object's metadata, or with null none. 08f2418d cannot read this event,
+   * so the root gets some as the sign that no such voter is left.
+   */
+  @InternalApi
+  record MetadataSet(String path, byte[] metadata) implements GfsEvent {}
 
   /** A file's chunks are to have so many replicas. */
   @InternalApi

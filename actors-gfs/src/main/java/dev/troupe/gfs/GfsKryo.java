@@ -1,5 +1,10 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.objects.Condition;
+import dev.troupe.gfs.objects.FileVersion;
+import dev.troupe.gfs.objects.ListQuery;
+import dev.troupe.gfs.objects.ObjectKey;
+import dev.troupe.gfs.objects.ObjectProblem;
 import dev.troupe.kryo.KryoModule;
 import dev.troupe.kryo.KryoTable;
 
@@ -149,6 +154,23 @@ public final class GfsKryo implements KryoModule {
     table.add(70_091, Balancing.class);
     table.add(70_092, GfsMessage.Committed.class);
     table.add(70_093, GfsMessage.MeasureReplica.class);
+
+    table.add(70_120, GfsMessage.PutObject.class);
+    table.add(70_121, GfsMessage.DeleteObject.class);
+    table.add(70_122, GfsMessage.SetMetadata.class);
+    table.add(70_123, GfsMessage.FindObject.class);
+    table.add(70_124, GfsMessage.ListObjects.class);
+    table.add(70_125, GfsMessage.KeepFile.class);
+    table.add(70_126, GfsMessage.ObjectFound.class);
+    table.add(70_127, GfsMessage.ObjectsListed.class);
+    table.add(70_128, GfsMessage.Declined.class);
+    table.add(70_129, GfsEvent.Adopted.class);
+    table.add(70_130, GfsEvent.MetadataSet.class);
+    table.add(70_131, ObjectKey.class);
+    table.add(70_132, Condition.class);
+    table.add(70_133, FileVersion.class);
+    table.add(70_134, ListQuery.class);
+    table.add(70_135, ObjectProblem.class);
     table.add(70_150, GfsMessage.BytesToVerify.class, new BytesToVerifySerializer());
     table.add(70_151, GfsMessage.ReplicaFile.class);
   }

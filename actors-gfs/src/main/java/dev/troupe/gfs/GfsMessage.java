@@ -1,5 +1,10 @@
 package dev.troupe.gfs;
 
+import dev.troupe.gfs.objects.Condition;
+import dev.troupe.gfs.objects.FileVersion;
+import dev.troupe.gfs.objects.ListQuery;
+import dev.troupe.gfs.objects.ObjectKey;
+import dev.troupe.gfs.objects.ObjectProblem;
 import dev.troupe.kryo.Growing;
 import dev.troupe.kryo.KryoMessage;
 import dev.troupe.net.Address;
@@ -119,9 +124,15 @@ public sealed interface GfsMessage extends KryoMessage {
    *
    * @param wantsPlaces whether a plain file may be answered by {@link Places} with its first
    *     chunks, which saves a reader a trip
+   * @param wantsMetadata whether a master that knows objects is to answer by {@link ObjectFound}
    */
   @Growing
-  record Stat(Address replyTo, long id, String path, boolean wantsPlaces) implements MasterRequest {
+  record Stat(Address replyTo, long id, String path, boolean wantsPlaces, boolean wantsMetadata)
+      implements MasterRequest {
+    /** Without an object's metadata. */
+    public Stat(Address replyTo, long id, String path, boolean wantsPlaces) {
+      this(replyTo, id, path, wantsPlaces, false);
+    }
 
     /** For the status alone. */
     public Stat(Address replyTo, long id, String path) {
@@ -311,6 +322,72 @@ public sealed interface GfsMessage extends KryoMessage {
       long modifiedMillis,
       long accessedMillis)
       implements NewRequest {}
+
+  // ---- Clients and the master: objects ----
+
+  /** One that may be answered by {@link Declined}, and that no master of 08f2418d can read. */
+  @InternalApi
+  sealed interface ObjectRequest extends MasterRequest {}
+
+  /** One that the master declines while a voter may run 08f2418d. */
+  @InternalApi
+  sealed interface ObjectChange extends ObjectRequest, NewRequest {}
+
+  /**
+   * Makes an object, or with the empty key a bucket. Answer: {@link Status}.
+   *
+   * @param draftId which has the bytes; 0 if the object is to share the chunks of the sources
+   * @param sources must all be unchanged
+   * @param upload a folder that is deleted in the same step; empty for none
+   */
+  @InternalApi
+  record PutObject(
+      Address replyTo,
+      long id,
+      ObjectKey key,
+      Condition condition,
+      byte[] metadata,
+      long draftId,
+      long length,
+      List<FileVersion> sources,
+      String upload)
+      implements ObjectChange {}
+
+  /** Answer: {@link Done}. */
+  @InternalApi
+  record DeleteObject(Address replyTo, long id, ObjectKey key, Condition condition)
+      implements ObjectChange {}
+
+  /** For a restore; null removes them. Answer: {@link Done}. */
+  @InternalApi
+  record SetMetadata(Address replyTo, long id, String path, byte[] metadata)
+      implements ObjectChange {}
+
+  /** Answer: {@link ObjectFound}. */
+  @InternalApi
+  record FindObject(Address replyTo, long id, ObjectKey key) implements ObjectRequest {}
+
+  /** Answer: {@link ObjectsListed}. */
+  @InternalApi
+  record ListObjects(Address replyTo, long id, ListQuery query) implements ObjectRequest {}
+
+  /** Somebody still reads this file, so its chunks are to stay. Answer: {@link Done}. */
+  @InternalApi
+  record KeepFile(Address replyTo, long id, long fileId) implements MasterRequest {}
+
+  /** An object with its metadata or null, and perhaps the places of its first chunks. */
+  @InternalApi
+  record ObjectFound(long id, FileStatus file, byte[] metadata, List<ChunkPlace> chunks)
+      implements Answer {}
+
+  /** One page; {@code next} is its last key or prefix if more follow, else null. */
+  @InternalApi
+  record ObjectsListed(long id, List<ObjectFound> objects, List<String> prefixes, String next)
+      implements Answer {}
+
+  /** Not done, for a reason that S3 knows. */
+  @InternalApi
+  record Declined(long id, ObjectProblem problem, String text) implements Answer {}
 
   // ---- Operators and the master: replicas and disks ----
 

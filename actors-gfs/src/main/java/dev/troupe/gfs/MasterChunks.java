@@ -199,7 +199,8 @@ final class MasterChunks {
 
   /** Others are cut to the shortest replica, so one that has lost bytes must not be among them. */
   private static long leastLength(MasterTurn turn, NewVersion next) {
-    return file(turn, next).leastLength(next.chunk.index());
+    // A part's chunk has another index once the part is joined.
+    return file(turn, next).leastLength(turn.state().chunk(next.handle()).index());
   }
 
   /** Not the one with which the version began: a chunk that was shared may have outlived that. */

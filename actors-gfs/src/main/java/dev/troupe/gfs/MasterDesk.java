@@ -63,6 +63,7 @@ final class MasterDesk {
   private final MasterWriters writers;
   private final MasterCopyOnWrite copyOnWrite;
   private final MasterSnapshots snapshots;
+  private final MasterObjects objects;
 
   /**
    * @param self where chunkservers answer
@@ -87,6 +88,7 @@ final class MasterDesk {
     this.revocations =
         new MasterRevocations(settings, servers, locations, leases, chunks, sinceNanos);
     this.snapshots = new MasterSnapshots(settings);
+    this.objects = new MasterObjects(settings, servers, locations);
     this.room = new MasterRoom(settings);
     this.capacity = new MasterCapacity(settings, servers, locations);
     this.deletions = new MasterDeletions(settings, servers, locations, garbage, room, sinceNanos);
@@ -124,6 +126,8 @@ final class MasterDesk {
       askLease(turn, ask);
     } else if (request instanceof RenewDraft ask) {
       renewDraft(turn, ask);
+    } else if (request instanceof GfsMessage.KeepFile ask) {
+      MasterObjects.keep(turn, ask);
     } else if (request instanceof AskRetirement ask) {
       turn.send(ask.replyTo(), retirements.answer(turn, ask));
     } else if (MasterReads.isOne(request) || request instanceof GfsMessage.OperatorRequest) {
@@ -219,6 +223,8 @@ final class MasterDesk {
               .orElseGet(() -> MasterReads.locate(turn, servers, locations, ask)));
     } else if (request instanceof GfsMessage.OperatorRequest ask) {
       return MasterDecision.answer(operators.answer(turn, ask));
+    } else if (request instanceof GfsMessage.ObjectRequest ask) {
+      return objects.decide(turn, ask);
     } else if (request instanceof MakeFolder ask) {
       return NamespaceRules.makeFolder(state.names(), ask);
     } else if (request instanceof Delete ask) {

@@ -52,6 +52,7 @@ final class MasterNumbering {
         || request instanceof GfsMessage.OpenDraft
         || request instanceof GfsMessage.CreateRecords
         || request instanceof GfsMessage.Reopen
+        || request instanceof GfsMessage.PutObject
         || request instanceof GfsMessage.Snapshot;
   }
 

@@ -18,6 +18,15 @@ public interface MasterPeers {
     return older().isEmpty();
   }
 
+  /**
+   * The names of the voters that may run a release without objects.
+   *
+   * @param onlySeen whether to leave out those that are down
+   */
+  default List<String> withoutObjects(boolean onlySeen) {
+    return List.of();
+  }
+
   /** The names of the nodes that have a reachable chunkserver, or may show one in a moment. */
   default List<String> expected() {
     return List.of();

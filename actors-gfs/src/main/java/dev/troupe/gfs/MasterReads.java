@@ -32,6 +32,8 @@ final class MasterReads {
     return request instanceof Stat
         || request instanceof ListFolder
         || request instanceof Locate
+        || request instanceof GfsMessage.FindObject
+        || request instanceof GfsMessage.ListObjects
         || request instanceof GfsMessage.Summarize
         || request instanceof GfsMessage.ListDeleted;
   }
@@ -39,14 +41,23 @@ final class MasterReads {
   static GfsMessage.Answer stat(
       MasterTurn turn, MasterServers servers, MasterLocations locations, Stat ask) {
     GfsMessage.Answer answer = stat(turn.state().names(), ask);
+    if (ask.wantsMetadata() && answer instanceof Status found) {
+      Namespace names = turn.state().names();
+      byte[] metadata = names.metadata(find(names, found.file().path()).id());
+      return new GfsMessage.ObjectFound(ask.id(), found.file(), metadata, List.of());
+    }
     if (!ask.wantsPlaces()
         || !(answer instanceof Status status)
         || status.file().kind() != FileKind.PLAIN) {
       return answer;
     }
-    MasterFile file = turn.state().names().file(status.file().fileId());
     return new Places(
-        ask.id(), status.file(), places(turn, servers, locations, file, 0, FIRST_PLACES));
+        ask.id(), status.file(), firstPlaces(turn, servers, locations, status.file().fileId()));
+  }
+
+  static List<ChunkPlace> firstPlaces(
+      MasterTurn turn, MasterServers servers, MasterLocations locations, long fileId) {
+    return places(turn, servers, locations, turn.state().names().file(fileId), 0, FIRST_PLACES);
   }
 
   static GfsMessage.Answer stat(Namespace names, Stat ask) {

@@ -204,6 +204,8 @@ final class MasterState {
     } else if (event instanceof GfsEvent.AttributesSet set) {
       return edited(
           edit -> edit.describe(entry(set.path()), set.attributes(), set.modifiedMillis()));
+    } else if (event instanceof GfsEvent.MetadataSet set) {
+      return edited(edit -> edit.setMetadata(entry(set.path()).id(), set.metadata()));
     } else if (event instanceof GfsEvent.Hidden hidden) {
       return edited(edit -> edit.hide(new HiddenName(hidden.id(), hidden.path(), millis)))
           .counted(hidden.id(), handles);
@@ -255,6 +257,7 @@ final class MasterState {
             edit ->
                 edit.add(
                     FileChunks.share(edit, file, draftId, length).from(fileId).modified(millis)))
+        .edited(edit -> edit.keepHeaders(fileId, draftId))
         .counted(draftId, handles);
   }
 
@@ -282,7 +285,7 @@ final class MasterState {
     return names.entry(NamespacePath.of(path));
   }
 
-  private MasterState edited(Consumer<NamespaceEditor> change) {
+  MasterState edited(Consumer<NamespaceEditor> change) {
     NamespaceEditor editor = new NamespaceEditor(names.tables());
     change.accept(editor);
     return with(editor.names());

@@ -29,7 +29,9 @@ final class MasterTables {
     /** By handle, file id and index: who has a chunk that several have. */
     SHARERS,
     /** Those of the {@link #ENTRIES} that are files of records, or have any below them. */
-    RECORDS
+    RECORDS,
+    /** By {@link Namespace.Entry#id()}: an object's metadata. */
+    METADATA
   }
 
   static final MasterTables EMPTY =

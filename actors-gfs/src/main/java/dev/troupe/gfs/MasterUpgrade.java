@@ -4,18 +4,21 @@ import dev.troupe.gfs.GfsMessage.Delete;
 import dev.troupe.gfs.GfsMessage.MasterRequest;
 import dev.troupe.gfs.GfsMessage.NewRequest;
 import dev.troupe.gfs.GfsMessage.Refused;
+import dev.troupe.gfs.objects.ObjectMetadata;
+import dev.troupe.gfs.objects.ObjectProblem;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * During a rolling upgrade a node of fd3f04f6 may become the master again, and must then read the
  * whole operation log. So the master holds back all that is new until it has logged that no such
- * node is left.
+ * node is left. Objects wait in the same way for the nodes of 08f2418d.
  */
 final class MasterUpgrade {
   private final Optional<Boolean> setting;
   private final MasterPeers peers;
   private final long patientUntilNanos;
+  private final long announcedNanos;
 
   /**
    * @param sinceNanos when this life of the master began
@@ -23,6 +26,7 @@ final class MasterUpgrade {
   MasterUpgrade(GfsSettings settings, MasterPeers peers, long sinceNanos) {
     this.setting = settings.names().upgraded();
     this.peers = peers;
+    this.announcedNanos = sinceNanos + settings.master().missingAfter().toNanos();
     this.patientUntilNanos = sinceNanos + settings.master().startWait().toNanos();
   }
 
@@ -34,6 +38,9 @@ final class MasterUpgrade {
 
   /** False if it has refused the message. A refusal is not logged, so the client may ask again. */
   boolean admits(MasterTurn turn, GfsMessage.ToMaster message) {
+    if (turn.state().isUpgraded() && message instanceof GfsMessage.ObjectChange change) {
+      return admitsObjects(turn, change);
+    }
     boolean hides = message instanceof Delete delete && !delete.forGood();
     if (turn.state().isUpgraded() || !(hides || message instanceof NewRequest)) {
       return true;
@@ -57,6 +64,27 @@ final class MasterUpgrade {
             request.id(),
             mayComeSoon ? Refusal.NOT_YET : Refusal.BAD_REQUEST,
             "this needs all nodes to run the master's version of Troupe: " + why));
+    return false;
+  }
+
+  private boolean admitsObjects(MasterTurn turn, MasterRequest request) {
+    if (turn.state().names().metadata(Namespace.Entry.ROOT.id()) != null) {
+      return true;
+    }
+    List<String> older = peers.withoutObjects(setting.orElse(false));
+    if (older.isEmpty()) {
+      turn.record(new GfsEvent.MetadataSet("/", ObjectMetadata.NONE.pack()));
+      return true;
+    }
+    String why =
+        "objects need all voters to run the master's version of Troupe: start or upgrade "
+            + String.join(", ", older);
+    // The nodes of a new cluster take some seconds to show their release.
+    turn.send(
+        request.replyTo(),
+        turn.nanos() - announcedNanos < 0
+            ? new Refused(request.id(), Refusal.NOT_YET, why)
+            : new GfsMessage.Declined(request.id(), ObjectProblem.NOT_UPGRADED, why));
     return false;
   }
 }

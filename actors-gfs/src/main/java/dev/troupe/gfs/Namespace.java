@@ -26,8 +26,13 @@ final class Namespace {
       return fileId == 0;
     }
 
+    /** Negative for a folder. */
+    long id() {
+      return isFolder() ? -folderId : fileId;
+    }
+
     byte[] pack() {
-      return new Packer(8).wide(isFolder() ? -folderId : fileId).toBytes();
+      return new Packer(8).wide(id()).toBytes();
     }
 
     static Entry unpack(byte[] bytes) {
@@ -115,6 +120,11 @@ final class Namespace {
   MasterFile file(long fileId) {
     byte[] row = tables.get(Table.FILES, fileId);
     return row == null ? null : new MasterFile(FileRow.unpack(fileId, row), this);
+  }
+
+  /** By {@link Entry#id()}; null unless it was put as an object. */
+  byte[] metadata(long id) {
+    return tables.get(Table.METADATA, id);
   }
 
   /** All files by their ids: published, hidden and deleted ones, and drafts. */

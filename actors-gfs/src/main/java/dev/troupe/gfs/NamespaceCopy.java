@@ -101,6 +101,7 @@ final class NamespaceCopy {
             .described(folder.attributes(), folder.modifiedMillis())
             .grown(Totals.NONE, folder.longest()));
     edit.count(parent, edit.link(new Entry(0, id), parent, name), 0);
+    edit.setMetadata(-id, source.metadata(-sourceId));
     copied++;
     return new Level(sourceId, id, "", above);
   }
@@ -109,6 +110,7 @@ final class NamespaceCopy {
   private FileRow copyOfFile(Entry entry) {
     MasterFile file = source.file(entry.fileId());
     FileRow copy = FileChunks.share(edit, file, ++lastFileId, file.length());
+    edit.setMetadata(copy.id(), source.metadata(file.id()));
     copied += Math.max(1, copy.chunks());
     boolean first = file.kind() == FileKind.RECORDS && file.origin() == 0;
     return first ? copy.from(file.id()) : copy;

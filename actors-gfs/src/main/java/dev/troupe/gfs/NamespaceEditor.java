@@ -4,6 +4,7 @@ import dev.troupe.gfs.FolderRow.Totals;
 import dev.troupe.gfs.MasterTables.Table;
 import dev.troupe.gfs.Namespace.Child;
 import dev.troupe.gfs.Namespace.Entry;
+import dev.troupe.gfs.objects.ObjectMetadata;
 import java.util.function.UnaryOperator;
 
 /**
@@ -124,6 +125,21 @@ final class NamespaceEditor {
     }
   }
 
+  /** By {@link Entry#id()}; null removes them. */
+  void setMetadata(long id, byte[] metadata) {
+    if (metadata != null || names.metadata(id) != null) {
+      set(Table.METADATA, id, metadata);
+    }
+  }
+
+  /** Gives a file those metadata of another, or of itself, that hold for other bytes too. */
+  void keepHeaders(long fromId, long toId) {
+    byte[] metadata = names.metadata(fromId);
+    if (metadata != null) {
+      setMetadata(toId, ObjectMetadata.unpack(metadata).afterChange().pack());
+    }
+  }
+
   void hide(HiddenName name) {
     Entry entry = names.entry(NamespacePath.of(name.path()));
     detach(entry);
@@ -203,12 +219,14 @@ final class NamespaceEditor {
       setEntry(entry.folderId(), child.name(), null);
     }
     set(Table.FOLDERS, entry.folderId(), null);
+    setMetadata(entry.id(), null);
     return Math.max(0, left - 1);
   }
 
   /** Removes a deleted file that has no chunks left. */
   void forget(long fileId) {
     set(Table.FILES, fileId, null);
+    setMetadata(fileId, null);
     set(Table.UNNAMED, fileId, null);
   }
 

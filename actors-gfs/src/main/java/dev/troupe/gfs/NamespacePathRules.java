@@ -1,9 +1,11 @@
 package dev.troupe.gfs;
 
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Which paths can be used. */
-final class NamespacePathRules {
+@InternalApi
+public final class NamespacePathRules {
 
   /** Bytes of UTF-8 in a part of a path; what file systems usually take. */
   static final int MOST_NAME_BYTES = 255;
@@ -19,7 +21,7 @@ final class NamespacePathRules {
   }
 
   /** What is wrong with a normal path, for people; empty if it is good. */
-  static Optional<String> problem(String path) {
+  public static Optional<String> problem(String path) {
     if (!path.startsWith("/")) {
       return Optional.of("a path begins with /");
     }

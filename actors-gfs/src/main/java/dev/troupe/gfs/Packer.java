@@ -1,13 +1,15 @@
 package dev.troupe.gfs;
 
 import java.util.Arrays;
+import org.apache.pekko.annotation.InternalApi;
 
-/** Writes the rows of a {@link PackedTable}, which {@link Unpacker} reads. */
-final class Packer {
+/** Writes the rows of a {@code PackedTable}, which {@link Unpacker} reads. */
+@InternalApi
+public final class Packer {
   private byte[] bytes;
   private int length;
 
-  Packer() {
+  public Packer() {
     this(48);
   }
 
@@ -16,7 +18,7 @@ final class Packer {
   }
 
   /** Seven bits a byte, the lowest first. */
-  Packer number(long value) {
+  public Packer number(long value) {
     reserve(10);
     long rest = value;
     while ((rest & ~0x7FL) != 0) {
@@ -41,19 +43,20 @@ final class Packer {
     return this;
   }
 
-  Packer text(String text) {
+  public Packer text(String text) {
     byte[] encoded = encode(text);
     return number(encoded.length).copy(encoded, 0, encoded.length);
   }
 
-  Packer copy(byte[] source, int from, int to) {
+  /** Adds bytes as they are. */
+  public Packer copy(byte[] source, int from, int to) {
     reserve(to - from);
     System.arraycopy(source, from, bytes, length, to - from);
     length += to - from;
     return this;
   }
 
-  byte[] toBytes() {
+  public byte[] toBytes() {
     return Arrays.copyOf(bytes, length);
   }
 

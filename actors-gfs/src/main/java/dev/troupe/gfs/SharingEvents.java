@@ -25,6 +25,8 @@ final class SharingEvents {
           keepingLastChunk(state, file, millis).withSharedChunk(file.id(), last, copied.handle()),
           file.id(),
           last * file.chunkSize());
+    } else if (event instanceof GfsEvent.Adopted adopted) {
+      return state.edited(edit -> FileChunks.adopt(edit, adopted.draftId(), adopted.fileIds()));
     } else if (event instanceof GfsEvent.Reopened opened) {
       return state.withDraftOf(opened.draftId(), opened.fileId(), opened.length(), millis);
     }
@@ -84,6 +86,9 @@ final class SharingEvents {
     int first = (int) (file.length() / file.chunkSize());
     for (int index = first; index < file.chunksFor(event.length()); index++) {
       now = now.withSharedChunk(file.id(), index, draft.chunks().get(index));
+    }
+    if (event.length() != file.length()) {
+      now = now.edited(edit -> edit.keepHeaders(file.id(), file.id()));
     }
     return now.withLength(file.id(), event.length(), millis)
         .after(new GfsEvent.DraftDropped(draft.id()), millis)

@@ -1,18 +1,24 @@
 package dev.troupe.gfs;
 
 import java.nio.charset.StandardCharsets;
+import org.apache.pekko.annotation.InternalApi;
 
 /** Reads what a {@link Packer} has written. */
-final class Unpacker {
+@InternalApi
+public final class Unpacker {
   private final byte[] bytes;
   private int at;
 
-  Unpacker(byte[] bytes) {
+  public Unpacker(byte[] bytes) {
     this.bytes = bytes;
   }
 
-  int position() {
+  public int position() {
     return at;
+  }
+
+  public void skip(int count) {
+    at += count;
   }
 
   boolean isAtEnd() {
@@ -29,7 +35,7 @@ final class Unpacker {
     return value;
   }
 
-  int count() {
+  public int count() {
     byte first = bytes[at];
     if (first < 0) {
       return (int) number();
@@ -51,7 +57,7 @@ final class Unpacker {
     return value;
   }
 
-  String text() {
+  public String text() {
     int length = count();
     at += length;
     return decode(bytes, at - length, at);

@@ -86,6 +86,9 @@ final class WriteSession {
   /** Whether the draft continues a file, whose other writers wait for it. */
   private boolean reopened;
 
+  /** Whether the caller publishes the draft. */
+  private boolean staysDraft;
+
   WriteSession(
       GfsClientWorld world,
       GfsClientCalls calls,
@@ -99,6 +102,12 @@ final class WriteSession {
     this.data = data;
     this.path = path;
     this.options = options;
+  }
+
+  /** Opens a draft that {@link #end} hands to the caller. */
+  void beginDraft() {
+    staysDraft = true;
+    begin();
   }
 
   /** Opens the draft. */
@@ -364,6 +373,13 @@ final class WriteSession {
   private void publish() {
     asking = true;
     publishing = true;
+    if (staysDraft) {
+      MasterFile draft =
+          MasterFile.created(
+              file.fileId(), file.kind(), null, file.chunkSize(), file.replication(), 0);
+      ender.tell(StatusReply.success(draft.published(null, position, 0).status()));
+      return;
+    }
     master.ask(
         path,
         (self, id) ->
@@ -378,7 +394,7 @@ final class WriteSession {
 
   private void dropDraft() {
     // A large draft that was given up would keep its room until the master's draft-timeout.
-    boolean unwanted = !publishing && position >= GfsLimits.PIECE;
+    boolean unwanted = !publishing && (staysDraft || position >= GfsLimits.PIECE);
     if ((reopened || unwanted) && file != null) {
       // If this fails too, the master ends the draft when the next writer has waited long enough.
       master.ask(

@@ -4,6 +4,19 @@
  *
  * <p>Reading order: {@link dev.troupe.gfs.GfsMessage} is what the participants say to each other.
  *
+ * <ul>
+ *   <li>The master: {@code MasterQueue} gathers a batch, {@code Master} logs it, and {@code
+ *       MasterDesk} hands each message to a {@code ...Rules} or {@code Master...} class. {@code
+ *       GfsEvent} and {@code MasterState} survive a crash, with {@code Namespace} and {@code
+ *       ChunkTable}. {@code NewVersion} explains why no acknowledged byte is lost.
+ *   <li>A chunkserver: {@code ChunkServer}, {@code ChunkServerServing} and {@code Replica}; {@code
+ *       Primary} and {@code Secondary} for a mutation; {@code ReplicaOrders} for the master's
+ *       orders; and the package {@code disk}.
+ *   <li>A client: {@code Gfs}, {@code GfsClientStreams} and the actor {@code GfsClient}; then
+ *       {@code ReadPieces}, {@code WriteSession} and {@code RecordAppender}. The package {@code
+ *       objects} adds what S3 needs.
+ * </ul>
+ *
  * <p>Where it differs from the paper:
  *
  * <ul>

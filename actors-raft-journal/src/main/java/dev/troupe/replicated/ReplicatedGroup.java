@@ -121,7 +121,8 @@ public final class ReplicatedGroup {
   }
 
   /** All members, those without a vote too; none unless this node's member leads. */
-  synchronized Set<String> membersIfLeader() {
+  @InternalApi
+  public synchronized Set<String> membersIfLeader() {
     return leadership.term() > 0 ? members : Set.of();
   }
 

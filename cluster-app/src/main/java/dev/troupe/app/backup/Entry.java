@@ -3,14 +3,15 @@ package dev.troupe.app.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One line of a backup's list of files. What a file system does not have is 0 or null.
  *
  * @param modified as {@link java.time.Instant} prints it; so is {@code accessed}
  * @param permission -1 if none was set
- * @param target what a link says, or the path of a hard link's file. Of a file in GFS it is the id,
- *     because release 08f2418d refuses a list with further fields
+ * @param target what a link says, or the path of a hard link's file. Of a file in GFS it is the id
+ *     and an object's metadata, because release 08f2418d refuses a list with further fields
  * @param pieces the names of the pieces that hold its bytes, in their order
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -50,7 +51,21 @@ record Entry(
 
   /** Of a file in GFS; 0 in a list of release 08f2418d. */
   long fileId() {
-    return target == null ? 0 : Long.parseLong(target);
+    return target == null ? 0 : Long.parseLong(target.split(" ", 2)[0]);
+  }
+
+  /** Of a file or folder in GFS that was put as an object. */
+  Optional<String> objectMetadata() {
+    return Optional.ofNullable(target)
+        .filter(it -> it.contains(" "))
+        .map(it -> it.split(" ", 2)[1]);
+  }
+
+  /** The {@link #target} in GFS. */
+  static String targetOf(long fileId, Optional<String> objectMetadata) {
+    return objectMetadata
+        .map(it -> fileId + " " + it)
+        .orElse(fileId == 0 ? null : Long.toString(fileId));
   }
 
   /** With how many equal pieces both begin. */

@@ -22,6 +22,7 @@ import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -119,7 +120,7 @@ final class GfsBackup implements FileService {
     FileStatus file = listed;
     for (int attempt = 0; attempt < ATTEMPTS && file.kind() != FileKind.RECORDS; attempt++) {
       Found found = describe(path, file);
-      FileStatus now = file.chunks() == 0 ? file : await(gfs.stat(path));
+      FileStatus now = file.kind() == FileKind.FOLDER ? file : await(gfs.stat(path));
       if (now.equals(file)) {
         return found;
       }
@@ -147,6 +148,7 @@ final class GfsBackup implements FileService {
   }
 
   private Found describe(String path, FileStatus file) {
+    CompletionStage<Optional<String>> metadata = gfs.objects().exportMetadata(file.path());
     List<FileChunk> chunks = file.chunks() == 0 ? List.of() : await(gfs.locations(file.path()));
     List<Long> versions =
         file.kind() == FileKind.RECORDS && !chunks.isEmpty()
@@ -171,7 +173,7 @@ final class GfsBackup implements FileService {
             attributes.group(),
             file.replication(),
             file.chunkSize(),
-            pieces.isEmpty() ? null : Long.toString(liveId(path, file)),
+            Entry.targetOf(pieces.isEmpty() ? 0 : liveId(path, file), await(metadata)),
             pieces.stream().map(Piece::name).toList());
     return new Found(entry, pieces);
   }

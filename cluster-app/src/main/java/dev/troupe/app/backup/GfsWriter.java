@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -97,6 +98,9 @@ final class GfsWriter {
     }
     await(gfs.setReplication(draft, entry.replication()));
     await(gfs.setOwner(draft, entry.owner(), entry.group()));
+    if (base.objectMetadata().isPresent()) {
+      await(gfs.objects().importMetadata(draft, Optional.empty()));
+    }
     publish(entry);
     return entry.length() - shared;
   }
@@ -185,6 +189,9 @@ final class GfsWriter {
     }
     if (entry.permission() >= 0) {
       await(gfs.setPermission(path, entry.permission()));
+    }
+    if (entry.objectMetadata().isPresent()) {
+      await(gfs.objects().importMetadata(path, entry.objectMetadata()));
     }
     await(gfs.setTimes(path, millis(entry.modified()), millis(entry.accessed())));
   }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** The file system: a chunkserver on each node that plays it, and the master on one of them. */
 @ServiceSpec(
@@ -60,7 +61,9 @@ public final class GfsService implements DeclaredService {
 
   @Override
   public List<String> announcements(Config config, NodeSettings node) {
-    return WebHdfsPort.announcements(config, node);
+    return Stream.concat(
+            Stream.of(GfsNode.OBJECTS), WebHdfsPort.announcements(config, node).stream())
+        .toList();
   }
 
   @Override

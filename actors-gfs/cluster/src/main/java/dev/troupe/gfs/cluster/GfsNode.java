@@ -37,7 +37,10 @@ public final class GfsNode implements Extension {
   public static final String ROLE = "gfs";
 
   /** The role of the other members, so that a new master does not wait for their chunkservers. */
-  private static final String NO_CHUNKS = "gfs-client";
+  static final String NO_CHUNKS = "gfs-client";
+
+  /** The role of the members that can read an operation log with objects. */
+  @InternalApi public static final String OBJECTS = "gfs-objects";
 
   private static final String CHUNK_SERVER = "troupe.cluster.gfs.chunkserver";
   private static final NodeExtensionId<GfsNode> ID = new NodeExtensionId<>(GfsNode::new);
@@ -61,6 +64,7 @@ public final class GfsNode implements Extension {
     if (chunkServer.isEmpty()) {
       node.announce(NO_CHUNKS);
     }
+    node.announce(OBJECTS);
     client = new Once<>(() -> connect(node.network()));
     hints =
         system

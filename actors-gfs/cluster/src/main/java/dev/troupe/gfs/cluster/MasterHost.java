@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,6 +37,10 @@ final class MasterHost implements MasterPeers {
   private final List<Consumer<MasterStatus>> listeners = new CopyOnWriteArrayList<>();
   private final Supplier<ActorRef<Standby.Command>> standby = new Once<>(this::startStandby);
   private final List<String> actors;
+
+  /** Remembered, so that a voter which has stopped since holds nothing up. */
+  private final Set<String> withObjects = ConcurrentHashMap.newKeySet();
+
   private volatile MasterStatus status = MasterStatus.RECOVERING;
 
   MasterHost(ClusterNode node) {
@@ -45,6 +50,7 @@ final class MasterHost implements MasterPeers {
     this.actors = new ArrayList<>(node.masters().host(GfsNode.ROLE, GfsActors.MASTER, this::begin));
     if (!actors.isEmpty()) {
       actors.add(standby.get().path().name());
+      directory.subscribe(nodes -> nodes.values().forEach(this::noteRelease));
     }
   }
 
@@ -64,6 +70,28 @@ final class MasterHost implements MasterPeers {
   @Override
   public boolean areUpgraded() {
     return node.masters().areVotersUpgraded() && older().isEmpty();
+  }
+
+  private void noteRelease(Directory.Node other) {
+    if (other.roles().contains(GfsNode.OBJECTS)) {
+      withObjects.add(other.name());
+    } else if (runsGfs(other)) {
+      withObjects.remove(other.name());
+    }
+  }
+
+  private static boolean runsGfs(Directory.Node other) {
+    return other.roles().contains(GfsNode.ROLE) || other.roles().contains(GfsNode.NO_CHUNKS);
+  }
+
+  @Override
+  public List<String> withoutObjects(boolean onlySeen) {
+    Map<String, Directory.Node> known = directory.nodes();
+    return node.masters().candidates().stream()
+        .sorted()
+        .filter(voter -> !withObjects.contains(voter))
+        .filter(voter -> showsNoSystem(known.get(voter)) ? !onlySeen : runsGfs(known.get(voter)))
+        .toList();
   }
 
   private Behavior<?> begin(Masters.Run run) {

@@ -47,6 +47,11 @@ record MasterRun(Masters.Run run, Network plain, MasterPeers peers)
   }
 
   @Override
+  public List<String> withoutObjects(boolean onlySeen) {
+    return peers.withoutObjects(onlySeen);
+  }
+
+  @Override
   public List<String> expected() {
     return peers.expected();
   }

@@ -1,0 +1,22 @@
+package dev.troupe.gfs.objects;
+
+import org.apache.pekko.annotation.InternalApi;
+
+/** A call of {@link ObjectStore} was declined, and has changed nothing. */
+@InternalApi
+public final class ObjectException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final ObjectProblem problem;
+
+  /** Has no stack trace, since a missing key is an everyday answer. */
+  ObjectException(ObjectProblem problem, String text) {
+    super(text, null, false, false);
+    this.problem = problem;
+  }
+
+  /** The reason, for programs. */
+  public ObjectProblem problem() {
+    return problem;
+  }
+}
