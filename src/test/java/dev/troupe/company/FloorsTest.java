@@ -334,7 +334,7 @@ class FloorsTest {
 
   /** The store is the node's own part: its leader forms the cluster. */
   private static final String SYSTEMS =
-      "gfs|mapreduce|frangipani|petal|zookeeper|craq|aurora|vmft|vm|tx";
+      "gfs|mapreduce|frangipani|petal|zookeeper|craq|aurora|vmft|vm|tx|s3";
 
   /** Reads the sources, as the compiler copies constants such as a role's name. */
   @Test
@@ -349,14 +349,12 @@ class FloorsTest {
     }
     Pattern name = Pattern.compile("(?i)^(?!\\s*(/\\*|\\*|//|#)).*\\b(" + SYSTEMS + ")\\b");
     for (Path file : files) {
-      // The released API has these two.
-      if (!file.endsWith("NodePort.java")) {
-        assertThat(Files.readAllLines(file))
-            .as(file.toString())
-            .filteredOn(line -> !line.contains("RoleVoters ZOOKEEPER ="))
-            .filteredOn(name.asPredicate())
-            .isEmpty();
-      }
+      assertThat(Files.readAllLines(file))
+          .as(file.toString())
+          // The released API has a constant of this name in NodePort and in RoleVoters.
+          .filteredOn(line -> !line.matches("  ZOOKEEPER,|.* RoleVoters ZOOKEEPER = .*"))
+          .filteredOn(name.asPredicate())
+          .isEmpty();
     }
   }
 

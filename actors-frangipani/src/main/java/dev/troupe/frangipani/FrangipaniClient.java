@@ -385,7 +385,10 @@ public final class FrangipaniClient {
     return submit(subject, work, new CompletableFuture<>());
   }
 
-  /** What depends on {@code result} already runs within the workstation's message. */
+  /**
+   * Completes the caller's own future. Callbacks attached to it beforehand run on the workstation's
+   * actor, before it takes its next message.
+   */
   <T> CompletionStage<T> submit(
       String subject, BiConsumer<Mount, Call<T>> work, CompletableFuture<T> result) {
     Long number = calls.incrementAndGet();

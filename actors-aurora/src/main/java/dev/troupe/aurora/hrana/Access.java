@@ -37,7 +37,7 @@ final class Access {
       throw new Refusal(
           FORBIDDEN,
           "FORBIDDEN",
-          "without a token this port serves no browser, and only at localhost or 127.0.0.1");
+          "without a token this port serves no browser, and only as localhost or at an IP address");
     }
     if (FORM.matcher(headers.get(HttpHeaderNames.CONTENT_TYPE, "")).matches()) {
       throw new Refusal(

@@ -11,7 +11,7 @@ public interface WriteGuard {
   /** From now on asks before each statement that writes, or takes the turn to write. */
   void writeOnlyIf(BooleanSupplier mayWrite);
 
-  /** The same for a session of the node's client. */
+  /** Applies {@link #writeOnlyIf} to a session of {@code AuroraNode.client()}, and returns it. */
   static SqlSession restrict(SqlSession session, BooleanSupplier mayWrite) {
     ((WriteGuard) session).writeOnlyIf(mayWrite);
     return session;

@@ -2,7 +2,6 @@ package dev.troupe.frangipani.sftp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.port.ConnectionLimit;
@@ -114,7 +113,7 @@ public final class SftpServer implements AutoCloseable {
       SharedHostKeys sharedKeys,
       Supplier<FrangipaniFileSystem> mountedAtFirstUse)
       throws IOException {
-    PortAccess access = PortAccess.of(ConfigFactory.empty(), PortAccess.DEFAULTS).at(host);
+    PortAccess access = PortAccess.plain(PortAccess.DEFAULTS).at(host);
     return bind(
         settings, access, new Users(), port, folderForHostKey, sharedKeys, mountedAtFirstUse);
   }
@@ -204,6 +203,7 @@ public final class SftpServer implements AutoCloseable {
   private synchronized void serve(AsynchronousSocketChannel socket)
       throws IOException, InterruptedException {
     if (!listener.isOpen()
+        || !users.areKnown()
         || !networks.admit(socket.getRemoteAddress(), socket.getLocalAddress(), "SFTP")) {
       socket.close();
     } else if (!limit.enter()) {

@@ -5,7 +5,6 @@ import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.HugeMethods;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.aurora.AuroraNode;
 import dev.troupe.aurora.hrana.HranaPort;
@@ -18,7 +17,6 @@ import dev.troupe.aurora.volume.VolumeSettings;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.gfs.cluster.GfsNode;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -31,6 +29,10 @@ import org.apache.pekko.annotation.InternalApi;
     heapMegabytes = 768,
     javaOptions = {HugeMethods.COMPILE, HugeMethods.METASPACE},
     settings = {"aurora", "aurora-sql.conf", "aurora-ports.conf"},
+    ports = {
+      @ServiceSpec.Port(name = "sql", number = 17410, section = PortSettings.SECTION),
+      @ServiceSpec.Port(name = "hrana", number = 17411, section = PortSettings.SECTION)
+    },
     commands = "dev.troupe.app.cli.SqlCommand",
     simulations = "dev.troupe.app.cli.SimAuroraCommand",
     backup =
@@ -39,11 +41,6 @@ import org.apache.pekko.annotation.InternalApi;
             file = "aurora.db.gz",
             things = "pages"))
 public final class AuroraService implements DeclaredService {
-
-  @Override
-  public Map<NodePort, String> ports() {
-    return Map.of(NodePort.SQL, PortSettings.SECTION, NodePort.HRANA, PortSettings.SECTION);
-  }
 
   @Override
   public void check(Config config) {
@@ -65,13 +62,13 @@ public final class AuroraService implements DeclaredService {
   @Override
   public Running start(NodeContext node) throws Exception {
     AuroraNode aurora = AuroraNode.get(node.system());
-    Map<NodePort, Integer> ports = node.settings().ports();
+
     // If the second port fails, the first closes with the ActorSystem.
     return new AuroraPart(
         node.settings().name(),
         aurora,
-        PostgresPort.bind(node.system(), ports.get(NodePort.SQL)),
-        HranaPort.bind(node.system(), ports.get(NodePort.HRANA)),
+        PostgresPort.bind(node.system(), node.port("sql")),
+        HranaPort.bind(node.system(), node.port("hrana")),
         new SqlCalls(node, aurora));
   }
 

@@ -67,7 +67,8 @@ final class DownCommand implements Callable<Integer> {
     }
     if (cluster.get().remote().isPresent()) {
       throw CommandFailure.usage(
-          "down stops processes of this machine: run it on the node's, with its node.conf");
+          "down stops no node of another machine, as no command could start it again from here. On each machine (the voters are on %s) stop the node's service, or run `troupe down --config node.conf`"
+              .formatted(cluster.get().places().stream().map(Place::host).sorted().toList()));
     }
     Optional<ClusterFile> file = ClusterFile.read(cluster.get().data());
     List<Place> places = new ArrayList<>(cluster.get().places());

@@ -1,11 +1,14 @@
 package dev.troupe.app.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.app.CommandFailure;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.AllServices;
+import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.AddedRoles;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.ClusterView;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Disk;
 import dev.troupe.app.ops.KeptNodes;
 import dev.troupe.app.ops.LocalCluster;
@@ -287,6 +290,9 @@ final class UpCommand implements Callable<Integer> {
     out.println();
     out.print(StatusTable.of(view));
     view.nodes().forEach(node -> printAddedPorts(out, node));
+    for (JsonNode service : view.nodes().get(0).services()) {
+      service.path(ServiceStatus.CONNECT).forEach(line -> out.println(line.asText()));
+    }
     out.println("\nThe cluster's page: " + view.nodes().get(0).place().page());
     out.flush();
   }
@@ -296,13 +302,16 @@ final class UpCommand implements Callable<Integer> {
     Set<String> added = new HashSet<>();
     node.services().fieldNames().forEachRemaining(added::add);
     added.removeAll(AllServices.usual());
-    node.ports()
-        .forEach(
-            (port, number) -> {
-              if (port.isOptional() && port.isFor(added)) {
-                out.println(node.place().name() + " " + port.key() + " at port " + number);
-              }
-            });
+    for (DeclaredPort port : DeclaredPort.forClients()) {
+      if (added.contains(port.role())) {
+        out.println(
+            node.place().name()
+                + " "
+                + port.name()
+                + " at port "
+                + node.portsJson().get(port.name()));
+      }
+    }
   }
 
   /** Until Ctrl-C, or until all the nodes have ended: well, if each was told to. */

@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.voters.DataHolder;
 import dev.troupe.craq.CraqNode;
@@ -13,7 +12,6 @@ import dev.troupe.craq.CraqSettings;
 import dev.troupe.craq.memcached.MemcachedPort;
 import dev.troupe.craq.memcached.MemcachedSettings;
 import dev.troupe.gfs.cluster.GfsNode;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -25,6 +23,8 @@ import org.apache.pekko.annotation.InternalApi;
     needs = GfsNode.ROLE,
     heapMegabytes = 256,
     settings = "craq",
+    ports =
+        @ServiceSpec.Port(name = "memcached", number = 7419, section = MemcachedSettings.SECTION),
     commands = "dev.troupe.app.cli.ChainsCommand",
     simulations = "dev.troupe.app.cli.SimCraqCommand",
     backup =
@@ -43,11 +43,6 @@ public final class CraqService implements DeclaredService {
   }
 
   @Override
-  public Map<NodePort, String> ports() {
-    return Map.of(NodePort.MEMCACHED, MemcachedSettings.SECTION);
-  }
-
-  @Override
   public void check(Config config) {
     CraqSettings.of(config);
     MemcachedSettings.of(config);
@@ -61,7 +56,7 @@ public final class CraqService implements DeclaredService {
 
   @Override
   public Running start(NodeContext node) throws Exception {
-    int port = node.settings().ports().get(NodePort.MEMCACHED);
+    int port = node.port("memcached");
     CraqNode craq = CraqNode.get(node.system());
     ItemsRoute items = ItemsRoute.of(node.system(), craq, node.settings().data());
     return new CraqPart(node.system(), craq, MemcachedPort.bind(node.system(), port), items);

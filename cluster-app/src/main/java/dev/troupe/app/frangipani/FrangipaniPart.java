@@ -8,7 +8,6 @@ import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeService;
 import dev.troupe.app.node.ServiceStatus;
 import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.frangipani.cluster.FrangipaniNode;
 import dev.troupe.frangipani.nio.FrangipaniFileSystem;
 import dev.troupe.frangipani.petal.PetalStatus;
@@ -47,9 +46,9 @@ final class FrangipaniPart implements NodeService.Running {
     frangipani = FrangipaniService.embed(node, true, this::onPetal);
     hostKeys = new ClusterHostKeys(node);
     SftpSettings settings = SftpSettings.of(config);
-    PortAccess access = node.access(NodePort.SFTP, settings.demandsAuthentication());
+    PortAccess access = node.access("sftp", settings.demandsAuthentication());
     sftpHost = access.host();
-    int port = node.settings().ports().get(NodePort.SFTP);
+    int port = node.port("sftp");
     sftp =
         SftpServer.bind(
             settings, access, Users.get(node.system()), port, folder, hostKeys, this::files);

@@ -10,7 +10,6 @@ import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.Roster;
 import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Disk;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.Masters;
 import dev.troupe.frangipani.FrangipaniSettings;
@@ -20,7 +19,6 @@ import dev.troupe.frangipani.petal.PetalServer;
 import dev.troupe.frangipani.petal.PetalStatus;
 import dev.troupe.frangipani.sftp.SftpSettings;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +33,7 @@ import java.util.function.Consumer;
     needs = GfsService.NAME,
     settings = "frangipani",
     rights = ServiceSpec.Rights.FOLDERS,
+    ports = @ServiceSpec.Port(name = "sftp", number = 7414, section = "troupe.frangipani.sftp"),
     commands = "dev.troupe.app.cli.FsCommand",
     simulations = "dev.troupe.app.cli.SimFrangipaniCommand",
     backup =
@@ -48,11 +47,6 @@ public final class FrangipaniService implements DeclaredService {
 
   private static final String WORKSTATION = NodeSettings.SECTION + ".workstation";
   private static final String ANY_WORKSTATION = "troupe.frangipani.workstation";
-
-  @Override
-  public Map<NodePort, String> ports() {
-    return Map.of(NodePort.SFTP, "troupe.frangipani.sftp");
-  }
 
   @Override
   public void check(Config config) {

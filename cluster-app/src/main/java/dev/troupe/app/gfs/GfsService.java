@@ -9,7 +9,6 @@ import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.node.RetiringNodes;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.NodeView;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.cluster.voters.DataHolder;
@@ -24,7 +23,6 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.net.Address;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +35,7 @@ import java.util.stream.Stream;
     pinSetting = "troupe.gfs.master-node",
     settings = {"gfs", "webhdfs"},
     rights = ServiceSpec.Rights.FOLDERS,
+    ports = @ServiceSpec.Port(name = "webhdfs", number = 7418, section = WebHdfsSettings.SECTION),
     commands = "dev.troupe.app.cli.GfsCommand",
     simulations = {"dev.troupe.app.cli.SimGfsCommand", "dev.troupe.app.cli.SimSingletonCommand"},
     backup =
@@ -45,11 +44,6 @@ public final class GfsService implements DeclaredService {
 
   /** Its role. */
   public static final String NAME = GfsNode.ROLE;
-
-  @Override
-  public Map<NodePort, String> ports() {
-    return Map.of(NodePort.WEBHDFS, WebHdfsSettings.SECTION);
-  }
 
   @Override
   public void check(Config config) {

@@ -14,6 +14,7 @@ import dev.troupe.gfs.cluster.GfsNode;
 import dev.troupe.gfs.webhdfs.WebHdfsServer;
 import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.net.CheckedConfig;
+import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.tls.PemFiles;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** A node's WebHDFS port, and what it knows of the other nodes' ports. */
@@ -129,7 +129,7 @@ final class WebHdfsPort {
   }
 
   private static boolean isLoopback(URI url) {
-    return Stream.of("127.", "[::1]").anyMatch(url.getAuthority()::startsWith);
+    return BrowserGuard.isLoopback(url.getAuthority());
   }
 
   URI url() {

@@ -33,11 +33,7 @@ final class AdminPort {
     }
     int port = in.port(SETTING);
     in.require(node.tls().isPresent(), SETTING, "demands tls.certificate, tls.key and tls.ca");
-    in.require(
-        !node.ports().containsValue(port),
-        SETTING,
-        "must be a port that the node does not use otherwise, not " + port);
-    return Optional.of(port);
+    return Optional.of(in.unused(SETTING, port, node));
   }
 
   static CompletionStage<ServerBinding> bind(

@@ -1,7 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.journal.budget.DiskBudget;
 import dev.troupe.net.port.PortAccess;
 import java.util.Collection;
@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -88,14 +87,7 @@ public final class AllServices {
   static void check(Config complete) {
     DiskBudget.check(complete);
     ALL.forEach(service -> service.check(complete));
-    ports().values().forEach(section -> PortAccess.of(complete, section));
-  }
-
-  /** The client ports that they declare, with the sections of their settings. */
-  static SortedMap<NodePort, String> ports() {
-    SortedMap<NodePort, String> ports = new TreeMap<>();
-    ALL.forEach(service -> ports.putAll(service.ports()));
-    return ports;
+    DeclaredPort.forClients().forEach(port -> PortAccess.of(complete, port.section()));
   }
 
   /** The cluster roles by which a node's services tell of themselves. */

@@ -1,7 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.Ports;
 import java.util.List;
@@ -21,34 +21,36 @@ final class ChosenPort {
 
   /**
    * The settings with all ports of the node's roles: their own, or else chosen ones. Raft's own
-   * lane and the port for monitoring may have been set to a usual number, and keep it.
+   * lane and the ports for monitoring and administration may have been set to a usual number, and
+   * keep it.
    */
   static NodeSettings in(NodeSettings settings, Config config) {
     List<Integer> named =
         List.of(
             config.getInt("troupe.raft.lane.port"),
+            AdminPort.number(config, settings).orElse(0),
             MonitoringSettings.of(config, settings).map(MonitoringSettings::port).orElse(0));
     NodeSettings all = settings;
-    for (NodePort port : NodePort.values()) {
-      if (port.moves() && port.isFor(all.roles()) && !all.ports().containsKey(port)) {
+    for (DeclaredPort port : DeclaredPort.all()) {
+      if (port.moves() && port.isFor(all.roles()) && !all.allPorts().containsKey(port)) {
         all = all.with(port, choose(port, all, named));
       }
     }
     return all;
   }
 
-  private static int choose(NodePort kind, NodeSettings settings, List<Integer> named) {
+  private static int choose(DeclaredPort kind, NodeSettings settings, List<Integer> named) {
     int usual = kind.beside(settings.clusterPort());
     boolean well =
         !named.contains(usual)
-            && !settings.ports().containsValue(usual)
+            && !settings.allPorts().containsValue(usual)
             && !hasNeighbour(settings, usual)
             && usual <= 65_535
             && Ports.isFree(settings.bindHost(), usual)
             && (!kind.isOptional() || Ports.isFree(settings.clientHost(false), usual));
     int port = well ? usual : Ports.freeBase(1) + Place.PORTS_A_NODE;
     if (!well) {
-      LOG.info("port {} may be somebody else's: the {} port is {}", usual, kind.key(), port);
+      LOG.info("port {} may be somebody else's: the {} port is {}", usual, kind.name(), port);
     }
     return port;
   }

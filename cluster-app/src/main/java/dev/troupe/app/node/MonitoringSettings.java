@@ -2,12 +2,13 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.net.IpNetworks;
+import dev.troupe.net.http.HttpPortSettings;
+import dev.troupe.net.port.PortAccess;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The section {@code troupe.node.monitoring}; {@code reference.conf} explains each key. */
-record MonitoringSettings(
-    IpNetworks networks, String host, int port, int maxConnections, Duration timeLimit) {
+record MonitoringSettings(HttpPortSettings http, int port) {
 
   /** The next number behind the node's other ports, if they have their usual order. */
   private static final int BEHIND_HTTP = 6;
@@ -26,16 +27,12 @@ record MonitoringSettings(
     }
     boolean auto = in.optionalText("monitoring.port").equals(Optional.of("auto"));
     int port = auto ? node.httpPort() + BEHIND_HTTP : in.port("monitoring.port");
-    in.require(
-        port <= 65_535 && !node.ports().containsValue(port),
-        "monitoring.port",
-        "must be a port that the node does not use otherwise, not " + port);
+    in.unused("monitoring.port", port, node);
+    String host = in.optionalText("monitoring.host").orElse(node.bindHost());
+    int most = in.integer("monitoring.max-connections", 1, 10_000);
+    Duration limit = in.duration("monitoring.time-limit", Duration.ofMillis(100));
+    PortAccess access = PortAccess.plain("troupe.node.monitoring").with(host, networks.get(), most);
     return Optional.of(
-        new MonitoringSettings(
-            networks.orElseThrow(),
-            in.optionalText("monitoring.host").orElse(node.bindHost()),
-            port,
-            in.integer("monitoring.max-connections", 1, 10_000),
-            in.duration("monitoring.time-limit", Duration.ofMillis(100))));
+        new MonitoringSettings(new HttpPortSettings(access, limit, limit, limit), port));
   }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.net.Network;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
@@ -58,11 +58,17 @@ public record NodeContext(
         : connection -> {};
   }
 
+  /** The number of a port that one of the node's services declares. */
+  @InternalApi
+  public int port(String name) {
+    return settings.allPorts().get(DeclaredPort.named(name));
+  }
+
   /** For a declared port without a host of its own, which takes the node's if it is protected. */
   @InternalApi
-  public PortAccess access(NodePort port, boolean hasSecret) {
+  public PortAccess access(String port, boolean hasSecret) {
     Config config = system.settings().config();
-    PortAccess access = PortAccess.of(config, AllServices.ports().get(port));
+    PortAccess access = PortAccess.of(config, DeclaredPort.named(port).section());
     return config.getString(PortAccess.DEFAULTS + ".host").isEmpty()
         ? access.at(settings.clientHost(hasSecret))
         : access;

@@ -6,6 +6,8 @@ import dev.troupe.app.ops.ClusterView;
 import dev.troupe.app.ops.Ports;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.cluster.PortBinding;
+import dev.troupe.net.http.HttpPort;
+import dev.troupe.net.http.HttpPortSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +71,7 @@ final class NodeHttp {
       Map.of("/status", this::status, "/health", NodeHttp::health, "/metrics", this::metrics);
 
   private final List<ServerBinding> bindings = new ArrayList<>();
+  private Optional<HttpPort> monitor = Optional.empty();
 
   private NodeHttp(NodeSystem node, NodeServices services, ClusterUsers users) {
     // The service's own routes replace those that tell of its absence.
@@ -105,9 +108,12 @@ final class NodeHttp {
     http.bindings.add(PortBinding.await(own, "port %s (troupe.node.ports.http)".formatted(port)));
     var monitoring = MonitoringSettings.of(node.system().settings().config(), node.settings());
     if (monitoring.isPresent()) {
-      String where = Member.withPort(monitoring.get().host(), monitoring.get().port());
-      var open = MonitoringPort.bind(node.system(), monitoring.get(), http::answerMonitor);
-      http.bindings.add(PortBinding.await(open, where + " (troupe.node.monitoring)"));
+      HttpPortSettings settings = monitoring.get().http();
+      String where = Member.withPort(settings.access().host(), monitoring.get().port());
+      var pages = new MonitoringPort(http::answerMonitor);
+      var open =
+          HttpPort.bind(node.system(), "monitoring", settings, monitoring.get().port(), pages);
+      http.monitor = Optional.of(PortBinding.await(open, where + " (troupe.node.monitoring)"));
       LOG.info("/health and /metrics are open at {}", where);
     }
     Optional<Integer> admin = AdminPort.number(node.system().settings().config(), node.settings());
@@ -120,6 +126,7 @@ final class NodeHttp {
   }
 
   void unbind(Duration limit) {
+    monitor.ifPresent(HttpPort::close);
     try {
       for (ServerBinding binding : bindings) {
         binding.unbind().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS);

@@ -2,9 +2,7 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.cluster.voters.DataHolder;
-import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.users.Login;
 import dev.troupe.raft.RaftStatus;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,14 +55,6 @@ public interface NodeService {
    * @throws com.typesafe.config.ConfigException likewise
    */
   default void check(Config config) {}
-
-  /**
-   * Its client ports, each with the section of the settings that {@link PortAccess} reads. The node
-   * checks these settings, and watches the certificates.
-   */
-  default Map<NodePort, String> ports() {
-    return Map.of();
-  }
 
   /**
    * What the other members learn of it, as further cluster roles of a node that plays it.

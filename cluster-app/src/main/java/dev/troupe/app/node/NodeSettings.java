@@ -2,6 +2,7 @@ package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.Place;
 import dev.troupe.raft.MemberAddresses;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * A node's settings, the section {@code troupe.node}; {@code reference.conf} documents each key.
@@ -24,7 +26,7 @@ import java.util.TreeMap;
  * @param name this node
  * @param data its folder, absolute
  * @param bindHost where the Redis and the cluster port listen
- * @param ports where the node listens; without those that it is to choose itself
+ * @param allPorts where the node listens; without those that it is to choose itself
  * @param members all nodes by name
  * @param joins this node waits to be added to the store's group
  * @param passwordFile holds the password of the Redis port
@@ -41,7 +43,7 @@ public record NodeSettings(
     String name,
     Path data,
     String bindHost,
-    Map<NodePort, Integer> ports,
+    @InternalApi SortedMap<DeclaredPort, Integer> allPorts,
     SortedMap<String, Member> members,
     boolean joins,
     Optional<Path> passwordFile,
@@ -72,8 +74,41 @@ public record NodeSettings(
 
   /** Keeps the members in the order of their names. */
   public NodeSettings {
-    ports = Collections.unmodifiableMap(new EnumMap<>(ports));
+    allPorts = Collections.unmodifiableSortedMap(new TreeMap<>(allPorts));
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+  }
+
+  /** Of a node that chooses the ports which {@link NodePort} does not name. */
+  public NodeSettings(
+      String name,
+      Path data,
+      String bindHost,
+      Map<NodePort, Integer> ports,
+      SortedMap<String, Member> members,
+      boolean joins,
+      Optional<Path> passwordFile,
+      Optional<TlsFiles> tls,
+      LogBounds log,
+      Duration restartLeast,
+      Duration restartGreatest,
+      Duration stopLimit,
+      Duration statusLimit,
+      boolean votes) {
+    this(
+        name,
+        data,
+        bindHost,
+        declared(ports),
+        members,
+        joins,
+        passwordFile,
+        tls,
+        log,
+        restartLeast,
+        restartGreatest,
+        stopLimit,
+        statusLimit,
+        votes);
   }
 
   /** Of a node that is listed in {@code members}. */
@@ -141,9 +176,24 @@ public record NodeSettings(
         statusLimit);
   }
 
+  private static SortedMap<DeclaredPort, Integer> declared(Map<NodePort, Integer> ports) {
+    SortedMap<DeclaredPort, Integer> all = new TreeMap<>();
+    ports.forEach((port, number) -> all.put(port.declared(), number));
+    return all;
+  }
+
+  /** Those of its ports that {@link NodePort} names. */
+  public Map<NodePort, Integer> ports() {
+    Map<NodePort, Integer> ports = new EnumMap<>(NodePort.class);
+    for (NodePort port : NodePort.values()) {
+      ports.computeIfAbsent(port, it -> allPorts.get(it.declared()));
+    }
+    return Collections.unmodifiableMap(ports);
+  }
+
   /** The same with a port that the node has chosen itself. */
-  NodeSettings with(NodePort port, int number) {
-    Map<NodePort, Integer> all = new EnumMap<>(ports);
+  NodeSettings with(DeclaredPort port, int number) {
+    SortedMap<DeclaredPort, Integer> all = new TreeMap<>(allPorts);
     all.put(port, number);
     return new NodeSettings(
         name,
@@ -171,9 +221,9 @@ public record NodeSettings(
   public static NodeSettings of(Config config) {
     SettingsReader in = new SettingsReader(config);
     String name = in.text("name", "[A-Za-z0-9_-]{1,32}", "1 to 32 letters, digits, '-', '_'");
-    Map<NodePort, Integer> ports = in.ports();
-    int cluster = ports.get(NodePort.CLUSTER);
-    int redis = ports.get(NodePort.REDIS);
+    SortedMap<DeclaredPort, Integer> ports = in.ports();
+    int cluster = in.port("ports.cluster");
+    int redis = in.port("ports.redis");
     Seeds seeds = Seeds.read(in);
     SortedMap<String, Member> members =
         seeds.isEmpty()
@@ -253,17 +303,17 @@ public record NodeSettings(
 
   /** Port of the Redis protocol. */
   public int redisPort() {
-    return ports.get(NodePort.REDIS);
+    return ports().get(NodePort.REDIS);
   }
 
   /** Port of status and health. */
   public int httpPort() {
-    return ports.get(NodePort.HTTP);
+    return ports().get(NodePort.HTTP);
   }
 
   /** Port of Pekko's remoting. */
   public int clusterPort() {
-    return ports.get(NodePort.CLUSTER);
+    return ports().get(NodePort.CLUSTER);
   }
 
   /** The services that this node plays. */

@@ -1,6 +1,7 @@
 package dev.troupe.app.node;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.BadTlsFile;
 import dev.troupe.net.tls.Credentials;
@@ -34,9 +35,9 @@ final class OwnCertificate {
   static SortedMap<String, PemFiles> watched(Config config, Set<String> roles) {
     SortedMap<String, PemFiles> all = of(config);
     add(all, "clients", PortAccess.of(config, PortAccess.DEFAULTS));
-    for (var port : AllServices.ports().entrySet()) {
-      if (port.getKey().isFor(roles)) {
-        add(all, port.getKey().key(), PortAccess.of(config, port.getValue()));
+    for (DeclaredPort port : DeclaredPort.forClients()) {
+      if (port.isFor(roles)) {
+        add(all, port.name(), PortAccess.of(config, port.section()));
       }
     }
     return all;

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public record RoleVoters(String group, String role) {
   static final RoleVoters MASTERS = new RoleVoters(MasterGroup.NAME, ServiceSpecs.mastersRole());
 
-  /** Part of the released API; the node does not use it. */
+  /** ZooKeeper's own group. Only the released API keeps it here. */
   public static final RoleVoters ZOOKEEPER = new RoleVoters("zookeeper", "zookeeper");
 
   static final List<String> GROUPS =

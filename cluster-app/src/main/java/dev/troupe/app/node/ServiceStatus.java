@@ -3,6 +3,7 @@ package dev.troupe.app.node;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * How a node's part of a system stands.
@@ -11,6 +12,11 @@ import java.util.Optional;
  * @param details more that the node's status shows of it, by key
  */
 public record ServiceStatus(Optional<String> problem, ObjectNode details) {
+
+  /**
+   * Key of the details: the lines that a client needs, which {@code up} prints. They are public.
+   */
+  @InternalApi public static final String CONNECT = "connect";
 
   /** Of a part that can serve clients. */
   public static ServiceStatus ready() {

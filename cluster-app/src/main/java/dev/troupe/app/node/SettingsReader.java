@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
-import dev.troupe.app.ops.NodePort;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.net.port.PortAccess;
 import dev.troupe.net.tls.PemFiles;
@@ -13,9 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -84,11 +82,12 @@ final class SettingsReader {
         "members",
         "is for voters; a node with seeds has no vote, and lists no members");
     require(!bool("joins"), "joins", "is for voters; a node with seeds joins by itself");
+    String key = optionalText("announced-host").isPresent() ? "announced-host" : "host";
     String host =
-        optionalText("host")
+        optionalText(key)
             .filter(given -> !ANY_HOST.contains(given))
             .orElseGet(() -> seeds.ownHost(tls().isPresent()));
-    require(Member.isHost(host), "host", Member.HOSTS + ", not '" + host + "'");
+    require(Member.isHost(host), key, Member.HOSTS + ", not '" + host + "'");
     return new Member(name, host, clusterPort, redisPort, rolesWithoutVote());
   }
 
@@ -130,6 +129,15 @@ final class SettingsReader {
 
   int port(String key) {
     return integer(key, 1, 65_535);
+  }
+
+  /** Returns the number of a further port, unless the node uses it already. */
+  int unused(String key, int port, NodeSettings node) {
+    require(
+        port <= 65_535 && !node.allPorts().containsValue(port),
+        key,
+        "must be a port that the node does not use otherwise, not " + port);
+    return port;
   }
 
   long bytes(String key, long least) {
@@ -199,15 +207,7 @@ final class SettingsReader {
     Optional<PemFiles> files =
         certificate.isPresent()
             ? Optional.of(new PemFiles(certificate.get(), key.get(), Optional.empty()))
-            : clients()
-                .tls()
-                .or(
-                    () ->
-                        tls()
-                            .map(
-                                node ->
-                                    new PemFiles(
-                                        node.certificate(), node.key(), Optional.empty())));
+            : clients().tls().or(() -> tls().map(TlsFiles::forClients));
     require(
         files.isPresent() || !bool("redis-tls.required"),
         "redis-tls.required",
@@ -216,10 +216,10 @@ final class SettingsReader {
   }
 
   /** Where this node listens; a port that moves is there only if a number is given. */
-  Map<NodePort, Integer> ports() {
-    Map<NodePort, Integer> ports = new EnumMap<>(NodePort.class);
-    for (NodePort port : NodePort.values()) {
-      String key = "ports." + port.key();
+  SortedMap<DeclaredPort, Integer> ports() {
+    SortedMap<DeclaredPort, Integer> ports = new TreeMap<>();
+    for (DeclaredPort port : DeclaredPort.all()) {
+      String key = "ports." + port.name();
       if (!port.moves() || !value(key, section::getString).equals("auto")) {
         ports.put(port, port(key));
       }
@@ -241,6 +241,10 @@ final class SettingsReader {
   }
 
   SortedMap<String, Member> members(int redisPort, int clusterPort) {
+    require(
+        optionalText("announced-host").isEmpty(),
+        "announced-host",
+        "is only for a node with seeds");
     ConfigObject all = value("members", section::getObject);
     require(
         !all.isEmpty() && all.size() <= NodeSettings.MAX_MEMBERS,

@@ -7,14 +7,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.app.node.NamedNodes.Named;
 import dev.troupe.app.ops.Json;
-import dev.troupe.app.ops.NodePort;
-import dev.troupe.app.ops.Place;
 import dev.troupe.kryo.KryoMessage;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -138,11 +134,11 @@ final class StatusExchange {
   /** Its ports are taken to be as far from each other as those of this node. */
   private ObjectNode missing(String name, Named other) {
     Address address = AddressFromURIString.parse(other.address());
-    int cluster = (Integer) address.port().get();
-    Map<NodePort, Integer> ports = new EnumMap<>(node.settings().ports());
-    ports.replaceAll((port, own) -> own - node.settings().clusterPort() + cluster);
+    int shift = (Integer) address.port().get() - node.settings().clusterPort();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("name", name).put("host", address.host().get()).put("reachable", false);
-    return json.set("ports", Place.portsJson(ports));
+    ObjectNode ports = json.putObject("ports");
+    node.settings().allPorts().forEach((port, own) -> ports.put(port.name(), own + shift));
+    return json;
   }
 }

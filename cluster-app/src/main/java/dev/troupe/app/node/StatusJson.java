@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.app.ops.BuildInfo;
 import dev.troupe.app.ops.ClusterView;
-import dev.troupe.app.ops.Place;
 import dev.troupe.app.ops.VoterFolder;
 import dev.troupe.app.users.UsersClient;
 import dev.troupe.cluster.Directory;
@@ -37,7 +36,8 @@ final class StatusJson {
     json.put("host", settings.self().host());
     Config config = node.system().settings().config();
     json.put("config", config.hasPath(FILE) ? config.getString(FILE) : null);
-    json.set("ports", Place.portsJson(settings.ports()));
+    ObjectNode ports = json.putObject("ports");
+    settings.allPorts().forEach((port, number) -> ports.put(port.name(), number));
     json.set("build", BuildInfo.current().json());
     json.put("ready", status.ready());
     json.put("generation", node.generation());

@@ -15,7 +15,6 @@ import io.netty.channel.ChannelPipeline;
 import java.net.BindException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +31,10 @@ import org.apache.pekko.annotation.InternalApi;
 @ServiceSpec(
     role = StoreService.NAME,
     settings = "shards",
+    ports = {
+      @ServiceSpec.Port(name = "redis", number = 7410, section = "troupe.redis"),
+      @ServiceSpec.Port(name = "slots", number = 7416, section = "troupe.redis")
+    },
     commands = {"dev.troupe.app.cli.KvCommand", "dev.troupe.app.cli.ShardsCommand"},
     simulations = "dev.troupe.app.cli.SimRaftCommand",
     backup =
@@ -46,11 +49,6 @@ public final class StoreService implements DeclaredService {
 
   /** After a node has come or gone, the others need two such steps to agree on the slots. */
   private static final Duration SLOTS_INTERVAL = Duration.ofMillis(200);
-
-  @Override
-  public Map<NodePort, String> ports() {
-    return Map.of(NodePort.REDIS, "troupe.redis", NodePort.SLOTS, "troupe.redis");
-  }
 
   @Override
   public void check(Config config) {

@@ -13,6 +13,10 @@ import java.util.Optional;
  */
 public record TlsFiles(Path certificate, Path key, Path ca) {
 
+  PemFiles forClients() {
+    return new PemFiles(certificate, key, Optional.empty());
+  }
+
   /** For whatever speaks TLS. */
   PemFiles forAll() {
     return new PemFiles(certificate, key, Optional.of(ca));

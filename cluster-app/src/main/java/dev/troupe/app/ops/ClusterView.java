@@ -207,7 +207,7 @@ public final class ClusterView {
     ObjectNode json = JSON.objectNode().put("name", node.place().name());
     node.pid().ifPresentOrElse(pid -> json.put("pid", pid), () -> json.putNull("pid"));
     json.put("data", node.folder());
-    json.set("ports", Place.portsJson(node.ports()));
+    json.set("ports", node.portsJson());
     json.put("reachable", node.reachable());
     if (!votes(node)) {
       json.put("votes", false);

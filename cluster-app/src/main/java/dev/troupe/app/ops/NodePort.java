@@ -6,62 +6,54 @@ import java.util.Set;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * What a node listens for. Part of the contract: node i of a cluster that {@code up} has made has
- * them at base port + 10 i, and the next ones, in this order. New ones come last, at the offsets
- * 10,003 to 10,009; {@code init} gives 10,002 to the admin port.
+ * Names the ports that the released API knows. It does not grow: a service declares its ports
+ * itself, and a node's status lists them all.
  */
 public enum NodePort {
   /** The Redis protocol. */
-  REDIS(0, null),
+  REDIS,
   /** Status, health and metrics. */
-  HTTP(1, null),
+  HTTP,
   /** Pekko's remoting. */
-  CLUSTER(2, null),
+  CLUSTER,
   /** The data lane, which all services of a node share. */
-  DATA(3, null),
+  DATA,
   /** SFTP, to the files of Frangipani. */
-  SFTP(4, "frangipani"),
+  SFTP,
   /** ZooKeeper's client protocol. */
-  ZOOKEEPER(5, "zookeeper"),
+  ZOOKEEPER,
   /** The Redis protocol for clients of Redis Cluster, where a node speaks for its own slots. */
-  SLOTS(6, "store"),
-  /** WebHDFS, to the files of GFS. It skips a number, which the port for monitoring has. */
-  WEBHDFS(8, "gfs"),
+  SLOTS,
+  /** WebHDFS, to the files of GFS. */
+  WEBHDFS,
   /** memcached's protocols, to the items of the chains. */
-  MEMCACHED(9, "craq"),
+  MEMCACHED,
   /** PostgreSQL's protocol, to Aurora's database. */
-  SQL(10_000, "aurora"),
+  SQL,
   /** libSQL's Hrana over HTTP, to the same database. */
-  HRANA(10_001, "aurora");
+  HRANA;
 
-  private final int offset;
+  @SuppressWarnings("ImmutableEnumChecker") // a record of strings and a number
+  private final DeclaredPort declared = DeclaredPort.named(key());
 
-  /** Null for the ports that every node is given. */
-  private final String role;
-
-  NodePort(int offset, String role) {
-    this.offset = offset;
-    this.role = role;
+  @InternalApi
+  public DeclaredPort declared() {
+    return declared;
   }
 
   /** True for the client port of one role, which only the nodes with that role have. */
   public boolean isOptional() {
-    return role != null;
+    return declared.isOptional();
   }
 
   /** Whether a node with these roles has it. */
   public boolean isFor(Set<String> roles) {
-    return role == null || roles.contains(role);
+    return declared.isFor(roles);
   }
 
   /** Its usual number on a node with this cluster port. */
   public int beside(int clusterPort) {
-    return clusterPort + offset() - CLUSTER.offset();
-  }
-
-  /** How far behind a node's first port it usually is. */
-  int offset() {
-    return offset;
+    return declared.beside(clusterPort);
   }
 
   /** Its name in settings and in a node's status. */
@@ -81,6 +73,6 @@ public enum NodePort {
    * its status tells where.
    */
   public boolean moves() {
-    return this == DATA || isOptional();
+    return declared.moves();
   }
 }

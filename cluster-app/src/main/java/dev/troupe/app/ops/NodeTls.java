@@ -15,6 +15,7 @@ import org.apache.pekko.annotation.InternalApi;
 @InternalApi
 public final class NodeTls {
   private static final String SECTION = "troupe.node.";
+  private static final String CLIENTS = "troupe.clients.";
 
   private NodeTls() {}
 
@@ -28,20 +29,26 @@ public final class NodeTls {
       if (node.hasPath("troupe.admin")) {
         return Optional.of(ClientTls.trusting(Path.of(node.getString("troupe.admin.tls.ca"))));
       }
-      String required = SECTION + "redis-tls.required";
-      if (!node.hasPath(required) || !node.getBoolean(required)) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          ClientTls.trusting(path(node, "tls.ca"), path(node, "redis-tls.certificate")));
+      Optional<Path> common = file(node, CLIENTS + "certificate");
+      boolean required =
+          isOn(node, SECTION + "redis-tls.required", false)
+              || (common.isPresent() && isOn(node, CLIENTS + "tls-required", true));
+      Optional<Path> shown = file(node, SECTION + "redis-tls.certificate").or(() -> common);
+      return required
+          ? Optional.of(ClientTls.trusting(file(node, SECTION + "tls.ca"), shown))
+          : Optional.empty();
     } catch (BadTlsFile | ConfigException e) {
       throw new CommandFailure(
           ExitCode.USAGE, "--config: " + e.getMessage() + "; --cacert names whom to trust", e);
     }
   }
 
-  private static Optional<Path> path(Config node, String key) {
-    return Optional.of(SECTION + key)
+  private static boolean isOn(Config node, String key, boolean byDefault) {
+    return node.hasPath(key) ? node.getBoolean(key) : byDefault;
+  }
+
+  private static Optional<Path> file(Config node, String key) {
+    return Optional.of(key)
         .filter(node::hasPath)
         .map(node::getString)
         .filter(text -> !text.isEmpty())

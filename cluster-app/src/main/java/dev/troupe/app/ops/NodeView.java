@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.pekko.annotation.InternalApi;
 
 /**
  * One node as a client command sees it.
@@ -35,6 +36,14 @@ public record NodeView(Place place, Optional<Long> pid, Optional<JsonNode> statu
         status.<JsonNode>map(json -> json.path("ports")).orElse(MissingNode.getInstance());
     ports.replaceAll((port, usual) -> told.path(port.key()).asInt(usual));
     return ports;
+  }
+
+  /** The same by name, with all further ports that it tells of. */
+  @InternalApi
+  public ObjectNode portsJson() {
+    ObjectNode all = place.portsJson();
+    status.ifPresent(json -> json.path("ports").forEachEntry(all::set));
+    return all;
   }
 
   /** Its folder on its own machine; "" if that is unknown. */

@@ -66,7 +66,7 @@ public record Place(
   public static Place of(Path clusterData, int basePort, int i) {
     Map<NodePort, Integer> ports = new EnumMap<>(NodePort.class);
     for (NodePort port : NodePort.values()) {
-      ports.put(port, basePort + PORTS_A_NODE * i + port.offset());
+      ports.put(port, port.declared().at(basePort, i));
     }
     return new Place("n" + i, clusterData.resolve("n" + i), ports);
   }

@@ -77,8 +77,8 @@ public final class Ports {
 
   private static boolean allFree(int base, int nodes) {
     for (int i = 1; i <= nodes; i++) {
-      for (NodePort port : NodePort.values()) {
-        if (!isFree("127.0.0.1", base + Place.PORTS_A_NODE * i + port.offset())) {
+      for (DeclaredPort port : DeclaredPort.all()) {
+        if (!isFree("127.0.0.1", port.at(base, i))) {
           return false;
         }
       }

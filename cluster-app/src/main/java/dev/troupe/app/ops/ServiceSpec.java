@@ -35,6 +35,12 @@ public @interface ServiceSpec {
   /** Whether its nodes vote in a Raft group of the role's name, which needs voters. */
   boolean ownGroup() default false;
 
+  /**
+   * Its ports for outside clients. The node numbers them, checks their settings and watches their
+   * certificates.
+   */
+  Port[] ports() default {};
+
   /** By how much it enlarges a node's default heap. */
   int heapMegabytes() default 0;
 
@@ -74,6 +80,21 @@ public @interface ServiceSpec {
     READ,
     WRITE,
     FOLDERS
+  }
+
+  /** A client port. */
+  @InternalApi
+  @Target(ElementType.TYPE)
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Port {
+    /** Its key in {@code troupe.node.ports} and in the status. */
+    String name();
+
+    /** Its default on the first node; each further node of a machine adds ten. */
+    int number();
+
+    /** The settings that {@code PortAccess} reads. */
+    String section();
   }
 
   /** A service's part of a backup. */

@@ -149,7 +149,7 @@ public final class StatusTable {
 
   /** With the host of a node that is not on loopback. */
   private static String redis(Place place) {
-    String host = place.host().contains(":") ? "[" + place.host() + "]" : place.host();
+    String host = Ports.inAddress(place.host());
     return place.host().equals(Place.LOOPBACK) ? "" + place.redis() : host + ":" + place.redis();
   }
 }

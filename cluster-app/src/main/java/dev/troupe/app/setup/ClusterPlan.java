@@ -9,6 +9,7 @@ import dev.troupe.app.node.AllServices;
 import dev.troupe.app.node.Member;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.ConfigFiles;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.Place;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -38,6 +39,9 @@ public record ClusterPlan(
   /** From the Redis port to the first number that no other port has: 17412. */
   private static final int ADMIN_OFFSET = 10_002;
 
+  /** The last that a service may declare. */
+  private static final int LAST_OFFSET = 10_009;
+
   private static final String TLS =
       """
       tls {
@@ -56,7 +60,7 @@ public record ClusterPlan(
     checkHosts(voters.values());
     AllServices.refusal(AllServices.usual(), with)
         .ifPresent(why -> require(false, "--with " + why));
-    int most = 65_535 - ADMIN_OFFSET - Place.PORTS_A_NODE;
+    int most = 65_535 - LAST_OFFSET - Place.PORTS_A_NODE;
     require(
         basePort >= 1024 && basePort <= most,
         "--base-port must be 1024 to " + most + ", not " + basePort);
@@ -126,9 +130,7 @@ public record ClusterPlan(
   }
 
   String voterSettings(String name, boolean joins) {
-    String host = voters.get(name);
-    // Debian resolves a machine's own name to loopback, where no other machine reaches it.
-    String listens = IPAddress.isValid(host) || isLoopback(host) ? host : "0.0.0.0";
+
     String membership =
         "members {\n"
             + members().indent(4)
@@ -136,15 +138,18 @@ public record ClusterPlan(
             + (joins ? "joins = on\n  " : "")
             + "admin-port = "
             + adminPort();
-    return settings(name, listens, membership)
+    return settings(name, voters.get(name), membership)
         + "\n# Only all first voters together found a store.\ntroupe.raft.membership.founding-wait = forever\n";
   }
 
   String nonVoterSettings(String name, String host) {
-    return settings(name, host, "seeds = " + list(voters.values().stream().map(this::address)));
+    String seeds = list(voters.values().stream().map(this::address));
+    return settings(name, host, "announced-host = \"" + host + "\"\n  seeds = " + seeds);
   }
 
-  private String settings(String name, String listens, String membership) {
+  private String settings(String name, String host, String membership) {
+    // Debian resolves a machine's own name to loopback, where no other machine reaches it.
+    String listens = IPAddress.isValid(host) || isLoopback(host) ? host : "0.0.0.0";
     return """
         # For `troupe node --config node.conf`. troupe-template.conf explains the keys.
         troupe.node {
@@ -206,9 +211,9 @@ public record ClusterPlan(
   private String ports() {
     Set<String> roles = new HashSet<>(AllServices.usual());
     roles.addAll(with);
-    return place().ports().entrySet().stream()
-        .filter(port -> port.getKey().isFor(roles))
-        .map(port -> port.getKey().key() + " = " + port.getValue())
+    return DeclaredPort.all().stream()
+        .filter(port -> port.isFor(roles))
+        .map(port -> port.name() + " = " + port.at(basePort, 1))
         .collect(Collectors.joining("\n"));
   }
 

@@ -51,8 +51,8 @@ final class ZooKeeperPart implements NodeService.Running {
     // The tree stays below its limit, as the write that would pass it is refused.
     fullTreeBytes = settings.maxTreeBytes() - settings.maxTreeBytes() / 50;
     meters = new ZooKeeperMeters(group::last, settings.maxTreeBytes());
-    host = node.access(NodePort.ZOOKEEPER, settings.restrictsClients()).host();
-    int number = node.settings().ports().get(NodePort.ZOOKEEPER);
+    host = node.access("zookeeper", settings.restrictsClients()).host();
+    int number = node.port("zookeeper");
     try {
       port = own.listen(host, number, tls);
     } catch (IOException e) {

@@ -3,7 +3,6 @@ package dev.troupe.app.zookeeper;
 import com.typesafe.config.Config;
 import dev.troupe.app.node.DeclaredService;
 import dev.troupe.app.node.NodeContext;
-import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.ops.ServiceSpec;
 import dev.troupe.zookeeper.ZooKeeperNode;
 import dev.troupe.zookeeper.ZooKeeperSettings;
@@ -17,6 +16,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
     role = ZooKeeperService.NAME,
     ownGroup = true,
     settings = "zookeeper",
+    ports = @ServiceSpec.Port(name = "zookeeper", number = 7415, section = "troupe.zookeeper"),
     commands = "dev.troupe.app.cli.ZkCommand",
     simulations = "dev.troupe.app.cli.SimZooKeeperCommand",
     backup =
@@ -27,11 +27,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class ZooKeeperService implements DeclaredService {
   /** Its role. */
   public static final String NAME = ZooKeeperNode.ROLE;
-
-  @Override
-  public Map<NodePort, String> ports() {
-    return Map.of(NodePort.ZOOKEEPER, "troupe.zookeeper");
-  }
 
   @Override
   public void check(Config config) {

@@ -77,7 +77,7 @@ class AdminPortTest {
     admin(0, "kv put a b --timeout 60");
     admin(0, "gfs ls /");
     admin(0, "zk create /a b");
-    assertThat(admin(2, "down")).contains("run it on the node's");
+    assertThat(admin(2, "down")).contains("troupe down --config node.conf");
   }
 
   @Test

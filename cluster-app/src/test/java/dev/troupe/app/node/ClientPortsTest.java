@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.app.ExitCode;
 import dev.troupe.app.node.RealClients.Client;
+import dev.troupe.app.ops.DeclaredPort;
 import dev.troupe.app.ops.NodePort;
 import dev.troupe.app.zk.ZkClients;
 import dev.troupe.aurora.AuroraNode;
@@ -30,10 +31,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -78,15 +80,15 @@ class ClientPortsTest {
 
   /** What an anonymous client sends first, and a part of the protocol's answer. */
   private record Probe(String request, String answer) {
-    static Probe of(NodePort port) {
-      return switch (port) {
-        case REDIS, SLOTS -> new Probe("GET k\r\n", "-NOAUTH");
-        case MEMCACHED -> new Probe("get k\r\n", "unauthenticated");
-        case ZOOKEEPER -> new Probe("ruok", "imok");
-        case SFTP -> new Probe("", "SSH-2.0");
-        case SQL -> new Probe("\0\0\0\11\0\3\0\0\0", "SCRAM-SHA-256");
-        case HRANA -> get("/v3", "localhost", 401);
-        case WEBHDFS -> get("/webhdfs/v1/?op=LISTSTATUS", "localhost", 401);
+    static Probe of(DeclaredPort port) {
+      return switch (port.name()) {
+        case "redis", "slots" -> new Probe("GET k\r\n", "-NOAUTH");
+        case "memcached" -> new Probe("get k\r\n", "unauthenticated");
+        case "zookeeper" -> new Probe("ruok", "imok");
+        case "sftp" -> new Probe("", "SSH-2.0");
+        case "sql" -> new Probe("\0\0\0\11\0\3\0\0\0", "SCRAM-SHA-256");
+        case "hrana" -> get("/v3", "localhost", 401);
+        case "webhdfs" -> get("/webhdfs/v1/?op=LISTSTATUS", "localhost", 401);
         default -> throw new AssertionError("add a probe for " + port);
       };
     }
@@ -110,12 +112,11 @@ class ClientPortsTest {
     Path password =
         Files.writeString(data.resolve("password"), OWN_SECRET + "\r\n", StandardCharsets.UTF_16);
     StringBuilder settings = new StringBuilder(SETTINGS.formatted(PEM, password));
-    limited()
-        .forEach(
-            port ->
-                settings.append(
-                    "%s.max-connections = %s\n"
-                        .formatted(AllServices.ports().get(port), MOST_CONNECTIONS)));
+    for (DeclaredPort port : declared()) {
+      String limit = is(port, "sftp") ? "max-sessions" : "max-connections";
+      settings.append("%s.%s = %s\n".formatted(port.section(), limit, MOST_CONNECTIONS));
+    }
+    waiting().forEach(port -> settings.append(port.section() + ".request-wait = 1h\n"));
     NodesInThisJvm.configure(data, settings.toString());
     node = new NodesInThisJvm(data, 1, AllServices::start);
     node.remember();
@@ -133,23 +134,58 @@ class ClientPortsTest {
     }
   }
 
-  static Set<NodePort> declared() {
-    return AllServices.ports().keySet();
+  static List<DeclaredPort> declared() {
+    return DeclaredPort.forClients();
   }
 
-  /** WebHDFS lets further clients wait, and SFTP limits its sessions. */
-  static Stream<NodePort> limited() {
-    return declared().stream().filter(it -> it != NodePort.WEBHDFS && it != NodePort.SFTP);
+  /** The ports of {@code HttpPort}, whose further clients wait. */
+  static Stream<DeclaredPort> waiting() {
+    return declared().stream()
+        .filter(it -> ConfigFactory.defaultReference().hasPath(it.section() + ".request-wait"));
+  }
+
+  static Stream<DeclaredPort> refusing() {
+    return declared().stream().filter(it -> waiting().noneMatch(it::equals));
+  }
+
+  private static boolean is(DeclaredPort port, String... names) {
+    return List.of(names).contains(port.name());
+  }
+
+  private static int number(DeclaredPort port) {
+    return port.beside(ports.get(NodePort.CLUSTER));
   }
 
   @ParameterizedTest
-  @MethodSource("limited")
-  void aFullPortRefusesClientsUntilOthersLeave(NodePort port) throws IOException {
+  @MethodSource("waiting")
+  void aFullHttpPortLetsAClientWaitUntilAnotherLeaves(DeclaredPort port) throws Exception {
+    assertThat(answers(port, Probe.of(port), HERE, true)).isTrue();
+    List<Socket> idle = new ArrayList<>();
+    try {
+      while (idle.size() < MOST_CONNECTIONS) {
+        idle.add(new Socket(InetAddress.getLoopbackAddress(), number(port)));
+      }
+      Future<Boolean> next =
+          CompletableFuture.supplyAsync(() -> answers(port, Probe.of(port), HERE, true));
+      assertThatThrownBy(() -> next.get(500, TimeUnit.MILLISECONDS))
+          .isInstanceOf(TimeoutException.class);
+      idle.get(0).close();
+      assertThat(next.get()).isTrue();
+    } finally {
+      for (Socket socket : idle) {
+        socket.close();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("refusing")
+  void aFullPortRefusesClientsUntilOthersLeave(DeclaredPort port) throws IOException {
     List<Socket> idle = new ArrayList<>();
     try {
       // The count is not exact, since the port's threads admit and release clients in any order.
       while (idle.size() < 2 * MOST_CONNECTIONS && answers(port, Probe.of(port), HERE, false)) {
-        idle.add(new Socket(InetAddress.getLoopbackAddress(), ports.get(port)));
+        idle.add(new Socket(InetAddress.getLoopbackAddress(), number(port)));
       }
       assertThat(idle).hasSizeBetween(1, 2 * MOST_CONNECTIONS - 1);
     } finally {
@@ -162,39 +198,33 @@ class ClientPortsTest {
 
   @ParameterizedTest
   @MethodSource("declared")
-  void allButTheRedisPortsListenAtTheCommonHost(NodePort port) throws IOException {
+  void allButTheRedisPortsListenAtTheCommonHost(DeclaredPort port) throws IOException {
     InetAddress from = InetAddress.getAllByName(STRANGER)[0];
     boolean listens;
-    try (Socket socket = new Socket(SECOND_ADDRESS, ports.get(port), from, 0)) {
+    try (Socket socket = new Socket(SECOND_ADDRESS, number(port), from, 0)) {
       listens = socket.isConnected();
     } catch (ConnectException refused) {
       listens = false;
     }
-    assertThat(listens).isEqualTo(port != NodePort.REDIS && port != NodePort.SLOTS);
-  }
-
-  @Test
-  void eachPortOfARoleIsDeclared() {
-    assertThat(declared())
-        .containsAll(Stream.of(NodePort.values()).filter(NodePort::isOptional).toList());
+    assertThat(listens).isEqualTo(!is(port, "redis", "slots"));
   }
 
   @ParameterizedTest
   @MethodSource("declared")
-  void anotherMachineNeedsAnAllowedNetworkAndEncryption(NodePort port) {
-    boolean tls = port != NodePort.SFTP;
+  void anotherMachineNeedsAnAllowedNetworkAndEncryption(DeclaredPort port) {
+    boolean tls = !is(port, "sftp");
 
     assertThat(answers(port, Probe.of(port), STRANGER, tls)).as("a stranger").isFalse();
-    if (tls) { // SSH encrypts by itself, and takes seconds to make keys for its first client
-      assertThat(answers(port, Probe.of(port), ALLOWED, true)).as("allowed").isTrue();
+    assertThat(answers(port, Probe.of(port), ALLOWED, tls)).as("allowed").isTrue();
+    if (tls) { // SSH encrypts by itself
       assertThat(answers(port, Probe.of(port), ALLOWED, false)).as("in the clear").isFalse();
     }
   }
 
   @ParameterizedTest
   @MethodSource("declared")
-  void aPortsOwnNetworksComeFirstAndAreChecked(NodePort port) {
-    String key = AllServices.ports().get(port) + ".allowed-networks";
+  void aPortsOwnNetworksComeFirstAndAreChecked(DeclaredPort port) {
+    String key = port.section() + ".allowed-networks";
     Config own = ConfigFactory.parseString(key + " = [nonsense]");
     new KnownKeys(ConfigFactory.defaultReference()).check(own);
     assertThatThrownBy(
@@ -217,6 +247,10 @@ class ClientPortsTest {
   void theHttpPortAnswersNoForeignHost() {
     for (String path : List.of("/status", "/nodes", "/metrics", "/health")) {
       assertThat(answers(Probe.get(path, "site.example", 403))).as(path).isTrue();
+    }
+    assertThat(answers(Probe.get("/status", "192.0.2.1.site.example", 403))).isTrue();
+    for (String forwarded : List.of("192.0.2.1:8080", "[2001:db8::1]:8080")) {
+      assertThat(answers(Probe.get("/status", forwarded, 200))).as(forwarded).isTrue();
     }
   }
 
@@ -338,12 +372,12 @@ class ClientPortsTest {
   }
 
   private static boolean answers(Probe probe) {
-    return answers(NodePort.HTTP, probe, HERE, false);
+    return answers(NodePort.HTTP.declared(), probe, HERE, false);
   }
 
   /** False if the port ends the connection without the probe's answer. */
-  private static boolean answers(NodePort port, Probe probe, String from, boolean tls) {
-    try (Socket plain = new Socket(HERE, ports.get(port), InetAddress.getAllByName(from)[0], 0)) {
+  private static boolean answers(DeclaredPort port, Probe probe, String from, boolean tls) {
+    try (Socket plain = new Socket(HERE, number(port), InetAddress.getAllByName(from)[0], 0)) {
       plain.setSoTimeout(120_000);
       Socket socket = tls ? encrypt(plain, port) : plain;
       socket.getOutputStream().write(probe.request().getBytes(ISO_8859_1));
@@ -362,9 +396,9 @@ class ClientPortsTest {
     }
   }
 
-  private static Socket encrypt(Socket plain, NodePort port)
+  private static Socket encrypt(Socket plain, DeclaredPort port)
       throws IOException, GeneralSecurityException {
-    if (port == NodePort.SQL) { // asks first
+    if (is(port, "sql")) { // asks first
       plain.getOutputStream().write(ByteBuffer.allocate(8).putInt(8).putInt(80877103).array());
       var unused = plain.getInputStream().read();
     }

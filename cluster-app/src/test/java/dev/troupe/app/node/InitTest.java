@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import dev.troupe.app.cli.TroupeCommand;
 import dev.troupe.app.ops.ConfigFiles;
 import dev.troupe.app.ops.Disk;
+import dev.troupe.app.ops.NodeTls;
 import dev.troupe.net.tls.Credentials;
 import dev.troupe.net.tls.PemFiles;
 import java.io.IOException;
@@ -67,6 +68,9 @@ class InitTest {
     Path moved = Files.move(top.resolve("n2"), top.resolve("a \"b\" $c"));
     NodeSettings n2 = node(moved.toString());
     assertThat(n2.data()).isEqualTo(moved.resolve("data"));
+    assertThat(NodeTls.ofRedisPorts(moved.resolve("node.conf")))
+        .as("for the other nodes")
+        .isPresent();
     assertThat(n2.members()).containsOnlyKeys("n1", "n2");
     assertThat(n2.roles()).contains("aurora", "craq", "store");
     assertThat(moved.toFile().list())
@@ -103,6 +107,15 @@ class InitTest {
   }
 
   @Test
+  void aNamedNodeWithoutAVoteListensEverywhereAndAnnouncesItsName() {
+    init(0, "192.0.2.1");
+    init(0, "add w.example.org --no-vote");
+    SettingsReader in = new SettingsReader(NodeConfig.load(top.resolve("n2/node.conf")));
+    assertThat(in.optionalText("host")).contains("0.0.0.0");
+    assertThat(in.alone("n2", Seeds.read(in), 7410, 7412).host()).isEqualTo("w.example.org");
+  }
+
+  @Test
   void renewedFilesMayBeCopiedInAnyOrder() throws Exception {
     init(0, "n1.example.org --days 2");
     Files.move(top.resolve("n1"), top.resolve("old"));
@@ -133,7 +146,7 @@ class InitTest {
     "0.0.0.0, must be an address",
     "a localhost, cannot reach",
     "a b c d e f g h i j, 1 to 9 voters",
-    "a --with s3, --with takes",
+    "a --with nfs, --with takes",
     "a --days 0, --days",
     "a --base-port 60000, --base-port",
     "a --data here, absolute",

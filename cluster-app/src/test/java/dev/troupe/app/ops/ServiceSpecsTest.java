@@ -31,6 +31,19 @@ class ServiceSpecsTest {
   }
 
   @Test
+  void portsHaveSettingsAndNumbersOfTheirOwn() {
+    Config ports = ConfigFactory.defaultReference().getConfig("troupe.node.ports");
+    assertThat(DeclaredPort.all())
+        .extracting(DeclaredPort::name)
+        .containsExactlyInAnyOrderElementsOf(ports.root().keySet());
+    assertThat(DeclaredPort.all())
+        .extracting(DeclaredPort::number)
+        .doesNotHaveDuplicates()
+        .doesNotContain(7417, 17412) // monitoring and administration
+        .allMatch(number -> number.toString().matches("1?741."));
+  }
+
+  @Test
   void everyBackupHasTheConstructorThatIsCalled() {
     assertThat(Service.ALL)
         .isNotEmpty()

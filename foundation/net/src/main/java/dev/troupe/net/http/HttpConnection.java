@@ -46,9 +46,6 @@ import org.apache.pekko.util.ByteString;
 @InternalApi
 public final class HttpConnection {
 
-  /** The part of {@code request-wait} that a crowded port gives a new connection. */
-  private static final int CROWDED_PART = 10;
-
   /** Elements that wait before TLS, where Pekko would keep 16. */
   private static final Attributes SHORT_QUEUES = Attributes.inputBuffer(2, 2);
 
@@ -56,6 +53,7 @@ public final class HttpConnection {
   private final HttpPortSettings settings;
   private final InetAddress client;
   private final BooleanSupplier crowded;
+  private final RequestLines lines = new RequestLines();
   private final SharedKillSwitch drop = KillSwitches.shared("http-connection");
 
   // Guarded by this.
@@ -82,7 +80,7 @@ public final class HttpConnection {
       Optional<ClientPortTls> tls,
       BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http,
       Function<HttpRequest, CompletionStage<HttpResponse>> operations) {
-    RequestLines lines = new RequestLines();
+
     BidiFlow<SslTlsOutbound, SslTlsOutbound, SslTlsInbound, SslTlsInbound, NotUsed> escaping =
         BidiFlow.fromFunctions(
             out -> out,
@@ -98,7 +96,7 @@ public final class HttpConnection {
             .via(drop.<ByteString>flow())
             .watchTermination((sent, end) -> sent.thenCombine(quietly(end), (both, done) -> done));
     awaitRequest(settings.requestWait());
-    awaitAdmission(settings.requestWait().dividedBy(CROWDED_PART).plusMillis(1));
+    awaitAdmission(settings.crowdedWait());
     return Flow.of(HttpRequest.class)
         .mapAsync(1, request -> answer(request, operations))
         .join(http.atop(escaping).atop(layer(tls)))
@@ -130,7 +128,9 @@ public final class HttpConnection {
     return operations
         .apply(request)
         .thenApply(this::watched)
-        .thenApply(response -> crowded.getAsBoolean() ? closing(response) : response);
+        .thenApply(
+            response ->
+                crowded.getAsBoolean() || lines.hasLostTrack() ? closing(response) : response);
   }
 
   /** The same answer as its connection's last. */

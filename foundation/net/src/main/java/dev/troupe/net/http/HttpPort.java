@@ -50,17 +50,19 @@ public final class HttpPort implements AutoCloseable {
         request-timeout = off
         linger-timeout = infinite
         pipelining-limit = 1
+        transparent-head-requests = off
         default-host-header = localhost
         raw-request-uri-header = on
         parsing {
           max-content-length = infinite
           max-chunk-size = 1 MiB
           max-uri-length = 64 KiB
-          max-header-count = 32
+          max-header-count = 38
           max-header-value-length = 4 KiB
           uri-parsing-mode = relaxed
           modeled-header-parsing = off
           illegal-header-warnings = off
+          error-logging-verbosity = off
           ssl-session-attribute = on
           error-handler = "%s"
           %s
@@ -151,7 +153,11 @@ public final class HttpPort implements AutoCloseable {
             tls,
             http,
             request ->
-                Users.get(system).whenKnown().thenCompose(known -> answer(request, connection)))
+                protocol.isPublic()
+                    ? protocol.answer(request, connection)
+                    : Users.get(system)
+                        .whenKnown()
+                        .thenCompose(known -> answer(request, connection)))
         .whenComplete(
             (done, never) -> {
               connections.remove(connection);
@@ -160,6 +166,10 @@ public final class HttpPort implements AutoCloseable {
   }
 
   private CompletionStage<HttpResponse> answer(HttpRequest request, HttpConnection connection) {
+    if (!Users.get(system).areKnown()) {
+      return CompletableFuture.completedFuture(
+          HttpResponse.create().withStatus(503).withEntity("this node lacks the list of users"));
+    }
     String host = request.getUri().getHost().address();
     String why;
     if (!protocol.admitsWebPages()

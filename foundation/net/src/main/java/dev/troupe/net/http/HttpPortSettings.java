@@ -10,20 +10,26 @@ import org.apache.pekko.annotation.InternalApi;
  * The keys that the section of every HTTP client port has.
  *
  * @param requestWait for the headers of a connection's next request
+ * @param crowdedWait for a first admitted request, while the port is more than half full
  * @param stallTimeout for the next byte in either direction
  */
 @InternalApi
-public record HttpPortSettings(PortAccess access, Duration requestWait, Duration stallTimeout) {
+public record HttpPortSettings(
+    PortAccess access, Duration requestWait, Duration crowdedWait, Duration stallTimeout) {
 
   public static HttpPortSettings of(Config whole, String section) {
     CheckedConfig own = new CheckedConfig(whole, section);
     own.count("max-connections", 1, 100_000); // Pekko allocates a buffer of this size
+    Duration wait = own.timer("request-wait");
     return new HttpPortSettings(
-        PortAccess.of(whole, section), own.timer("request-wait"), own.timer("stall-timeout"));
+        PortAccess.of(whole, section),
+        wait,
+        wait.dividedBy(10).plusMillis(1),
+        own.timer("stall-timeout"));
   }
 
   public HttpPortSettings with(PortAccess other) {
-    return new HttpPortSettings(other, requestWait, stallTimeout);
+    return new HttpPortSettings(other, requestWait, crowdedWait, stallTimeout);
   }
 
   /** A port with a certificate speaks only HTTPS, also to its own machine. */

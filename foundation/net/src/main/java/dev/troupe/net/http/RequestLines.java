@@ -1,6 +1,9 @@
 package dev.troupe.net.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +14,9 @@ import org.apache.pekko.util.ByteStringBuilder;
  * Escapes the bytes beyond ASCII in the request lines of one connection. Hadoop's client sends such
  * paths as they are, and Pekko HTTP would refuse them. It hands a chunked body to {@link
  * ChunkedBody}.
+ *
+ * <p>Pekko normalizes or hides some headers that signatures cover, so each of these gets a copy
+ * such as {@code Raw-Content-Type}.
  */
 final class RequestLines {
 
@@ -24,19 +30,28 @@ final class RequestLines {
     UNKNOWN
   }
 
-  /** More than any line that the patterns match. */
-  private static final int MOST_KEPT = 64;
+  /** Pekko refuses a shorter header already. */
+  private static final int MOST_KEPT = 64 << 10;
 
-  private static final Pattern CHUNKED =
-      Pattern.compile("transfer-encoding:\\s{0,9}chunked\\s{0,9}");
+  private static final List<String> COPIED =
+      List.of(
+          "content-type",
+          "content-encoding",
+          "content-length",
+          "transfer-encoding",
+          "host",
+          "expect");
+
+  private static final Pattern CHUNKED = Pattern.compile("transfer-encoding:\\s*chunked\\s*");
   private static final Pattern LENGTH = Pattern.compile("content-length: ?(\\d{1,18})");
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
-  /** The beginning of the present line, without its CR. */
+  /** The present header, which is held back until it is whole. */
   private final StringBuilder line = new StringBuilder();
 
-  private State state = State.REQUEST_LINE;
+  private volatile State state = State.REQUEST_LINE;
   private State afterHeaders = State.REQUEST_LINE;
+  private boolean begun;
   private long lacking;
   private ChunkedBody chunks;
 
@@ -47,6 +62,11 @@ final class RequestLines {
     }
     // Pekko's parser indexes the bytes, which is slow among many fragments.
     return out.result().compact();
+  }
+
+  /** Then the connection must end, as a further request could bring its own copies. */
+  boolean hasLostTrack() {
+    return state == State.UNKNOWN;
   }
 
   /** Returns how many bytes it has taken in the present state. */
@@ -64,34 +84,54 @@ final class RequestLines {
         count = chunks.reframe(bytes, out);
         state = chunks.isOver() ? State.TRAILERS : state;
       }
-      default -> count = takeLine(bytes, out);
+      case REQUEST_LINE -> count = takeRequestLine(bytes, out);
+      default -> count = takeHeader(bytes, out);
     }
     return count;
   }
 
-  private int takeLine(ByteString bytes, ByteStringBuilder out) {
+  private int takeRequestLine(ByteString bytes, ByteStringBuilder out) {
     for (int at = 0; at < bytes.size(); at++) {
       byte next = bytes.apply(at);
-      if (state == State.REQUEST_LINE && next < 0) {
+      if (next < 0) {
         out.append(ByteString.fromString("%" + HEX.toHexDigits(next)));
       } else {
         out.putByte(next);
       }
-      if (next == '\n') {
-        endLine(line.toString().toLowerCase(Locale.ROOT));
+      if (next == '\n' && begun) {
+        begun = false;
+        state = State.HEADERS;
         return at + 1;
-      } else if (next != '\r' && line.length() < MOST_KEPT) {
-        line.append((char) (next & 0xff));
       }
+      begun |= next != '\r' && next != '\n';
     }
     return bytes.size();
   }
 
-  private void endLine(String text) {
+  private int takeHeader(ByteString bytes, ByteStringBuilder out) {
+    int end = bytes.indexOf((byte) '\n');
+    int count = end < 0 ? bytes.size() : end + 1;
+    line.append(bytes.take(count).decodeString(ISO_8859_1));
+    if (end >= 0) {
+      String text = line.substring(0, line.length() - 1).replace("\r", "").toLowerCase(Locale.ROOT);
+      if (text.startsWith("raw-")) {
+        line.insert(0, "Sent-");
+      } else if (COPIED.contains(text.split(":", 2)[0])) {
+        line.insert(0, "Raw-" + line);
+      }
+      endHeader(text);
+    } else if (line.length() > MOST_KEPT) {
+      state = State.UNKNOWN;
+    } else {
+      return count;
+    }
+    out.putBytes(line.toString().getBytes(ISO_8859_1));
     line.setLength(0);
-    if (state == State.REQUEST_LINE) {
-      state = text.isEmpty() ? State.REQUEST_LINE : State.HEADERS;
-    } else if (text.isEmpty()) {
+    return count;
+  }
+
+  private void endHeader(String text) {
+    if (text.isEmpty()) {
       state = afterHeaders;
       afterHeaders = State.REQUEST_LINE;
     } else if (text.charAt(0) <= ' '

@@ -120,6 +120,7 @@ public final class ClientPort implements AutoCloseable {
   private void accept(Channel client, Protocol protocol) {
     channels.add(client); // closes it if the port has closed
     if (client.isOpen()
+        && users.areKnown() // else a refused login would tell the client that its secret is wrong
         && access.networks().admit(client.remoteAddress(), client.localAddress(), name)) {
       boolean within = limit.enter();
       if (within || spare.tryAcquire()) {

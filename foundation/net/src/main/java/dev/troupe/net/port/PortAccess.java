@@ -2,6 +2,7 @@ package dev.troupe.net.port;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.IpNetworks;
 import dev.troupe.net.tls.BadTlsFile;
@@ -61,6 +62,11 @@ public record PortAccess(
         own.has("max-connections")
             ? own.count("max-connections", 1, Integer.MAX_VALUE)
             : Integer.MAX_VALUE);
+  }
+
+  /** For a port that takes nothing from {@code troupe.clients}. */
+  public static PortAccess plain(String section) {
+    return of(ConfigFactory.empty(), section);
   }
 
   /** The same for a port whose owner gives these in code. */

@@ -43,7 +43,11 @@ class RequestLinesTest {
         out = out.concat(lines.escaped(left.take(size)));
         left = left.drop(size);
       }
-      assertThat(out.utf8String()).as("seed %d", seed).isEqualTo(text.replace("世", "%E4%B8%96"));
+      assertThat(out.utf8String())
+          .as("seed %d", seed)
+          .isEqualTo(
+              text.replace("世", "%E4%B8%96")
+                  .replaceAll("(?im)^(content|transfer)-.*\r\n", "Raw-$0$0"));
     }
   }
 }
