@@ -4,6 +4,7 @@ import static io.netty.handler.codec.http.HttpResponseStatus.FORBIDDEN;
 import static io.netty.handler.codec.http.HttpResponseStatus.UNAUTHORIZED;
 import static io.netty.handler.codec.http.HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE;
 
+import dev.troupe.net.port.Authorization;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.port.ClientLogin;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -13,7 +14,6 @@ import java.util.regex.Pattern;
 
 /** Who may send statements. It judges by a request's headers, before the body is read. */
 final class Access {
-  private static final String BEARER = "Bearer ";
 
   /** What a page may post anywhere, without the browser asking the server first. */
   private static final Pattern FORM =
@@ -24,8 +24,7 @@ final class Access {
   static void check(HttpHeaders headers, ClientLogin login) {
     if (login.isDemanded()) {
       String shown = headers.get(HttpHeaderNames.AUTHORIZATION, "");
-      if (!shown.regionMatches(true, 0, BEARER, 0, BEARER.length())
-          || !login.byToken(shown.substring(BEARER.length()).strip())) {
+      if (!Authorization.of("Bearer", shown).map(login::byToken).orElse(false)) {
         login.failed("Hrana", "");
         throw new Refusal(UNAUTHORIZED, "UNAUTHORIZED", "the token is missing or wrong");
       }

@@ -5,6 +5,8 @@ import dev.troupe.app.ExitCode;
 import dev.troupe.app.backup.BackupFolder.Service;
 import dev.troupe.app.ops.KnownCluster;
 import dev.troupe.app.ops.NodeView;
+import dev.troupe.app.ops.ServiceSpec;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.app.ops.StatusClient;
 import dev.troupe.app.ops.VoterFolder;
 import dev.troupe.app.users.UsersClient;
@@ -48,6 +50,11 @@ public record LiveCluster(
       }
     }
     roles.remove("masters"); // their journal has the metadata of the other services
+    roles.removeIf(name -> name.matches("(.+-)?tls")); // certificates
+    ServiceSpecs.all()
+        .filter(it -> !it.gatewayTo().isEmpty())
+        .map(ServiceSpec::role)
+        .forEach(roles::remove);
     if (silent.size() == nodes.size()) {
       throw new CommandFailure(
           ExitCode.NOBODY, "no node of the cluster in " + known.data() + " answers");

@@ -1,6 +1,7 @@
 package dev.troupe.app.gfs;
 
 import com.typesafe.config.Config;
+import dev.troupe.app.metrics.Meters;
 import dev.troupe.app.node.NodeContext;
 import dev.troupe.app.node.NodeSettings;
 import dev.troupe.app.ops.NodePort;
@@ -16,7 +17,6 @@ import dev.troupe.gfs.webhdfs.WebHdfsSettings;
 import dev.troupe.net.CheckedConfig;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.tls.PemFiles;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.util.NetUtil;
 import java.net.URI;
@@ -137,12 +137,12 @@ final class WebHdfsPort {
   }
 
   void bindTo(MeterRegistry registry) {
-    Gauge.builder("troupe.gfs.webhdfs.connections", server, WebHdfsServer::connections)
-        .description("Open connections at the WebHDFS port")
-        .register(registry);
-    Gauge.builder("troupe.gfs.webhdfs.transfers", server, WebHdfsServer::transfers)
-        .description("Files that are being read or written through the WebHDFS port")
-        .register(registry);
+    var meters = new Meters<>(registry, "troupe.gfs.webhdfs.", () -> server);
+    meters.gauge("connections", "Open connections at the WebHDFS port", it -> it.connections());
+    meters.gauge(
+        "transfers",
+        "Files that are being read or written through the WebHDFS port",
+        it -> it.transfers());
   }
 
   void close() {

@@ -3,16 +3,14 @@ package dev.troupe.app.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.app.ops.CommandUser;
-import dev.troupe.app.ops.Json;
 import dev.troupe.app.users.ClusterUsers;
 import dev.troupe.app.users.Credential;
+import dev.troupe.net.port.Authorization;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +20,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -124,17 +121,10 @@ public final class HttpLogins {
                     .flatMap(HttpLogins::parse));
   }
 
-  private static Optional<Credential> parse(String authorization) {
-    String[] parts = authorization.split(" +", 2);
-    try {
-      return switch (parts.length < 2 ? "" : parts[0].toLowerCase(Locale.ROOT)) {
-        case "bearer" -> Optional.of(new Credential("", parts[1]));
-        case "basic" -> Credential.parse(new String(Base64.getDecoder().decode(parts[1]), UTF_8));
-        default -> Optional.empty();
-      };
-    } catch (IllegalArgumentException noBase64) {
-      return Optional.empty();
-    }
+  private static Optional<Credential> parse(String header) {
+    return Authorization.basic(header)
+        .flatMap(both -> Credential.parse(new String(both, UTF_8)))
+        .or(() -> Authorization.of("Bearer", header).map(secret -> new Credential("", secret)));
   }
 
   private static InetSocketAddress client(HttpRequest request) {
@@ -164,21 +154,8 @@ public final class HttpLogins {
 
   /** A command gets 403 for 401, whose reason the JDK's client would drop. */
   private CompletionStage<HttpResponse> refuse(HttpRequest request, int status, String why) {
-    HttpResponse refusal =
-        HttpResponse.create()
-            .withEntity(
-                ContentTypes.APPLICATION_JSON,
-                Json.MAPPER.createObjectNode().put("error", why) + "\n");
-    HttpResponse response =
-        status == 401 && request.getHeader(CommandUser.HEADER).isEmpty()
-            ? refusal.withStatus(status).addHeader(CHALLENGE)
-            : refusal.withStatus(status == 401 ? 403 : status);
-    // A client that is still sending would see a broken connection in place of the reason.
-    return request
-        .entity()
-        .withoutSizeLimit()
-        .discardBytes(system)
-        .completionStage()
-        .handleAsync((done, broken) -> response, system.executionContext());
+    boolean challenges = status == 401 && request.getHeader(CommandUser.HEADER).isEmpty();
+    return LongCalls.refuse(system, request, status == 401 && !challenges ? 403 : status, why)
+        .thenApply(refusal -> challenges ? refusal.addHeader(CHALLENGE) : refusal);
   }
 }

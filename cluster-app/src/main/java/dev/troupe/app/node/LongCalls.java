@@ -28,11 +28,11 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.annotation.InternalApi;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.stream.javadsl.StreamConverters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,14 +97,15 @@ public final class LongCalls implements AutoCloseable {
     return request -> {
       Work work = paths.get(request.getUri().path());
       if (work == null) {
-        return refuse(request, 404, "no such path");
+        return refuse(system, request, 404, "no such path");
       } else if (!request.method().equals(HttpMethods.POST)) {
-        return refuse(request, 405, "this takes a POST");
+        return refuse(system, request, 405, "this takes a POST");
       } else if (!admits.test(request)) {
         String file = secret.file().getFileName().toString();
-        return refuse(request, 403, "this needs the file " + file + " from the node's folder");
+        return refuse(
+            system, request, 403, "this needs the file " + file + " from the node's folder");
       } else if (!turns.tryAcquire()) {
-        return refuse(request, 503, MOST_CALLS + " commands are under way at this node");
+        return refuse(system, request, 503, MOST_CALLS + " commands are under way at this node");
       }
       Call call = new Call(request);
       threads.execute(() -> call.carryOut(work));
@@ -113,19 +114,18 @@ public final class LongCalls implements AutoCloseable {
   }
 
   /** A client that is still sending would see a broken connection in place of the reason. */
-  private CompletionStage<HttpResponse> refuse(HttpRequest request, int status, String why) {
+  static CompletionStage<HttpResponse> refuse(
+      ActorSystem<?> system, HttpRequest request, int status, String why) {
     return request
         .entity()
         .withoutSizeLimit()
         .discardBytes(system)
         .completionStage()
-        .handle((done, broken) -> refusal(status, why));
+        .handleAsync((done, broken) -> refusal(status, why), system.executionContext());
   }
 
   private static HttpResponse refusal(int status, String why) {
-    return HttpResponse.create()
-        .withStatus(status)
-        .withEntity(ContentTypes.APPLICATION_JSON, object().put("error", why).toString());
+    return MembersHttp.error(StatusCodes.get(status), why);
   }
 
   private static ObjectNode object() {

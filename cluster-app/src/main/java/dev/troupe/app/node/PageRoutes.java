@@ -1,5 +1,7 @@
 package dev.troupe.app.node;
 
+import static dev.troupe.app.node.MembersHttp.error;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -240,10 +242,6 @@ final class PageRoutes {
 
   private static NoSuchElementException missing() {
     return new NoSuchElementException("the page has no such part");
-  }
-
-  private static HttpResponse error(StatusCode status, String why) {
-    return json(status, Json.MAPPER.createObjectNode().put("error", why));
   }
 
   private static HttpResponse json(StatusCode status, JsonNode json) {

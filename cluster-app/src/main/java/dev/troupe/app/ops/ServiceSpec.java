@@ -26,6 +26,12 @@ public @interface ServiceSpec {
   /** The roles that its nodes must have too. */
   String[] needs() default {};
 
+  /**
+   * The needed role whose data it serves, if it has none itself. It shares that role's health and
+   * backup.
+   */
+  String gatewayTo() default "";
+
   /** Whether its nodes vote in the masters' group. Exactly one service says so. */
   boolean hostsMasters() default false;
 

@@ -2,12 +2,11 @@ package dev.troupe.app.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.troupe.net.port.Authorization;
 import dev.troupe.zookeeper.AclRules;
 import dev.troupe.zookeeper.Id;
 import dev.troupe.zookeeper.ZooKeeperSettings;
 import java.security.MessageDigest;
-import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
@@ -76,15 +75,7 @@ final class SuperUsers {
   }
 
   private static Optional<byte[]> secret(String header) {
-    String[] parts = header.strip().split(" +", 2);
-    try {
-      return switch (parts.length < 2 ? "" : parts[0].toLowerCase(Locale.ROOT)) {
-        case "basic" -> Optional.of(Base64.getDecoder().decode(parts[1]));
-        case "digest" -> Optional.of(parts[1].getBytes(UTF_8));
-        default -> Optional.empty();
-      };
-    } catch (IllegalArgumentException noBase64) {
-      return Optional.empty();
-    }
+    return Authorization.basic(header)
+        .or(() -> Authorization.of("digest", header).map(it -> it.getBytes(UTF_8)));
   }
 }

@@ -46,7 +46,7 @@ class CraqServiceTest {
   @Test
   void upRefusesARoleThatCouldNotStart() {
     assertThat(troupe(ExitCode.USAGE, "up", "--with", "crack"))
-        .contains("takes aurora, craq, tx, vm, not crack");
+        .contains("takes aurora, craq, ", "not crack");
     NodesInThisJvm.configure(folder, "troupe.node.roles = [store]");
     assertThat(troupe(ExitCode.USAGE, "up", "--with", "craq")).contains("craq needs gfs");
     assertThat(AddedRoles.read(folder)).isEmpty();

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import dev.troupe.app.ops.ClusterFile;
 import dev.troupe.app.ops.NodeConfigWriter;
+import dev.troupe.app.ops.ServiceSpecs;
 import dev.troupe.app.ops.SettingsTemplate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,12 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The one annotated file for operators says what the defaults of the parts are, and all of it. */
 class TemplateTest {
@@ -53,28 +53,18 @@ class TemplateTest {
     return ConfigFactory.parseString(template().replaceAll("(?m)^( *)#(?=[a-z])", "$1"));
   }
 
+  static Stream<String> sections() {
+    return Stream.concat(
+        Stream.of("node redis kv raft journal disk net clients users".split(" ")),
+        ServiceSpecs.all()
+            .flatMap(it -> Stream.of(it.settings()))
+            .filter(it -> !it.endsWith(".conf"))
+            .map(it -> it.equals("vmft") ? "vm" : it) // named by its module
+        );
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "node",
-        "redis",
-        "kv",
-        "raft",
-        "journal",
-        "disk",
-        "net",
-        "clients",
-        "gfs",
-        "webhdfs",
-        "mapreduce",
-        "shards",
-        "frangipani",
-        "zookeeper",
-        "craq",
-        "aurora",
-        "vm",
-        "tx"
-      })
+  @MethodSource("sections")
   void hasEveryKeyWithItsDefault(String section) throws IOException {
     TreeMap<String, Object> defaults = leaves(ConfigFactory.defaultReference(), section);
     defaults
@@ -112,9 +102,7 @@ class TemplateTest {
   void setsNothingByItself() throws IOException {
     ConfigObject troupe = ConfigFactory.parseString(template()).getObject("troupe");
     assertThat(troupe.toConfig().entrySet()).isEmpty();
-    assertThat(new TreeSet<>(troupe.keySet()).stream().collect(Collectors.joining(" ")))
-        .isEqualTo(
-            "aurora clients craq disk frangipani gfs journal kv mapreduce net node raft redis shards tx users vm webhdfs zookeeper");
+    assertThat(troupe.keySet()).hasSameElementsAs(sections().toList());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.troupe.gfs.webhdfs.RemoteException.Kind;
 import dev.troupe.gfs.webhdfs.WebHdfsServer.Node;
+import dev.troupe.net.port.Authorization;
 import dev.troupe.net.port.BrowserGuard;
 import dev.troupe.net.users.Login;
 import dev.troupe.net.users.Users;
@@ -33,7 +34,6 @@ final class Admission {
   private static final Pattern WEBHDFS_URL =
       Pattern.compile(
           "https?://(?<authority>(?<host>[^/@]+?)(:(?<port>\\d+))?)" + Request.PREFIX + "/");
-  private static final String BEARER = "Bearer ";
 
   private final WebHdfsSettings settings;
   private final Users users;
@@ -145,10 +145,7 @@ final class Admission {
   }
 
   private static Optional<String> bearer(HttpRequest http) {
-    return http.getHeader("Authorization")
-        .map(HttpHeader::value)
-        .filter(value -> value.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-        .map(value -> value.substring(BEARER.length()));
+    return http.getHeader("Authorization").flatMap(it -> Authorization.of("Bearer", it.value()));
   }
 
   /** The handshake has checked it. */
